@@ -59,6 +59,8 @@ $(STAMP): pyproject.toml
 	  echo "no .venv: $(PYTHON) cannot make one. Needed is Python 3.11 or later with venv" >&2; \
 	  echo "(Debian: apt-get install python3-venv), or name another: make PYTHON=…" >&2; exit 1; }
 	$(BIN)/python -m pip install --quiet --editable '.[dev]'
+	@# Where PYTHONDONTWRITEBYTECODE is set, each member would compile all this at its start.
+	$(BIN)/python -m compileall -q node gossip downing lease sharding singleton bench examples
 	touch $@
 
 demo: $(STAMP)
