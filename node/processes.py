@@ -36,6 +36,7 @@ PR_SET_CHILD_SUBREAPER = 36
 START_AGAIN = frozenset({10, 12, 70})
 PROCESSES_MAX = 1000
 SEEDS_MAX = 3
+MEMBER_COMMAND = (sys.executable, "-m", "node")
 
 
 @dataclass
@@ -157,7 +158,7 @@ class Supervisor:
         member.leases = []
         try:
             member.process = await asyncio.create_subprocess_exec(
-                *(sys.executable, "-m", "node", *self._given, *member.flags),
+                *(*MEMBER_COMMAND, *self._given, *member.flags),
                 *("--guard-fd", str(writes)),
                 pass_fds=(writes,),
                 start_new_session=True,

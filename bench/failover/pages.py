@@ -9,18 +9,22 @@ import html
 from collections.abc import Sequence
 from pathlib import Path
 from string import Template
+from typing import TYPE_CHECKING
 
 from bench.failover.rounds import Picture
 from bench.gossip.results import machine
 from bench.report import Row, shown
 
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
 LEVELS = {
     "none": "none",
     "downing": "downing",
     "lease": "downing + lease",
-    "lease+guard": "the same, with the crash guard",
+    "lease+guard": "downing + lease, crash guard",
 }
-COLOURS = ("#2a6fbb", "#d9822b", "#3a9a5c", "#8e5bb5", "#b8433f")
+ACTS, HOLDS, TWO, MARK = "#1f5fa8", "#c3d9f2", "#c0392b", "#555555"
 HTML = Template("""<!doctype html>
 <html lang="en"><meta charset="utf-8"><title>Failover, measured</title>
 <style>
@@ -55,11 +59,14 @@ def matrix(rows: Sequence[Row], levels: Sequence[str], faults: Sequence[str]) ->
         for level in levels:
             cell = cell_of(rows, level, fault)
             gap, overlap = cell.get("unavailable_s"), cell.get("acting_overlap_s")
+            if any(row.error for row in cell.values()):
+                line.append("**refused: see its rows**")
+                continue
             if gap is None or overlap is None or gap.median is None or overlap.max is None:
                 line.append("–")
                 continue
-            two = f"**two act for {shown(overlap.max)} s**" if overlap.max > 0 else "never two"
-            line.append(f"{shown(gap.median)} s without one; {two}")
+            two = f"**two act for {overlap.max:.3g} s**" if overlap.max > 0 else "never two"
+            line.append(f"{gap.median:.3g} s without one; {two}")
         lines.append(line)
     return lines
 
@@ -88,7 +95,8 @@ def markdown(
         "",
         "![one round of each cell](failover.svg)",
         "",
-        *(f"{note}\n" for note in notes),
+        *(f"- {note}" for note in notes),
+        "",
         "| cell | metric | median | least … most | n | target | | predicted |",
         "| --- | --- | ---: | --- | ---: | ---: | --- | --- |",
     ]
@@ -124,37 +132,77 @@ def page(rows: Sequence[Row], levels: Sequence[str], faults: Sequence[str], pict
     )
 
 
-def draw(pictures: dict[tuple[str, str], Picture], file: Path) -> None:
-    """One timeline per cell: bars are times in which an instance acted, a row per node."""
+def draw(
+    rows: Sequence[Row],
+    levels: Sequence[str],
+    faults: Sequence[str],
+    pictures: dict[tuple[str, str], Picture],
+    file: Path,
+) -> None:
+    """The matrix as a picture: in each cell its figures, over the timeline of its first round."""
     import matplotlib
+    from matplotlib.figure import Figure
+    from matplotlib.patches import Patch
 
-    matplotlib.use("Agg")
-    import matplotlib.pyplot as plt
+    faults = [one for one in faults if any((level, one) in pictures for level in levels)] or faults
+    _, *texts = matrix(rows, levels, faults)
+    size = (max(7.0, 3.4 * len(levels) + 0.6), 1.45 * len(faults) + 0.9)
+    figure = Figure(figsize=size, layout="constrained")
+    grid = figure.subplots(len(faults), len(levels), squeeze=False, sharex="row")
+    for axes, (fault, *line) in zip(grid, texts, strict=True):
+        for axis, level, text in zip(axes, levels, line, strict=True):
+            if (level, fault) not in pictures:
+                axis.set_axis_off()
+                continue
+            _timeline(axis, pictures[level, fault])
+            colour = TWO if "**" in text else "black"
+            axis.set_title(text.replace("**", ""), loc="left", fontsize=9, color=colour)
+        _heading(axes[0], fault, (0, 0.5), (-52, 0), rotation=90)
+    for axis, level in zip(grid[0], levels, strict=True):
+        _heading(axis, LEVELS[level], (0.5, 1), (0, 28), rotation=0)
+    keys = {"has authority": HOLDS, "acts": ACTS, "two act at once": TWO}
+    figure.legend(
+        handles=[Patch(color=colour, label=label) for label, colour in keys.items()],
+        title="bars: the first round, in seconds since the fault; figures: all rounds",
+        loc="outside lower center", ncols=len(keys), frameon=False, fontsize=8, title_fontsize=8,
+    )  # fmt: skip
+    # Letters as text, not as outlines: a fraction of the size.
+    with matplotlib.rc_context({"svg.fonttype": "none", "svg.hashsalt": "failover"}):
+        figure.savefig(
+            file, format="svg", metadata=dict.fromkeys(("Creator", "Date", "Format", "Type"))
+        )
 
-    count = max(1, len(pictures))
-    figure, axes = plt.subplots(count, 1, figsize=(9, 1.5 * count + 0.4), squeeze=False)
-    for axis, ((level, fault), picture) in zip(axes[:, 0], pictures.items(), strict=False):
-        nodes = sorted(set(picture.node_of.values()))
-        names = list(picture.node_of)
-        for name, begin, end in picture.spans:
+
+def _heading(
+    axis: Axes, text: str, at: tuple[float, float], points: tuple[int, int], *, rotation: int
+) -> None:
+    axis.annotate(
+        text, at, points, xycoords="axes fraction", textcoords="offset points", ha="center",
+        va="center", fontsize=10, fontweight="bold", rotation=rotation,
+    )  # fmt: skip
+
+
+def _timeline(axis: Axes, picture: Picture) -> None:
+    """A row per node that had an instance, the host that the fault befell on top."""
+    nodes = list(dict.fromkeys(picture.node_of.values()))
+    twice = [
+        (name, max(begin, other_begin), min(end, other_end))
+        for name, begin, end in picture.spans
+        for other, other_begin, other_end in picture.spans
+        if other != name and max(begin, other_begin) <= min(end, other_end)
+    ]
+    for spans, colour, height in (
+        (picture.held, HOLDS, 0.8), (picture.spans, ACTS, 0.4), (twice, TWO, 0.4),
+    ):  # fmt: skip
+        for name, begin, end in spans:
             row = nodes.index(picture.node_of[name])
-            colour = COLOURS[names.index(name) % len(COLOURS)]
-            axis.broken_barh([(begin, max(end - begin, 0.05))], (row - 0.35, 0.7), color=colour)
-        for mark in picture.marks:
-            axis.axvline(mark.at_s, color="#b8433f", linewidth=1)
-            axis.annotate(
-                mark.what, (mark.at_s, len(nodes) - 0.4), fontsize=7, color="#b8433f",
-                xytext=(2, 0), textcoords="offset points",
-            )  # fmt: skip
-        axis.set_yticks(range(len(nodes)), [f"node {chr(ord('a') + n)}" for n in range(len(nodes))])
-        axis.set_ylim(-0.6, len(nodes))
-        axis.set_title(f"{fault}, level {LEVELS[level]}", loc="left", fontsize=9)
-        axis.tick_params(labelsize=7)
-        for side in ("top", "right"):
-            axis.spines[side].set_visible(False)
-    axes[-1, 0].set_xlabel("seconds since the fault; a bar: an instance acts", fontsize=8)
-    figure.tight_layout()
-    figure.savefig(
-        file, format="svg", metadata=dict.fromkeys(("Creator", "Date", "Format", "Type"))
-    )
-    plt.close(figure)
+            # The edge keeps a span of a millisecond visible.
+            axis.broken_barh([(begin, end - begin)], (row - height / 2, height), color=colour, lw=1)
+    for mark in picture.marks:
+        axis.axvline(mark.at_s, color=MARK, linewidth=0.6, linestyle=":", zorder=0)
+        axis.text(mark.at_s, -0.6, f" {mark.what}", fontsize=7, color=MARK)
+    axis.set_yticks(range(len(nodes)), ["host", *["another"] * (len(nodes) - 1)])
+    axis.set_ylim(max(2, len(nodes)) - 0.4, -1.0)
+    axis.locator_params(axis="x", nbins=5)
+    axis.tick_params(labelsize=7, left=False)
+    axis.spines[["top", "right", "left"]].set_visible(False)

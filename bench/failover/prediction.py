@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from bench.failover.rounds import LEVEL_PAUSE_TTL_S, OUTAGE_TTLS, PAUSES
+
 
 @dataclass(frozen=True, slots=True)
 class Windows:
@@ -38,6 +40,17 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
             return left_s[0], left_s[1] + w.steps_s + 0.3
         case "crash":
             return 0.0, w.steps_s + 0.45
+        case "crash-unproven":
+            # Its port refuses, which the others may notice at once.
+            return _replaced_s(level, w, (0.0, w.detection_s[1]), ttl_counts=level == "lease")
+        case "pause" | "pause-mid" | "pause-short":
+            pause_s = PAUSES[fault] * (w.ttl_s if leased else LEVEL_PAUSE_TTL_S)
+            least_s, most_s = _replaced_s(level, w, w.detection_s, ttl_counts=leased)
+            if pause_s > most_s:
+                return least_s, most_s
+            # Whether it goes on or is replaced is a race; a lease that it lost is asked for again.
+            retry_s = w.acquire_retry_interval_s if leased else 0.0
+            return min(pause_s, least_s), max(most_s, pause_s + retry_s + w.steps_s + 0.5)
         case "partition" | "one-way" if level == "none":
             return 0.0, 2 * w.steps_s  # the old one acts on
         case "partition-store" if leased:
@@ -61,9 +74,20 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
             return w.ttl_s / 6, w.ttl_s / 6 + w.steps_s + 1.5
         case "store-outage" if leased:
             # From its deadline until the store is back, and one retry.
-            outage_s = 1.5 * w.ttl_s
+            outage_s = OUTAGE_TTLS * w.ttl_s
             return (
                 outage_s - w.ttl_s,
                 outage_s - w.ttl_s / 2 + w.acquire_retry_interval_s + 0.5,
             )
     return None
+
+
+def _replaced_s(
+    level: str, w: Windows, detection_s: tuple[float, float], *, ttl_counts: bool
+) -> tuple[float, float]:
+    """From when a host falls silent without proof until another one acts."""
+    wait_s = w.hand_over_timeout_s if level == "none" else w.down_after_s
+    least_s, most_s = detection_s[0] + wait_s, detection_s[1] + wait_s
+    if ttl_counts:
+        least_s, most_s = max(least_s, w.ttl_s * 2 / 3), max(most_s, w.ttl_s)
+    return least_s, most_s + w.steps_s + 0.5

@@ -2,7 +2,7 @@
 
 Decides what each fault does, when a round is over, and which figures it leaves. What acted, when
 and under which token is what the subject itself wrote (`bench.partition.judging`). Called by
-`bench.failover.command`.
+`bench.failover.cells`.
 """
 
 from __future__ import annotations
@@ -11,20 +11,22 @@ import itertools
 import random
 import signal
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from itertools import combinations
 from pathlib import Path
 
 from bench.failover.stores import Store
 from bench.partition.cluster import Cluster
-from bench.partition.judging import Instance
+from bench.partition.judging import Handled, Instance, both_s
 from node.history import boottime_s
 
 FAULTS = (
-    "leave", "crash", "partition", "partition-store", "one-way", "pause", "pause-short",
-    "pause-mid", "store-outage", "store-cut-host", "blocked",
+    "leave", "crash", "crash-unproven", "partition", "partition-store", "one-way", "pause",
+    "pause-short", "pause-mid", "store-outage", "store-cut-host", "blocked",
 )  # fmt: skip
+SPLITS = ("partition", "partition-store", "one-way")
+WARNING = "is not proven"
+"""In the log of who takes over from a silent member at level none (S5)."""
 ACTED_S = 5.0
 """A partition lasts until the new instance has acted for so long."""
 PARTITION_MAX_S = 60.0
@@ -49,10 +51,11 @@ class Mark:
 
 @dataclass
 class Picture:
-    """One round as it is drawn: who acted when, what was done to whom; seconds since the fault."""
+    """One round as it is drawn: who held, who acted, what was done; seconds since the fault."""
 
     node_of: dict[str, str] = field(default_factory=dict)
     spans: list[tuple[str, float, float]] = field(default_factory=list)  # instance, from, to
+    held: list[tuple[str, float, float]] = field(default_factory=list)
     marks: list[Mark] = field(default_factory=list)
 
 
@@ -61,7 +64,6 @@ class Samples:
     """What the rounds of a cell measured, by metric, and why some of it is missing."""
 
     values: dict[str, list[float]] = field(default_factory=dict)
-    asked: Counter[str] = field(default_factory=Counter)
     failures: list[str] = field(default_factory=list)
     proofs: Counter[str] = field(default_factory=Counter)
     picture: Picture | None = None
@@ -102,9 +104,10 @@ class Rounds:
         self._faults: dict[str, Callable[[Instance], None]] = {
             "leave": self._leave,
             "crash": self._crash,
+            "crash-unproven": self._crash,
             "partition": self._partition,
             "partition-store": self._partition,
-            "one-way": self._one_way,
+            "one-way": self._partition,
             "pause": self._pause,
             "pause-short": self._pause,
             "pause-mid": self._pause,
@@ -116,9 +119,6 @@ class Rounds:
     def run(self) -> None:
         """One round. Raises `NotSeenError` when something did not happen."""
         cluster, samples = self._cluster, self._samples
-        waits = self._store is not None and not cluster.guarded and not self._sharded
-        for metric in metrics_of(self._fault, leased=waits, sharded=self._sharded):
-            samples.asked[metric] += 1
         old = cluster.settle()
         # The moment of a fault must not keep step with probes or renewals.
         cluster.wait_until(boottime_s() + 1.0 + self._rng.random() * min(5.0, self._ttl_s))
@@ -129,18 +129,13 @@ class Rounds:
         cluster.settle(OUTCOME_S)
         cluster.wait_until(boottime_s() + AFTER_S)
         over_s = boottime_s()
-        samples.add("unavailable_s", self._longest_silence_s(over_s))
+        cluster.look()
         steps = cluster.steps
-        for metric, in_turns_s, instants in (
-            ("acting_overlap_s", steps.overlap_s(self._begun_s), "steps"),
-            (
-                "authoritative_overlap_s",
-                steps.authoritative_overlap_s(self._begun_s),
-                "authoritative",
-            ),
-        ):
-            both_s = self._both_s(instants) if in_turns_s > 0 else 0.0
-            samples.add(metric, max(both_s, LEAST_OVERLAP_S) if in_turns_s > 0 else 0.0)
+        samples.add("unavailable_s", self._longest_silence_s(over_s))
+        in_turns = steps.overlap_s(self._begun_s) > 0
+        acted = [spans_of(one.steps_from(self._begun_s)) for one in steps.instances.values()]
+        samples.add("acting_overlap_s", max(both_s(acted), LEAST_OVERLAP_S) if in_turns else 0.0)
+        samples.add("authoritative_overlap_s", steps.authoritative_overlap_s(self._begun_s, over_s))
         samples.add("overrun_s", cluster.steps.overrun_s(self._begun_s))
         self._count_messages(over_s)
         proven = len(cluster.proven_crashes(self._begun_s))
@@ -153,27 +148,30 @@ class Rounds:
     def _leave(self, old: Instance) -> None:
         """SIGTERM of the host: it leaves in order, and is started again."""
         life = self._cluster.life_of(old)
-        self._mark(f"{life.member.name[:2]} SIGTERM")
+        self._mark("SIGTERM")
         at_s = self._cluster.signal(life, signal.SIGTERM)
-        self._await_another(old, at_s)
+        first_s = self._await_another(old, at_s)
+        self._samples.add("hand_over_s", first_s - old.steps[-1])
 
     def _crash(self, old: Instance) -> None:
         """SIGKILL of the host; it is started again when another one acts."""
         cluster = self._cluster
         life = cluster.life_of(old)
         cluster.restarts = False
-        self._mark(f"{life.member.name[:2]} SIGKILL")
-        at_s = cluster.signal(life, signal.SIGKILL)
+        self._mark("SIGKILL")
+        at_s = old.ended_at_s = cluster.signal(life, signal.SIGKILL)
         expires_at_s = None if self._store is None else self._store.expiry_s()
         first_s = self._await_another(old, at_s)
         if expires_at_s is not None and not cluster.guarded and not self._sharded:
             self._samples.add("after_expiry_s", first_s - expires_at_s)
+            self._marks.append(Mark(expires_at_s - self._begun_s, "ttl over"))
         cluster.wait("its process is gone", lambda: not life.running, OUTCOME_S)
         cluster.restarts = True
         cluster.start_one(life.host)
 
     def _partition(self, old: Instance) -> None:
-        """The host cut from all others, and from the store where that is the fault, both ways."""
+        """The host cut from all others, and from the store where that is the fault; one-way: only
+        what it says is lost."""
         cluster = self._cluster
         host = cluster.life_of(old).host
         others = [one for one in cluster.hosts if one != host]
@@ -181,36 +179,32 @@ class Rounds:
             assert self._store is not None
             assert self._store.host is not None
             others.append(self._store.host)
-        self._mark(f"h{host} cut off")
-        at_s = cluster.cut_apart([host], others)
-        self._until_acted(old, at_s)
-        for other in others:
-            cluster.network.heal(host, other)
-            cluster.network.heal(other, host)
-        self._mark("healed")
-        self._until_one_acts()
-
-    def _one_way(self, old: Instance) -> None:
-        """All that the host says is lost."""
-        cluster = self._cluster
-        host = cluster.life_of(old).host
-        others = [one for one in cluster.hosts if one != host]
-        self._mark(f"h{host} is not heard")
+        ways = [(host, other) for other in others]
+        if self._fault != "one-way":
+            ways += [(other, host) for other in others]
+        warnings = self._warnings()
+        self._mark("cut")
         at_s = boottime_s()
-        for other in others:
-            cluster.network.cut(host, other)
+        for way in ways:
+            cluster.network.cut(*way)
         self._until_acted(old, at_s)
-        for other in others:
-            cluster.network.heal(host, other)
+        if (first_s := cluster.steps.first_of_another(old, at_s)) is not None:
+            self._samples.add("takeover_s", first_s - at_s)
+        self._samples.add("not_warned", float(self._warnings() == warnings))
+        healed_s = boottime_s()
+        for way in ways:
+            cluster.network.heal(*way)
         self._mark("healed")
         self._until_one_acts()
+        *gone, _ = sorted(one.steps[-1] for one in cluster.steps.acting(at_s))
+        self._samples.add("after_heal_s", max([healed_s, *gone]) - healed_s)
 
     def _pause(self, old: Instance) -> None:
         """SIGSTOP of the host for a multiple of the ttl, SIGCONT."""
         cluster = self._cluster
         life = cluster.life_of(old)
         ttl_s = self._ttl_s if self._store is not None else LEVEL_PAUSE_TTL_S
-        self._mark(f"{life.member.name[:2]} SIGSTOP")
+        self._mark("SIGSTOP")
         at_s = cluster.signal(life, signal.SIGSTOP)
         try:
             cluster.wait_until(at_s + PAUSES[self._fault] * ttl_s)
@@ -230,13 +224,12 @@ class Rounds:
             self._mark("store away")
             at_s = boottime_s()
             cluster.wait_until(at_s + OUTAGE_TTLS * self._ttl_s)
-            stopped = not cluster.steps.acting(boottime_s() - 0.5)
+            last_s = max((one.steps[-1] for one in cluster.steps.acting(at_s)), default=at_s)
         back_s = boottime_s()
         self._mark("store back")
         if self._sharded:
             return  # how long it was silent is asked of every round
-        if not stopped:
-            self._samples.failures.append("something acted without its store")
+        self._samples.add("acts_without_store_s", last_s - at_s)
         first_s: float = cluster.wait(
             "it acts again",
             lambda: min(
@@ -252,7 +245,7 @@ class Rounds:
         assert self._store.host is not None
         cluster, store = self._cluster, self._store.host
         host = cluster.life_of(old).host
-        self._mark(f"h{host} without store")
+        self._mark("cut")
         at_s = cluster.cut_apart([host], [store])
         self._until_acted(old, at_s)
         first_s = cluster.steps.first_of_another(old, at_s)
@@ -275,6 +268,9 @@ class Rounds:
 
     def _mark(self, what: str) -> None:
         self._marks.append(Mark(boottime_s() - self._begun_s, what))
+
+    def _warnings(self) -> int:
+        return sum(life.member.log().count(WARNING) for life in self._cluster.lives)
 
     def _await_another(self, old: Instance, at_s: float) -> float:
         found: float = self._cluster.wait(
@@ -316,44 +312,27 @@ class Rounds:
         return max(later - earlier for earlier, later in itertools.pairwise(edges))
 
     def _count_messages(self, over_s: float) -> None:
-        """What was sent in the round and had time to arrive; each of it is counted once."""
-        sent = set()
-        for line in self._sent.read_text().splitlines():
-            at_s, number = line.split(" ")
-            if self._begun_s <= float(at_s) <= over_s - AFTER_S / 2:
-                sent.add(int(number))
-        handled: Counter[int] = Counter()
-        fenced_off, highest = 0, -1
-        for one in self._cluster.steps.handled:
-            if one.token is not None:
-                fenced_off += one.token < highest and one.at_s >= self._begun_s
-                highest = max(highest, one.token)
-            if one.number in sent:
-                handled[one.number] += 1
-        once = sum(count == 1 for count in handled.values())
-        twice = sum(count > 1 for count in handled.values())
-        lost = len(sent) - once - twice
-        unknown = [n for n in handled if n not in sent]
-        if unknown or lost < 0:
-            self._samples.failures.append(f"the counts do not add up: {len(unknown)} unknown")
-        for metric, value in (
-            ("sent", len(sent)), ("handled_once", once), ("handled_twice", twice), ("lost", lost),
-            ("fenced_off", fenced_off),
-        ):  # fmt: skip
+        """What was sent in the round and had time to arrive."""
+        handled = self._cluster.steps.handled
+        # What waits in the mailbox behind the coroutine is not lost: a later order must be through.
+        earlier = {number for _, number in self._read_sent()}
+        self._cluster.wait(
+            "a new order is handled",
+            lambda: handled and handled[-1].number not in earlier,
+            OUTCOME_S,
+        )
+        sent = self._read_sent()
+        try:
+            counts = count_messages(sent, handled, self._begun_s, over_s - AFTER_S / 2)
+        except ValueError as error:
+            self._samples.failures.append(f"the counts do not add up: {error}")
+            return
+        for metric, value in counts.items():
             self._samples.add(metric, float(value))
 
-    def _both_s(self, instants: str) -> float:
-        """For how long two acted, pauses of either left out."""
-        spans = [
-            spans_of([at_s for at_s in getattr(one, instants) if at_s >= self._begun_s])
-            for one in self._cluster.steps.instances.values()
-        ]
-        return sum(
-            max(0.0, min(end, other_end) - max(begin, other_begin))
-            for one, other in combinations(spans, 2)
-            for begin, end in one
-            for other_begin, other_end in other
-        )
+    def _read_sent(self) -> list[tuple[float, int]]:
+        *lines, _half_written = self._sent.read_text().split("\n")
+        return [(float(at_s), int(number)) for at_s, number in map(str.split, lines)]
 
     def _draw(self, over_s: float) -> Picture:
         picture = Picture(marks=list(self._marks))
@@ -366,7 +345,42 @@ class Rounds:
                 (one.name, begin - self._begun_s, end - self._begun_s)
                 for begin, end in spans_of(steps)
             ]
+            picture.held += [
+                (one.name, begin - self._begun_s, end - self._begun_s)
+                for begin, end in one.held_within(steps[0], over_s)
+            ]
         return picture
+
+
+def count_messages(
+    sent: Sequence[tuple[float, int]], handled: Sequence[Handled], since_s: float, until_s: float
+) -> dict[str, int]:
+    """What became of the orders (instant, number) sent between these instants, by metric.
+
+    Raises ValueError where what the customers wrote and what the subject wrote cannot both be true.
+    """
+    sent_at_s = {number: at_s for at_s, number in sent}
+    if len(sent_at_s) != len(sent):
+        raise ValueError("two orders have one number")
+    times = {number: 0 for at_s, number in sent if since_s <= at_s <= until_s}
+    if not times:
+        raise ValueError("nothing was sent")
+    fenced_off, highest = 0, -1
+    for one in handled:
+        if one.number not in sent_at_s or one.at_s < sent_at_s[one.number]:
+            raise ValueError(f"order {one.number} was handled and had not been sent")
+        if one.token is not None:
+            fenced_off += one.token < highest and one.at_s >= since_s
+            highest = max(highest, one.token)
+        if one.number in times:
+            times[one.number] += 1
+    return {
+        "sent": len(times),
+        "handled_once": sum(count == 1 for count in times.values()),
+        "handled_twice": sum(count > 1 for count in times.values()),
+        "lost": sum(count == 0 for count in times.values()),
+        "fenced_off": fenced_off,
+    }
 
 
 def spans_of(steps: list[float]) -> list[tuple[float, float]]:
@@ -380,13 +394,23 @@ def spans_of(steps: list[float]) -> list[tuple[float, float]]:
     return spans
 
 
-def metrics_of(fault: str, *, leased: bool, sharded: bool = False) -> list[str]:
-    """What a round of this fault measures; `leased`: a crash costs what is left of a ttl."""
+def metrics_of(level: str, fault: str, *, sharded: bool = False) -> list[str]:
+    """What each round of this cell must have measured."""
     metrics = [
         "unavailable_s", "acting_overlap_s", "authoritative_overlap_s", "overrun_s", "sent",
         "handled_once", "handled_twice", "lost", "fenced_off",
     ]  # fmt: skip
-    if fault == "crash" and leased:
+    if level == "none":
+        metrics.remove("overrun_s")  # of a step that outlives its instance: there none is stopped
+    if fault == "leave":
+        metrics.append("hand_over_s")
+    if fault in SPLITS:
+        metrics.append("takeover_s")
+    if fault in SPLITS and level == "none":
+        metrics += ["after_heal_s", "not_warned"]
+    if fault == "store-outage" and not sharded:
+        metrics.append("acts_without_store_s")
+    if fault == "crash" and level == "lease" and not sharded:
         metrics.append("after_expiry_s")
     if fault in PAUSES:
         metrics.append("steps_after_pause")

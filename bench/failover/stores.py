@@ -1,7 +1,7 @@
 """The stores of the leases of a failover bench: how each is started, taken away and looked into.
 
 Decides nothing about rounds. A store that members reach over the network runs on a host of its own
-where there are hosts. Called by `bench.failover.command` and `bench.failover.rounds`.
+where there are hosts. Called by `bench.failover.cells` and `bench.failover.rounds`.
 """
 
 from __future__ import annotations
@@ -14,18 +14,16 @@ import sqlite3
 import threading
 import time
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
 from typing import Protocol, Self
 
 from bench.etcd import EtcdServer
 from bench.gossip.namespaces import Hosts
-from bench.ports import free_ports
 from node.history import boottime_s
 
 LOOK_S = 0.02
-CLIENT_PORT, PEER_PORT = 2379, 2380
 
 
 class Store(Protocol):
@@ -69,20 +67,18 @@ class SqliteFile:
 
 
 class EtcdOfOne:
-    """A real etcd on loopback, or on the last of `hosts`; a context manager.
+    """A real etcd as `host` of the network: in that one of `hosts`, without them on loopback. A
+    context manager. `ports`: for clients and for peers.
 
     Nothing in its records says when they were written, so it is looked at all the time.
     """
 
-    def __init__(self, folder: Path, hosts: Hosts | None) -> None:
+    def __init__(self, folder: Path, hosts: Hosts | None, host: int, ports: Sequence[int]) -> None:
         self._hosts = hosts
-        self.host = None if hosts is None else len(hosts.addresses) - 1
-        address, (client, peer) = "127.0.0.1", free_ports(2)
-        prefix: tuple[str, ...] = ()
-        if hosts is not None:
-            assert self.host is not None
-            address, client, peer = hosts.addresses[self.host], CLIENT_PORT, PEER_PORT
-            prefix = hosts.prefix(self.host)
+        self.host: int | None = host
+        client, peer = ports
+        address = "127.0.0.1" if hosts is None else hosts.addresses[host]
+        prefix = () if hosts is None else hosts.prefix(host)
         self.server = EtcdServer(folder, "e0", client, peer, address=address, prefix=prefix)
         self.url = f"etcd://{address}:{client}"
         self._seen: tuple[str, float, dict[str, object]] | None = None  # version, at, record

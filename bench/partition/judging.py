@@ -8,7 +8,9 @@ instant is CLOCK_BOOTTIME as the acting process wrote it. Pure: text in, figures
 from __future__ import annotations
 
 import bisect
+import math
 from dataclasses import dataclass, field
+from itertools import combinations
 from pathlib import Path
 
 from bench.partition.subject import DONE, STOP
@@ -26,20 +28,37 @@ class Handled:
 
 @dataclass(eq=False)
 class Instance:
-    """One life of the subject. `steps` are instants at which it began one, `authoritative` those
-    at which it said to have authority, `done` at which one ended; all in order. `token` is that of
-    its lease, None without one."""
+    """One life of the subject. `steps` are instants at which it began one, `done` at which one
+    ended, `held` from when to when it said to have authority; all in order. `token` is that of its
+    lease, None without one. `ended_at_s`: when it stopped or was killed."""
 
     name: str
     node: str
     steps: list[float] = field(default_factory=list)
-    authoritative: list[float] = field(default_factory=list)
     done: list[float] = field(default_factory=list)
     token: int | None = None
+    held: list[tuple[float, float]] = field(default_factory=list)
+    ended_at_s: float = math.inf
+
+    def held_within(self, since_s: float, until_s: float) -> list[tuple[float, float]]:
+        """From when to when between these instants it lived and had authority."""
+        until_s = min(until_s, self.ended_at_s)
+        spans = [(max(begin, since_s), min(end, until_s)) for begin, end in self.held]
+        return [(begin, end) for begin, end in spans if begin < end]
 
     def steps_from(self, at_s: float) -> list[float]:
         """The steps begun at this instant or later."""
         return self.steps[bisect.bisect_left(self.steps, at_s) :]
+
+
+def both_s(spans: list[list[tuple[float, float]]]) -> float:
+    """For how long two of these, each a list of (from, to), coincide."""
+    return sum(
+        max(0.0, min(end, other_end) - max(begin, other_begin))
+        for one, other in combinations(spans, 2)
+        for begin, end in one
+        for other_begin, other_end in other
+    )
 
 
 class StepsFile:
@@ -61,19 +80,23 @@ class StepsFile:
         whole = data[: data.rfind(b"\n") + 1]
         self._read_bytes += len(whole)
         for line in whole.decode().splitlines():
-            at_s, node, name, kind, held, token, work = line.split(" ")
+            stamp, node, name, kind, held_s, token, work = line.split(" ")
+            at_s = float(stamp)
             instance = self.instances.setdefault(name, Instance(name, node))
             if kind == DONE:
-                instance.done.append(float(at_s))
+                instance.done.append(at_s)
                 continue
             if kind == STOP:
+                instance.ended_at_s = at_s
                 continue
-            instance.steps.append(float(at_s))
-            if held == "1":
-                instance.authoritative.append(float(at_s))
+            instance.steps.append(at_s)
+            if float(held_s) > 0:
+                held = instance.held
+                begin = held.pop()[0] if held and at_s <= held[-1][1] else at_s
+                held.append((begin, at_s + float(held_s)))
             instance.token = instance.token if token == "-" else int(token)
             if work != "-":
-                self.handled.append(Handled(float(at_s), name, int(work), instance.token))
+                self.handled.append(Handled(at_s, name, int(work), instance.token))
 
     def acting(self, since_s: float) -> list[Instance]:
         """Those that began a step at this instant or later, the newest first."""
@@ -96,11 +119,9 @@ class StepsFile:
         to the last of the older. 0 when the older had begun its last step before."""
         return self._latest_after_younger(since_s, [(one, one.steps) for one in self._alive()])
 
-    def authoritative_overlap_s(self, since_s: float) -> float:
-        """As `overlap_s`, of the steps alone at which an instance said to have authority."""
-        return self._latest_after_younger(
-            since_s, [(one, one.authoritative) for one in self._alive()]
-        )
+    def authoritative_overlap_s(self, since_s: float, until_s: float) -> float:
+        """For how long two living instances had authority at once, whether they used it or not."""
+        return both_s([one.held_within(since_s, until_s) for one in self.instances.values()])
 
     def overrun_s(self, since_s: float) -> float:
         """For how long at most a step that an older instance had begun ran on while a younger one

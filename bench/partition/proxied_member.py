@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from node import addresses, cli, zmq_links
+from node import addresses, cli, processes, zmq_links
 
 
 def _go_by(ways: dict[int, str]) -> None:
@@ -38,6 +38,9 @@ def _go_by(ways: dict[int, str]) -> None:
 
     vars(zmq_links)["endpoint"] = endpoint
     vars(cli)["loop_factory"] = loop_factory
+    # With --processes it is the children that dial.
+    child = (sys.executable, "-m", "bench.partition.proxied_member", json.dumps(ways))
+    vars(processes)["MEMBER_COMMAND"] = child
 
 
 if __name__ == "__main__":

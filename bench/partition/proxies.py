@@ -2,7 +2,7 @@
 
 Decides what passes between two hosts, and when. A proxy takes and acknowledges the bytes that it
 holds back, so that both kernels see a healthy connection: a milder cut than lost packets. Needs the
-loopback addresses 127.0.1.*, as Linux has. Called by `bench.partition.command` where namespaces
+loopback addresses 127.0.1.*, as Linux has. Called by the benches of faults where namespaces
 cannot be made, and by `tests/processes`.
 """
 

@@ -65,8 +65,9 @@ class Tick:
 
 
 class Steps:
-    """Writes lines `at_s node instance kind held token work`; the node is an address, the instance
-    unique, `held` 1 while it has authority, `work` the number of an order; `-` for none."""
+    """Writes lines `at_s node instance kind held_s token work`; the node is an address, the
+    instance unique, `held_s` how long its authority lasts from then (0: it has none), `work` the
+    number of an order; `-` for none."""
 
     def __init__(self, node: str, authority: Authority) -> None:
         self._authority = authority
@@ -76,9 +77,10 @@ class Steps:
 
     def write(self, kind: str, work: int | str = "-") -> None:
         """One line, stamped now."""
-        held, token = int(self._authority.held), self._authority.token
-        about = f"{kind} {held} {'-' if token is None else token} {work}"
-        os.write(self._file, f"{boottime_s():.6f} {self._about} {about}\n".encode())
+        at_s = boottime_s()  # first: a pause between the two must not lengthen its authority
+        held_s, token = self._authority.remaining_s(), self._authority.token
+        about = f"{kind} {held_s:.6f} {'-' if token is None else token} {work}"
+        os.write(self._file, f"{at_s:.6f} {self._about} {about}\n".encode())
 
     def close(self) -> None:
         """Close the file."""

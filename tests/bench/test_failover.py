@@ -8,12 +8,19 @@ from pathlib import Path
 import pytest
 
 from bench.failover import beside
+from bench.failover.cells import Cell
 from bench.failover.command import LEVELS, rows_of, target_of
 from bench.failover.pages import matrix
 from bench.failover.prediction import Windows, unavailable_s
-from bench.failover.rounds import FAULTS, Samples, metrics_of, spans_of
+from bench.failover.rounds import FAULTS, Samples, count_messages, metrics_of, spans_of
 from bench.messaging.environments import PEERS
-from bench.partition.judging import StepsFile
+from bench.partition.judging import Handled, StepsFile
+
+
+def measured(level: str, fault: str, **values: list[float]) -> tuple[Cell, Samples]:
+    """A cell of two rounds; what is not given was 0 in both."""
+    cell = Cell(level, fault, 2, 3, 15.0, "sqlite", "proxies", sharded=False, seed=1)
+    return cell, Samples({metric: [0.0, 0.0] for metric in metrics_of(level, fault)} | values)
 
 
 @pytest.mark.parametrize(
@@ -33,18 +40,62 @@ def test_steps_are_read_with_token_authority_and_order(tmp_path: Path) -> None:
     """Two instances: the older one acts on without authority after the younger has begun."""
     file = tmp_path / "steps"
     file.write_text(
-        "1.0 n1 a start 1 5 -\n1.1 n1 a work 1 5 71\n1.2 n1 a done 1 5 -\n"
+        "1.0 n1 a start 0.5 5 -\n1.1 n1 a work 0.4 5 71\n1.2 n1 a done 0.3 5 -\n"
         "2.0 n2 b start 1 9 -\n2.1 n1 a work 0 - 72\n2.2 n2 b work 1 9 72\n2.3 n1 a stop 0 - -\n"
     )
     steps = StepsFile(file)
     steps.read()
     assert steps.overlap_s(0.0) == pytest.approx(0.1)
-    assert steps.authoritative_overlap_s(0.0) == 0.0
+    assert steps.authoritative_overlap_s(0.0, 9.0) == 0.0
     assert [(one.instance, one.number, one.token) for one in steps.handled] == [
         ("a", 71, 5),
         ("a", 72, 5),
         ("b", 72, 9),
     ]
+
+
+@pytest.mark.parametrize(
+    ("older", "overlap_s"),
+    [
+        (["1.0 start 0.9"], 0.0),
+        (["1.0 start 1.5"], 0.5),
+        (["1.0 start 0.9", "1.5 tick 0.9"], 0.4),
+        (["1.0 start 0.5", "3.0 tick 0.5"], 0.5),
+        (["1.0 start inf"], 7.0),
+        (["1.0 start inf", "1.9 stop inf"], 0.0),
+    ],
+)
+def test_authority_overlaps_though_one_of_the_two_stands_still(
+    older: list[str], overlap_s: float, tmp_path: Path
+) -> None:
+    """S7: a takeover that comes too soon shows, also where the old one makes no use of it."""
+    lines = [line.replace(" ", " n1 a ", 1) for line in older] + ["2.0 n2 b start inf"]
+    (tmp_path / "steps").write_text("".join(f"{line} - -\n" for line in lines))
+    steps = StepsFile(tmp_path / "steps")
+    steps.read()
+    assert steps.authoritative_overlap_s(0.0, 9.0) == pytest.approx(overlap_s)
+
+
+def test_each_order_of_a_round_is_counted_once() -> None:
+    sent = [(0.5, 70), (1.0, 71), (1.1, 72), (1.2, 73), (9.5, 74)]
+    handled = [Handled(2.0, "a", 71, 5), Handled(2.1, "b", 72, 9), Handled(2.2, "a", 72, 5)]
+    assert count_messages(sent, handled, 1.0, 9.0) == {
+        "sent": 3, "handled_once": 1, "handled_twice": 1, "lost": 1, "fenced_off": 1,
+    }  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("sent", "words"),
+    [
+        ([(1.0, 70)], "had not been sent"),
+        ([(3.0, 71)], "had not been sent"),
+        ([(1.0, 71), (1.1, 71)], "one number"),
+        ([(0.5, 71)], "nothing was sent"),
+    ],
+)
+def test_counts_that_cannot_be_true_are_refused(sent: list[tuple[float, int]], words: str) -> None:
+    with pytest.raises(ValueError, match=words):
+        count_messages(sent, [Handled(2.0, "a", 71, None)], 1.0, 9.0)
 
 
 def test_the_arithmetic_of_the_levels() -> None:
@@ -56,28 +107,30 @@ def test_the_arithmetic_of_the_levels() -> None:
     assert unavailable_s("lease", "partition", w) == pytest.approx((10.0, 15.65))
     assert unavailable_s("lease", "partition-store", w) == pytest.approx((7.5, 13.15))
     assert unavailable_s("lease", "store-cut-host", w) == pytest.approx((2.5, 4.15))
-    assert unavailable_s("none", "pause", w) is None
+    assert unavailable_s("none", "pause", w) == pytest.approx((12.0, 14.15))
+    assert unavailable_s("downing", "pause", w) == pytest.approx((7.0, 9.15))
+    assert unavailable_s("lease", "pause-short", w) == pytest.approx((7.5, 15.65))
+    assert unavailable_s("lease+guard", "crash-unproven", w) == pytest.approx((5.0, 9.15))
+    assert unavailable_s("none", "blocked", w) is None
 
 
 def test_each_cell_has_its_targets_and_a_line_in_the_matrix() -> None:
     for level in LEVELS:
         for fault in FAULTS:
-            for metric in metrics_of(fault, leased="lease" in level):
-                target_of(metric, level, fault)
+            rows = rows_of(*measured(level, fault))
+            assert matrix(rows, [level], [fault])[1] == [fault, "0 s without one; never two"]
+    assert target_of("unavailable_s", "downing", "leave") == 0.02
+    assert target_of("unavailable_s", "lease", "leave") == 0.06
     assert target_of("acting_overlap_s", "none", "partition") is None, "shown, not hidden"
     assert target_of("acting_overlap_s", "lease", "partition") == 0.0
 
 
 def test_two_that_act_at_once_are_said_in_bold_and_judged_by_the_worst_round() -> None:
-    samples = Samples()
-    for metric, values in (("unavailable_s", [1.0, 2.0]), ("acting_overlap_s", [0.0, 3.0])):
-        samples.asked[metric] = 2
-        samples.values[metric] = values
-    rows = rows_of(samples, "downing", "crash", 15.0)
-    assert {row.metric: row.met for row in rows} == {
-        "unavailable_s": False,
-        "acting_overlap_s": False,
-    }
+    rows = rows_of(
+        *measured("downing", "crash", unavailable_s=[0.5, 2.5], acting_overlap_s=[0.0, 3.0])
+    )
+    assert [row.metric for row in rows if row.met is False] == ["unavailable_s", "acting_overlap_s"]
+    assert rows[0].note.endswith("predicted 0 to 0.6 s, 1 of 2 within")
     assert matrix(rows, ["none", "downing"], ["crash"])[1] == [
         "crash",
         "–",
@@ -85,13 +138,19 @@ def test_two_that_act_at_once_are_said_in_bold_and_judged_by_the_worst_round() -
     ]
 
 
-def test_a_count_that_does_not_add_up_is_an_error() -> None:
-    samples = Samples()
-    samples.asked["sent"] = 2
-    samples.values["sent"] = [5.0]
-    samples.failures.append("not seen within 150 s")
-    (row,) = rows_of(samples, "none", "crash", 15.0)
-    assert row.error == "1 of 2 samples: not seen within 150 s"
+def test_one_round_that_acts_beyond_its_deadline_is_a_miss() -> None:
+    """S10."""
+    rows = rows_of(*measured("lease", "store-outage", acts_without_store_s=[8.0, 13.0]))
+    assert [row.metric for row in rows if row.met is False] == ["acts_without_store_s"]
+
+
+@pytest.mark.parametrize("has_samples", [True, False])
+def test_a_failure_refuses_the_cell(has_samples: bool) -> None:
+    """Be every sample there, or none because no cluster ever formed."""
+    cell, samples = measured("none", "crash")
+    rows = rows_of(cell, Samples(samples.values if has_samples else {}, failures=["not seen"]))
+    assert {row.error for row in rows} == {f"{2 * has_samples} of 2 samples: not seen"}
+    assert "refused" in matrix(rows, ["none"], ["crash"])[1][1]
 
 
 def test_each_peer_has_an_adapter_and_an_environment() -> None:

@@ -84,6 +84,20 @@ def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
     assert "failover.svg" in (out / "failover.html").read_text()
 
 
+def test_failover_cuts_by_proxies_where_there_is_no_root(tmp_path: Path) -> None:
+    """S4, S5, S7, S15: two act at level none, with a warning; never under a lease and its guard."""
+    result, log = tmp_path / "failover.json", tmp_path / "log"
+    command = [sys.executable, "-m", "bench", "failover", "--quick", "--network", "proxies"]
+    command += ["--levels", "none,lease+guard", "--faults", "partition", "--json", str(result)]
+    assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
+    rows = json.loads(result.read_text())["rows"]
+    worst = {(row["level"], row["metric"]): row["max"] for row in rows}
+    assert worst["none", "not_warned"] == 0
+    for metric in ("acting_overlap_s", "authoritative_overlap_s"):
+        assert worst["none", metric] > 0
+        assert worst["lease+guard", metric] == 0
+
+
 SHARDING_ZERO = {
     "rolling_restart_lost",
     "rolling_restart_handled_twice",
