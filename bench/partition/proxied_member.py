@@ -11,38 +11,56 @@ import json
 import socket
 import sys
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from node import addresses, cli, processes, zmq_links
+from node.zmq_transport import ZmqTransport
 
 
-def _go_by(ways: dict[int, str]) -> None:
-    """Bare dials and those of ZeroMQ go by these ways from now on."""
+def go_by(
+    ways: dict[int, str], make_loop: Callable[[], asyncio.AbstractEventLoop]
+) -> asyncio.AbstractEventLoop:
+    """A loop whose dials (those to a store) go by these ways, as the transport's do from now."""
 
     def endpoint(number: str, port: int) -> str:
         return addresses.endpoint(ways.get(port, number), port)
 
-    usual = cli.loop_factory
+    transport: Any = ZmqTransport
+    connect = transport._connect
 
-    def loop_factory(name: str) -> Callable[[], asyncio.AbstractEventLoop]:
-        one = usual(name)()
-        kind: type[Any] = type(one)
-        one.close()
+    # Past the proxy a host that is cut off would greet, and be given the time of a busy one.
+    async def bare_dial(self: ZmqTransport, sock: socket.socket, number: str, port: int) -> None:
+        await connect(self, sock, ways.get(port, number), port)
 
-        class Loop(kind):  # type: ignore[misc]
-            async def sock_connect(self, sock: socket.socket, address: tuple[str, int]) -> None:
-                number, port = address
-                await super().sock_connect(sock, (ways.get(port, number), port))
+    usual = make_loop()
+    kind: type[Any] = type(usual)
+    usual.close()
 
-        return Loop
+    class Loop(kind):  # type: ignore[misc]
+        async def sock_connect(self, sock: socket.socket, address: tuple[str, int]) -> None:
+            number, port = address
+            await super().sock_connect(sock, (ways.get(port, number), port))
 
     vars(zmq_links)["endpoint"] = endpoint
-    vars(cli)["loop_factory"] = loop_factory
+    transport._connect = bare_dial
+    return Loop()
+
+
+def main(ways: str, *flags: str) -> int:
+    """Run the member; its exit code."""
+    by_port = {int(port): number for port, number in json.loads(ways).items()}
+    usual = cli.loop_factory
+    vars(cli)["loop_factory"] = lambda name: partial(go_by, by_port, usual(name))
     # With --processes it is the children that dial.
-    child = (sys.executable, "-m", "bench.partition.proxied_member", json.dumps(ways))
-    vars(processes)["MEMBER_COMMAND"] = child
+    vars(processes)["MEMBER_COMMAND"] = (
+        sys.executable,
+        "-m",
+        "bench.partition.proxied_member",
+        ways,
+    )
+    return cli.main(flags)
 
 
 if __name__ == "__main__":
-    _go_by({int(port): number for port, number in json.loads(sys.argv[1]).items()})
-    sys.exit(cli.main(sys.argv[2:]))
+    sys.exit(main(*sys.argv[1:]))
