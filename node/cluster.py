@@ -92,6 +92,7 @@ class SingletonHost:
         self.events = runtime.events
         runtime.events.subscribe(ActorFailed, self._failed)
         self.failures: dict[str, tuple[int, str]] = {}  # of the present instance, until it starts
+        self._drains = True
         self._ordered: set[tuple[str, int]] = set()
         self._refs: dict[tuple[str, int], ActorRef[Any]] = {}
 
@@ -130,7 +131,14 @@ class SingletonHost:
         if effect.unguarded:
             self.leases.unguard(effect.type_name)
         reason = StopReason(_STOP_CAUSES[effect.cause], effect.reason)
-        self._runtime.stop(ref, reason, at_once=effect.at_once)
+        self._runtime.stop(ref, reason, drain=self._drains, at_once=effect.at_once)
+
+    def hurry(self) -> None:
+        """The node's leave runs out of time: who is to stop, now or later, does so after the
+        message it is at, and the rest of its mailbox goes to the next instance."""
+        self._drains = False
+        for key in sorted(self._ordered):
+            self._runtime.stop(self._refs[key], drain=False)
 
     def route(self, effect: RouteSingleton) -> None:
         """Tell the proxy where messages go."""
@@ -341,7 +349,7 @@ class Singletons:
 
         It stops where it is, having handled what it has, and messages wait meanwhile. It does not
         come back by itself. Raises `LookupError`, saying who could, when there is no such member
-        that may host it, and `TimeoutError`, saying in words what it waits for.
+        that may host it, or it goes away meanwhile; and `TimeoutError`, saying what it waits for.
         """
         machine = self._core.singletons.get(type_name)
         if machine is None:
@@ -360,8 +368,15 @@ class Singletons:
         moved: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
         def shown(fact: SingletonStateChanged) -> None:
-            if fact.type_name == type_name and fact.host == target and not moved.done():
+            if fact.type_name != type_name or fact.host is None or moved.done():
+                return
+            if fact.host == target:
                 moved.set_result(None)
+            elif target not in (machine.host, *machine.movable()):
+                why = f"that member may not host it any more, so {fact.host.address} does"
+                moved.set_exception(
+                    LookupError(f"{type_name} is not moved to {target.address}: {why}")
+                )
 
         unsubscribe = self._host.events.subscribe(SingletonStateChanged, shown)
         self._host.feed(MoveRequested(type_name, target))

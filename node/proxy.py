@@ -66,6 +66,7 @@ class SingletonProxies:
         self._proxies: dict[str, SingletonProxy] = {}
         runtime.path_handlers[PREFIX] = self.deliver
         runtime.return_handlers[PREFIX] = self.take_back
+        runtime.path_refs[PREFIX] = self._ref_at
         runtime.own_messages.add(DrainMark)
 
     def get(self, type_name: str, *, buffer_size: int | None = None) -> SingletonProxy:
@@ -80,6 +81,10 @@ class SingletonProxies:
     def find(self, type_name: str) -> SingletonProxy | None:
         """The proxy of a type, if there is one here."""
         return self._proxies.get(type_name)
+
+    def _ref_at(self, path: str) -> ActorRef[Any] | None:
+        proxy = self._proxies.get(path[len(PREFIX) :])
+        return None if proxy is None else proxy.ref
 
     def route(self, effect: RouteSingleton) -> None:
         """Perform `RouteSingleton`; ignored for a type that has no proxy here."""
@@ -101,9 +106,9 @@ class SingletonProxies:
         return sum(proxy.forwarded_count for proxy in self._proxies.values())
 
     @property
-    def has_rest(self) -> bool:
-        """Something is held here although its host is known: it goes there a moment later."""
-        return any(each.held_count and each.host is not None for each in self._proxies.values())
+    def held_types(self) -> set[str]:
+        """The singletons for which something is held here."""
+        return {name for name, proxy in self._proxies.items() if proxy.held_count}
 
     def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
         """A message that could not be sent to `node`."""

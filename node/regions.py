@@ -36,7 +36,6 @@ from node.events import Why
 from node.mailbox import Delivery
 from node.messages import Ask, message
 from node.remembering import Remembering
-from node.runtime import ENTITIES
 from node.schema import answer_schema
 from node.settings import is_unicode
 from node.supervision import PASSIVATED, StopCause, StopReason, Supervision
@@ -48,7 +47,7 @@ if TYPE_CHECKING:
     from node.remembered import EntityStore
     from node.runtime import Runtime
 
-PREFIX = ENTITIES
+PREFIX = "/sharding/"
 ID_MAX = 256
 HOPS_MAX = 4
 RETRY_S = 0.5

@@ -18,7 +18,7 @@ import random
 import re
 import weakref
 from collections import deque
-from collections.abc import Callable, Coroutine, Iterable
+from collections.abc import Awaitable, Callable, Coroutine, Iterable
 from threading import get_ident
 from typing import Any, NoReturn, cast, get_args
 
@@ -67,7 +67,6 @@ KILL_S = 1.0  # what a shutdown still waits for actors that it had to kill
 PUMP_S = 0.001  # how long actors may run before the loop's other work has its turn
 BLOCKED_AFTER_S = 0.1
 NOWHERE = NodeId("local", 0, 0)
-ENTITIES = "/sharding/"  # what of this runtime's paths are sharded entities
 
 PathHandler = Callable[[NodeId | None, Delivery], None]
 
@@ -118,7 +117,6 @@ class Runtime:
         "counters",
         "entity_at",
         "entity_of",
-        "entity_ref",
         "events",
         "gate",
         "is_idle",
@@ -126,6 +124,7 @@ class Runtime:
         "loop",
         "own_messages",
         "path_handlers",
+        "path_refs",
         "remote",
         "return_handlers",
         "rng",
@@ -166,7 +165,8 @@ class Runtime:
         # The entity at a path that is here and takes messages as a cell does: as `entity_of`.
         self.entity_at: Callable[[str], Any] = lambda path: None
         # The ref of a sharded entity, wherever it is; set by `node.sharding`.
-        self.entity_ref: Callable[[str], ActorRef[Any] | None] = lambda path: None
+        # By prefix, as `path_handlers`: this node's own way to what the cluster has once.
+        self.path_refs: dict[str, Callable[[str], ActorRef[Any] | None]] = {}
         # Who did not answer an ask to a path, and why; set by `node.system`.
         self.silence: Callable[[LocalAsk, str], tuple[str, str] | None] = lambda ask, path: None
         self.self_id = self_id
@@ -210,8 +210,8 @@ class Runtime:
 
     def ref_at(self, node: NodeId | None, path: str, uid: int = 0) -> ActorRef[Any]:
         """A ref to (node, path); None is this node, uid 0 whoever is there. Asks nobody."""
-        if not uid and path.startswith(ENTITIES):
-            found = self.entity_ref(path)
+        if not uid and (own_ref := self.path_refs.get(path[: path.find("/", 1) + 1])):
+            found = own_ref(path)
             if found is not None:
                 return found  # wherever it is now, whichever node says so
         if node is not None and self._is_here(node):
@@ -781,13 +781,16 @@ class Runtime:
 
     # The end
 
-    async def shutdown(self, timeout_s: float = 10.0) -> bool:
+    async def shutdown(
+        self, timeout_s: float = 10.0, *, then: Callable[[], Awaitable[None]] | None = None
+    ) -> bool:
         """Stop all actors, those under /user before the others, children before parents.
 
         What reached a mailbox is still handled, within `timeout_s` for everything; then what is
         left is cancelled and becomes dead letters, and what takes no notice is abandoned. When it
         returns, no actor acts any more; True when all had ended in time, else the log names those
-        that had not. A second call does the same.
+        that had not. A second call does the same. `then` is awaited when they have ended, while
+        what they said can still be sent.
         """
         self._is_closing = True
         reason = StopReason(StopCause.SHUTDOWN)
@@ -808,6 +811,8 @@ class Runtime:
         if left:
             await self._ends(left, self.loop.time() + min(timeout_s, KILL_S))
         self.abandon_all()
+        if then is not None:
+            await then()
         self.remote.close()
         self._limiter.close()
         return not left

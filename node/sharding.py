@@ -16,7 +16,7 @@ from node.core import COORDINATOR_PREFIX, NodeCore
 from node.entity_ref import EntityRef
 from node.errors import MessageError, SettingsError
 from node.messages import Ask, entity_field
-from node.regions import Kind, Region, Regions, escaped
+from node.regions import PREFIX, Kind, Region, Regions, escaped
 from node.supervision import Escalate, Restart, Resume, Stop, Supervision
 from sharding.coordinator import Phase
 from sharding.events import EvacuateRequested, RebalanceRequested, RegionRequested
@@ -92,7 +92,7 @@ class Sharding:
         self._settings = settings
         self._core = core
         self._clock = clock
-        runtime.entity_ref = self._ref_at
+        runtime.path_refs[PREFIX] = self._ref_at
         self._started: dict[str, dict[str, object]] = {}
         self._stores: dict[str, EntityStore] = {}
 

@@ -136,6 +136,7 @@ class ActorSystem:
         self._core: NodeCore | None = None
         self._daemon: Daemon | None = None
         self._transport: Transport | None = None
+        self._singleton_host: SingletonHost | None = None
         self._proxies: SingletonProxies | None = None
         self._regions: Regions | None = None
         self._history: History | None = None
@@ -282,7 +283,7 @@ class ActorSystem:
         proxies = self._proxies = SingletonProxies(runtime)
         singleton_leases = SingletonLeases(runtime)
         self._singleton_tokens = singleton_leases.tokens
-        host = SingletonHost(runtime, proxies, singleton_leases)
+        host = self._singleton_host = SingletonHost(runtime, proxies, singleton_leases)
         regions = self._regions = Regions(runtime)
         core.may_act = singleton_leases.may_act
         core.token_of = lambda singleton: singleton_leases.tokens.get(singleton, 0)
@@ -581,12 +582,16 @@ class ActorSystem:
         end = exit_ or Exit(0, "left")
         cut = Exit(NOT_STOPPED_EXIT, "the ordered shutdown was cut short; the leave is not told")
         self._write("leaving", detail=end.reason)
+        shutdown_s = self.settings.shutdown_timeout_s
+        until = self.runtime.loop.time() + HOSTED_PART * shutdown_s
         try:
-            async with asyncio.timeout(self.settings.shutdown_timeout_s):
-                released = self._daemon is None or await self._stop_singletons(self._daemon)
+            async with asyncio.timeout(shutdown_s):
+                released = self._daemon is None or await self._stop_singletons(self._daemon, until)
                 self._fail_held_soon()
                 # Twice: a handler may take its timeout, and post_stop after it.
-                await self.runtime.shutdown(2 * self.settings.stop_timeout_s)
+                await self.runtime.shutdown(
+                    2 * self.settings.stop_timeout_s, then=lambda: self._send_last_words(until)
+                )
                 if not released:
                     if self._leases is not None:
                         self._leases.releases_at_close = False
@@ -631,59 +636,86 @@ class ActorSystem:
         regions = self._core.regions if self._core is not None else {}
         return {name for name, region in regions.items() if region.coordinator is not None}
 
-    async def _stop_singletons(self, daemon: Daemon) -> bool:
-        """True when all have stopped. A daemon that failed is not asked: all actors stop next."""
+    async def _stop_singletons(self, daemon: Daemon, until: float) -> bool:
+        """True when all have stopped by `until` (loop time). A daemon that failed is not asked: all
+        actors stop next."""
         if daemon.closed:
             return True
         assert self._loop is not None
         assert self._core is not None
         assert self._regions is not None
-        assert self._proxies is not None
-        hosted = self._regions.has_any or any(
-            machine.running_attempt for machine in self._core.singletons.values()
-        )
+        assert self._singleton_host is not None
+        had_shards = self._regions.has_any
         self._released = self._loop.create_future()
         daemon.feed(LeaveStarted())
+        # Shards are moved, then stopped; singletons have two rounds for their mailboxes, and one
+        # for the message they are at then.
+        stop_s = self.settings.stop_timeout_s
+        limit_s = min((5 if had_shards else 3) * stop_s, until - self._loop.time())
+        hurry = self._loop.call_later(
+            max(limit_s - stop_s, limit_s / 2), self._singleton_host.hurry
+        )
         try:
-            # Shards are moved first, then stopped; then singletons have their time.
-            rounds = 4 if self._regions.has_any else 2
-            limit_s = rounds * self.settings.stop_timeout_s
-            async with asyncio.timeout(
-                min(limit_s, HOSTED_PART * self.settings.shutdown_timeout_s)
-            ):
+            async with asyncio.timeout(limit_s):
                 await self._released
         except TimeoutError:
             logger.error("what is unique did not stop in time", extra=self._unique_left())
             return False
-        view = self._core.gossip.view
-        if (hosted or self._proxies.has_rest) and view is not None and len(view.members) > 1:
-            await self._forward_the_rest()
+        finally:
+            hurry.cancel()
+        # Others may take us for the host though we are not: just after a move, or as the next one.
+        is_sent_to = had_shards or any(m.is_offered for m in self._core.singletons.values())
+        if is_sent_to or self._holds_for_a_host():
+            await self._forward_the_rest(until)
         return True
 
-    async def _forward_the_rest(self) -> None:
-        """What was held here follows; what is for a shard that moves between others waits for that
-        as for one of ours."""
+    async def _send_last_words(self, until: float) -> None:
+        """What actors told as they ended may be held for want of a host, too."""
+        if self._daemon is not None and not self._daemon.closed and self._holds_for_a_host():
+            await self._forward_the_rest(until)
+
+    def _holds_for_a_host(self) -> bool:
+        """True while messages wait here for what has a host or is about to get one, and we are a
+        member that would hear of it."""
+        assert self._core is not None
         assert self._proxies is not None
         assert self._regions is not None
+        if self._exit is None or self._exit.done():
+            return False
+        held = self._proxies.held_types
+        return bool(self._regions.held_types & self._led_types()) or any(
+            machine.expects_host for name, machine in self._core.singletons.items() if name in held
+        )
+
+    async def _forward_the_rest(self, until: float) -> None:
+        """Stay until nothing is held here or passes through any more: for a stop timeout at most,
+        and no round begins after `until` (loop time) but the first."""
+        assert self._core is not None
+        assert self._proxies is not None
+        assert self._regions is not None
+        assert self._transport is not None
+        view = self._core.gossip.view
+        if view is None or len(view.members) < 2:
+            return
         rounds_max = max(FORWARD_ROUNDS_MAX, round(self.settings.stop_timeout_s / FORWARD_S))
         for number in range(rounds_max):
             before = self._proxies.forwarded_count, self._regions.forwarded_count
             await asyncio.sleep(FORWARD_S)
             after = self._proxies.forwarded_count, self._regions.forwarded_count
-            if self._proxies.has_rest:
-                continue
-            held = self._regions.held_types
-            if after == before and not held:
-                return
-            if number + 1 >= FORWARD_ROUNDS_MAX and not held & self._led_types():
-                return
+            is_quiet = after == before and not self._regions.held_types
+            is_over = is_quiet or number + 1 >= FORWARD_ROUNDS_MAX
+            if (is_over and not self._holds_for_a_host()) or self.runtime.loop.time() >= until:
+                break
+        if number:
+            # The link to a new host may be dialled only now, and ends with our membership.
+            await self._transport.flush(FLUSH_TIMEOUT_S)
 
     def _unique_left(self) -> dict[str, object]:
         assert self._core is not None
         assert self._cluster is not None
         machines, regions = self._core.singletons.values(), self._core.regions.items()
         return {
-            "singletons": [m.type_name for m in machines if m.running_attempt],
+            "singletons": [m.type_name for m in machines if m.has_instance],
             "shards": {name: region.explain() for name, region in regions if region.owned()},
             "why": "; ".join(self._cluster.sharding.troubles()),
         }

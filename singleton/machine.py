@@ -32,6 +32,7 @@ a new round; to a younger one it answers `BUSY`. A promiser asks whoever it prom
 starts, since it answers only members that it would ask; questions of processes which its view does
 not show as up yet are remembered until it does. So of two members that both have every answer, the
 one that answered last must have asked the other after that, and the other no longer answers `NONE`.
+`STOPPING` is no silence, however often it is said: that instance acts until its mailbox is empty.
 
 **With a lease** (`SingletonSettings.leased`) a candidate that everybody has answered acquires it
 before it starts, and starts only if the answers still cover everybody then. A candidate that yields
@@ -339,6 +340,21 @@ class SingletonMachine:
         return self.attempt if self.state is State.RUNNING else 0
 
     @property
+    def has_instance(self) -> bool:
+        """True from the start of an instance here until it has terminated."""
+        return self._live
+
+    @property
+    def is_offered(self) -> bool:
+        """True when the type was started here, so that others may take this node for its host."""
+        return self._hosts
+
+    @property
+    def expects_host(self) -> bool:
+        """True while a member hosts, or is about to."""
+        return self._elected() is not None
+
+    @property
     def needs_contact(self) -> bool:
         """True while an instance runs here, or may soon."""
         return self.state not in (State.STANDBY, State.LATCHED)
@@ -369,6 +385,10 @@ class SingletonMachine:
             self._announce_at = now + self._settings.announce_interval_s
             # Who may host beside us is told too: out of reach as it is, it may be back by now.
             self._notify(NoticeKind.HOLDS, self._told | self._unproven)
+        elif self._moving_to is not None and now >= self._announce_at:
+            # A stop may take longer than a claim is kept, and then the oldest would take over.
+            self._announce_at = now + self._settings.announce_interval_s
+            self._move_to(self._moving_to, now)
         return self._finish(now)
 
     # views
@@ -705,10 +725,8 @@ class SingletonMachine:
             return
         asked.kind, asked.who, asked.why = answer.kind, answer.who, answer.why
         asked.heard_at = now
-        if answer.kind is AnswerKind.STOPPING:
-            if asked.stopping_since is None:
-                asked.stopping_since = now
-            asked.heard_at = min(now, asked.stopping_since + self._settings.stop_timeout_s)
+        if answer.kind is AnswerKind.STOPPING and asked.stopping_since is None:
+            asked.stopping_since = now
         if answer.kind is AnswerKind.REFUSED and answer.who == sender:
             self._claim(sender, answer.epoch, now)
         elif answer.kind in (AnswerKind.NONE, AnswerKind.STOPPING):
@@ -761,6 +779,8 @@ class SingletonMachine:
         if peer == self.self_id and self.state in HOLDING:
             return
         self._withdrawn.pop(peer, None)
+        if not is_promised:
+            self._given = None
         until = now + self._settings.claim_timeout_s
         self._claims[peer] = _Claim(epoch, until, is_promised)
 
@@ -863,7 +883,11 @@ class SingletonMachine:
         return tuple(sorted((*self._reach, *more), key=lambda member: member.age_key))
 
     def _watch_elders(self, now: float) -> None:
-        """Repeat our notice while older members may believe themselves elected, or may host."""
+        """Repeat our notice while older members may believe themselves elected, or may host; and
+        that of a move, until the instance has stopped."""
+        if self.state in ENDING and self._moving_to is not None:
+            self._announce_at = min(self._announce_at, now + self._settings.announce_interval_s)
+            return
         if self.state not in HOLDING:
             self._announce_at = math.inf
             return
@@ -1070,7 +1094,8 @@ class SingletonMachine:
         self._unproven = set() if self._settings.leased else set(silent)
         self._asked.clear()
         self._failures = 0
-        handed, self._handed = self._handed, None
+        # Our own, where a move came to nothing.
+        handed, self._handed = self._handed or self._given, None
         state = None
         if handed is not None and handed[0] == self._epoch and not silent:
             state = handed[1]  # nobody has hosted since
@@ -1161,6 +1186,9 @@ class SingletonMachine:
 
     def _keep_state(self, state: bytes | None) -> None:
         self._given = None
+        hosts = {peer for peer, claim in self._claims.items() if not claim.is_promised}
+        if hosts & (self._told | self._spoke):
+            return  # another one hosts and goes on: this is stale
         if state is not None and len(state) > STATE_BYTES_MAX:
             self._out.append(Publish(StateTooLarge(self.type_name, len(state))))
         elif state is not None:

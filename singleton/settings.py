@@ -29,7 +29,6 @@ class SingletonSettings:
     release_wait_s: float = 2.0  # so long others wait for the release; its ttl ends it as well
     hand_over_timeout_s: float = 10.0  # silence longer than this is no longer waited for
     ask_resend_s: float = 0.5  # unanswered questions are repeated
-    stop_timeout_s: float = 10.0  # a peer's "stopping" renews the wait for at most so long
     restart_on_termination: bool = True  # False: an instance that ends by itself ends the tenure
     restart_backoff_s: float = 1.0  # wait after an instance ended by itself; doubles each time
     restart_backoff_max_s: float = 30.0  # up to this; one that ran for so long counts as healthy

@@ -415,15 +415,16 @@ def test_silence_is_named_and_the_deadline_is_exact() -> None:
     assert started(effects) == [1]
 
 
-def test_stopping_renews_the_wait_but_not_for_ever() -> None:
-    """A peer may stop for `stop_timeout_s`; from then on it counts as silent."""
+def test_stopping_renews_the_wait_and_only_silence_ends_it() -> None:
+    """S4, I-26: who says that it is stopping still acts."""
     made, _ = machine("b", view("b", unreachable="a"))
     made.handle(answer_from("c", NONE), 0.0)
-    for tenth in range(5, 195, 5):
+    for tenth in range(5, 605, 5):
         now = tenth / 10
         assert started(made.tick(now)) == []
         made.handle(answer_from("a", AnswerKind.STOPPING, since_s=now), now)
-    assert unproven(made.tick(20.5)) == [(A,)]
+    assert started(made.tick(69.5)) == []
+    assert unproven(made.tick(70.0)) == [(A,)]
 
 
 def test_a_proven_crash_ends_the_wait_at_once() -> None:

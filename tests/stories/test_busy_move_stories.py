@@ -1,0 +1,200 @@
+"""Planned moves that take their time, and members that leave in the middle of one."""
+
+from __future__ import annotations
+
+import asyncio
+from itertools import groupby
+from typing import Any
+
+import pytest
+
+from node import Actor, ActorRef, ActorSystem, message, on
+from node.settings import Settings
+from node.supervision import StopReason
+from node.testkit import World
+
+NAME = "busy"
+JOB_S = 0.5
+
+
+@message("busy-story.job")
+class Job:
+    number: int
+
+
+@message("busy-story.introduction")
+class Introduction:
+    worker: ActorRef[Job]
+
+
+class Worker(Actor):
+    """Takes `JOB_S` for a job, and hands over how many were done."""
+
+    def __init__(self, shop: Shop) -> None:
+        self.shop = shop
+        self.count = 0
+
+    def restore_from_hand_over(self, state: bytes, /) -> None:
+        self.count = int(state)
+
+    def serialize_for_hand_over(self) -> bytes | None:
+        return str(self.count).encode() if self.count else None
+
+    def pre_start(self) -> None:
+        self.shop.steps.append(self.shop.here().name)
+        self.shop.began_with.append(self.count)
+
+    @on(Job)
+    async def job(self, job: Job) -> None:
+        await asyncio.sleep(self.shop.job_s)
+        self.count += 1
+        self.shop.steps.append(self.shop.here().name)
+        self.shop.done.append(job.number)
+
+
+class LastWord(Actor):
+    """Tells a job as it ends."""
+
+    def __init__(self, worker: ActorRef[Job], job: Job) -> None:
+        self.worker, self.job = worker, job
+
+    def post_stop(self, reason: StopReason) -> None:
+        self.worker.tell(self.job)
+
+
+class Shop(World):
+    """Four members; a, the oldest, hosts."""
+
+    def __init__(self, level: str = "none", job_s: float = JOB_S) -> None:
+        self.job_s = job_s
+        self.steps: list[str] = []
+        self.done: list[int] = []
+        self.began_with: list[int] = []
+        self.refs: dict[str, ActorRef[Any]] = {}
+        super().__init__(1, "a b c d", setup=self.furnish, settings=Settings(protection=level))
+        self.until_all_up()
+        self.run_for(s=2.0)
+
+    def furnish(self, system: ActorSystem) -> None:
+        ref = system.cluster.singleton.start(type_name=NAME, actor=Worker, args=(self,))
+        self.refs[self.here().name] = ref
+
+    @property
+    def hosts(self) -> str:
+        """Who acted, in turn."""
+        return "".join(name for name, _ in groupby(self.steps))
+
+    def tell(self, sender: str, *numbers: int) -> None:
+        for number in numbers:
+            self[sender].call(self.refs[sender].tell, Job(number))
+
+    def pile_up(self, count: int) -> None:
+        self.tell("d", *range(count))
+        self.run_for(s=0.1)
+
+    def move(self, to: str, by: str = "a") -> asyncio.Task[str]:
+        move = self[by].system.cluster.singleton.move
+        order = move(type_name=NAME, to=self[to].address, timeout_s=60.0)
+        return self[by].call(lambda: asyncio.create_task(order))
+
+
+@pytest.mark.parametrize("level", ["none", "downing"])
+@pytest.mark.parametrize("how", ["move", "stop"])
+def test_nobody_starts_beside_one_that_works_off_a_long_mailbox(level: str, how: str) -> None:
+    """S4, S6, I-26: who answers that it is stopping is not silent, however long that takes."""
+    with Shop(level) as shop:
+        shop.move("b")
+        shop.run_for(s=1.0)
+        shop.pile_up(60)
+        if how == "move":
+            shop.move("c")
+        else:
+            shop["b"].call(lambda: shop["b"].system.cluster.singleton.stop(type_name=NAME))
+        shop.run_for(s=35.0)
+        assert shop.hosts == ("abc" if how == "move" else "aba")
+        assert shop.began_with == [0, 0, 60]
+
+
+@pytest.mark.parametrize("is_moving", [False, True])
+def test_a_leaver_passes_on_what_it_has_no_time_for(is_moving: bool) -> None:
+    """I-48: a long mailbox is no singleton that will not stop."""
+    with Shop() as shop:
+        shop.pile_up(60)
+        if is_moving:
+            shop.move("b", by="c")
+            shop.run_for(s=0.1)
+        assert shop.leave("a").exit_code == 0
+        shop.run_for(s=25.0)
+        assert shop.done == list(range(60))
+        assert shop.began_with == [0, shop.steps.count("a") - 1]
+
+
+@pytest.mark.parametrize("sender", ["b", "c"])
+@pytest.mark.parametrize("is_last_word", [False, True])
+def test_who_leaves_during_a_move_delivers_what_it_told(sender: str, is_last_word: bool) -> None:
+    """S12."""
+    with Shop() as shop:
+        shop.pile_up(4)
+        move = shop.move("b")
+        shop.run_for(s=0.1)
+        if is_last_word:
+            shop.spawn(LastWord, shop.refs[sender], Job(4), node=sender)
+        else:
+            shop.tell(sender, 4)
+        assert shop.leave(sender).exit_code == 0
+        shop.run_for(s=8.0)
+        assert (move.exception() is None) is (sender != "b")
+        assert shop.done == list(range(5))
+
+
+@pytest.mark.parametrize("delay_s", [0.001, 0.02, 0.04])
+def test_a_host_that_leaves_right_after_a_move_passes_on_what_comes_late(delay_s: float) -> None:
+    """S12."""
+    with Shop(job_s=0.0) as shop:
+        shop.pile_up(1)
+        shop.shape(delay_s=(delay_s, delay_s))
+        for number in range(1, 60):
+            shop.after(number * 0.02, shop.tell, "d", number)
+        shop.run_for(s=0.5)
+        shop.move("c")
+        shop.leave("a")
+        shop.run_for(s=5.0)
+        assert shop.done == list(range(60))
+
+
+def test_a_move_whose_target_leaves_keeps_the_state_and_says_so() -> None:
+    with Shop() as shop:
+        shop.pile_up(4)
+        move = shop.move("b", by="c")
+        shop.run_for(s=0.1)
+        shop.leave("b")
+        shop.run_for(s=8.0)
+        with pytest.raises(LookupError, match="may not host it any more"):
+            move.result()
+        assert (shop.hosts, shop.began_with) == ("a", [0, 4])
+
+
+def test_the_state_of_one_that_hosted_beside_another_goes_to_nobody() -> None:
+    """S14: the other one went on, so it is stale."""
+    with Shop() as shop:
+        shop.partition("a | b c d")
+        shop.run_for(s=25.0)
+        shop.pile_up(2)
+        shop.run_for(s=2.0)
+        shop.heal_all()
+        shop.run_for(s=10.0)
+        shop.leave("a")
+        shop.run_for(s=2.0)
+        assert shop.began_with == [0, 0, 0]
+
+
+def test_a_ref_that_was_sent_does_not_depend_on_who_sent_it() -> None:
+    with Shop() as shop:
+        probe = shop.probe("inbox", node="c")
+        inbox = shop["b"].system.resolve(f"{shop['c'].address}/user/inbox")
+        shop["b"].call(inbox.tell, Introduction(shop.refs["b"]))
+        worker = probe.expect(Introduction).worker
+        shop.pause("b", s=60.0)
+        shop["c"].call(worker.tell, Job(0))
+        shop.run_for(s=1.0)
+        assert shop.done == [0]
