@@ -9,6 +9,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bench.failover.rounds import LEVEL_PAUSE_TTL_S, OUTAGE_TTLS, PAUSES
+from lease.machine import LOOK_TIMEOUT_MAX_S
+from singleton.machine import HEARSAY_S
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,8 +72,10 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
                 return max(least_s, left_s[0]), max(most_s, left_s[1] + w.steps_s + 0.5)
             return least_s, most_s
         case "store-cut-host" if leased:
-            # From its deadline until it is unfit: the ttl from its last renewal.
-            return w.ttl_s / 6, w.ttl_s / 6 + w.steps_s + 1.5
+            # From its deadline until it is unfit: the ttl from its last renewal. With a short ttl
+            # the others must first have had time to look at the store, after a renewal has failed.
+            looked_s = w.acquire_retry_interval_s + LOOK_TIMEOUT_MAX_S + HEARSAY_S - w.ttl_s / 2
+            return w.ttl_s / 6, max(w.ttl_s / 6, looked_s) + w.steps_s + 1.5
         case "store-outage" if leased:
             # From its deadline until the store is back, and one retry.
             outage_s = OUTAGE_TTLS * w.ttl_s
