@@ -69,6 +69,7 @@ from singleton.effects import (
     StopInstance,
     WithdrawType,
 )
+from singleton.election import concerned
 from singleton.events import (
     InstanceFailed,
     InstanceStarted,
@@ -185,6 +186,7 @@ class NodeCore:
         self._rng = rng
         self._types: dict[str, str] = {}  # singleton → what our member record shows of it
         self._released: set[str] | None = None
+        self._view_read: MembershipView | None = None  # the last that went to the managers
         self._leaves = False
         self._has_exited = False
         self._contact_wanted = False
@@ -279,9 +281,8 @@ class NodeCore:
             elif reader is DOWNING:
                 self._take(self.downing.handle(event, now))
             elif reader is EVERY_SINGLETON:
-                for name in sorted(self.singletons):
-                    if not isinstance(event, LeaveStarted) or self._may_leave(name):
-                        self._take(self.singletons[name].handle(event, now))
+                for name in self._singletons_for(event):
+                    self._take(self.singletons[name].handle(event, now))
             elif reader is EVERY_REGION:
                 for name in sorted(self.regions):
                     self._take(self.regions[name].handle(event, now))
@@ -295,6 +296,16 @@ class NodeCore:
                 self._to_singleton(event, now)
         if isinstance(event, LeaveStarted):
             self._check_released()  # there may be no singleton at all
+
+    def _singletons_for(self, event: object) -> list[str]:
+        """The managers that an event for all of them concerns."""
+        if isinstance(event, LeaveStarted):
+            return sorted(filter(self._may_leave, self.singletons))
+        if isinstance(event, MembershipView):
+            before, self._view_read = self._view_read, event
+            if before is not None and (names := concerned(before, event)) is not None:
+                return sorted(names & self.singletons.keys())
+        return sorted(self.singletons)
 
     def _note_contact_wanted(self) -> None:
         """Contact is asked for from the moment a manager here is elected until it has stopped."""

@@ -3,15 +3,15 @@
 One rule for managers and proxies: *the oldest member that holds the office, else the oldest
 eligible one*. So a running host is not displaced by an older member that starts the type later,
 and of two hosts that learn of each other the younger is the one that its own view no longer
-elects. Pure functions over a view; called by `singleton.machine` only, whose routes the proxies
-read.
+elects. Pure functions over a view; called by `singleton.machine`, whose routes the proxies
+read, and by `node.core` for whom a view concerns.
 """
 
 from __future__ import annotations
 
 import functools
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from gossip.membership import Member, MembershipView, NodeId, Status
 
@@ -49,13 +49,36 @@ def hosted(member: Member, type_name: str) -> Hosted | None:
 
 @functools.lru_cache(maxsize=1024)
 def _hosted(types: tuple[str, ...]) -> Mapping[str, Hosted]:
-    found = {}
-    for label in types:
-        if label.startswith(_PREFIX):
-            name, _, terms = label.removeprefix(_PREFIX).partition(_UNDER)
-            reaches_store = not name.endswith(_SILENT)
-            found[name.removesuffix(_SILENT)] = Hosted(terms, reaches_store)
-    return found
+    return dict(_read(label) for label in types if label.startswith(_PREFIX))
+
+
+@functools.lru_cache(maxsize=4096)  # of a record's hundreds of labels one changes at a time
+def _read(label: str) -> tuple[str, Hosted]:
+    name, _, terms = label.removeprefix(_PREFIX).partition(_UNDER)
+    return name.removesuffix(_SILENT), Hosted(terms, not name.endswith(_SILENT))
+
+
+def concerned(before: MembershipView, after: MembershipView) -> set[str] | None:
+    """The singletons for which `after` is news, where only what members host has changed; None: it
+    may be news for all.
+
+    Each start and each word of a lease store changes a record. Were every manager to read each of
+    those views, n singletons would cost n² elections, and the event loop seconds.
+    """
+    labels = {
+        label
+        for old, new in zip(before.members, after.members, strict=False)
+        if old.types != new.types
+        for label in set(old.types) ^ set(new.types)
+    }
+    if not labels or _besides_types(before) != _besides_types(after):
+        return None
+    return set(_hosted(tuple(sorted(labels))))
+
+
+def _besides_types(view: MembershipView) -> tuple[object, ...]:
+    members = [replace(member, types=(), record_version=0) for member in view.members]
+    return view.self_id, view.unreachable, view.suspects, view.gone, members
 
 
 def has_role(member: Member, role: str | None) -> bool:

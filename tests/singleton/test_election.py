@@ -10,9 +10,10 @@ from typing import Any
 
 import pytest
 
-from gossip.membership import Member, NodeId, Status
+from gossip.membership import Cause, Member, NodeId, Status
 from singleton.election import (
     Hosted,
+    concerned,
     elected,
     eligible,
     hosted,
@@ -195,3 +196,29 @@ def test_settings_that_cannot_work_are_refused_by_name(field: str, value: float)
 def test_what_becomes_of_a_lost_lease_has_two_answers() -> None:
     with pytest.raises(ValueError, match="on_lease_lost='go on' must be 'stop' or 'drain'"):
         SingletonSettings(on_lease_lost="go on")
+
+
+@pytest.mark.parametrize(
+    ("types", "names"),
+    [
+        ((hosted_type(TYPE), hosted_type("other")), {"other"}),
+        ((hosted_type(TYPE, reaches_store=False),), {TYPE}),
+        ((hosted_type(TYPE, "worker"),), {TYPE}),
+        ((), {TYPE}),
+    ],
+)
+def test_what_a_member_hosts_is_news_for_those_types_alone(
+    types: tuple[str, ...], names: set[str]
+) -> None:
+    """I-34: with any other change beside it, it is news for all."""
+    before, b = view("a", "a b"), member("b", types=types, record_version=7)
+    after = view("a", [member("a"), b])
+    assert concerned(before, after) == names
+    for more in (
+        replace(after, unreachable=frozenset({B})),
+        replace(after, suspects=frozenset({B})),
+        replace(after, gone={C: Cause.CRASHED}),
+        view("a", [member("a"), b, member("c")]),
+        view("a", [member("a", status=Status.LEAVING), b]),
+    ):
+        assert concerned(before, more) is None
