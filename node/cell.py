@@ -1261,16 +1261,28 @@ class Cell:
         """The actor has passivated itself, maybe after it was told to stop for another reason."""
         return self._gated is not None and self._gated.is_passivated
 
+    def stop_without_drain(self, reason: StopReason) -> None:
+        """It and all below it stop after the messages they are at."""
+        for cell in self._subtree():
+            cell.order_stop(reason, drain=False)
+
     def kill(self, reason: StopReason) -> None:
-        """Stop without drain; the coroutine under way is cancelled now, later ones soon."""
-        self.order_stop(reason, drain=False)
-        self._is_killed = True
-        self._cut_short()
+        """As `stop_without_drain`; coroutines under way are cancelled now, later ones soon."""
+        for cell in self._subtree():
+            cell.order_stop(reason, drain=False)
+            cell._is_killed = True
+            cell._cut_short()
 
     def stop_at_once(self, reason: StopReason) -> None:
-        """Stop without drain, and cancel the coroutine under way: another instance acts already."""
-        self.order_stop(reason, drain=False)
-        self._cut_short()
+        """As `stop_without_drain`, and handlers are cancelled: another instance acts already."""
+        for cell in self._subtree():
+            if cell.state is not State.STOPPING:
+                cell.order_stop(reason, drain=False)
+                cell._cut_short()
+
+    def _subtree(self) -> list[Cell]:
+        children = (self.children or {}).values()
+        return [self, *(cell for child in children for cell in child._subtree())]
 
     def _cut_short(self) -> None:
         self._cancel_task()

@@ -57,6 +57,7 @@ _STOP_CAUSES = {
     InstanceStop.LEASE_LOST: StopCause.LEASE_LOST,
 }
 _FAULTS_SHOWN_MAX = 3
+_HURRY_EVERY_S = 0.1
 SUSPENDED = "suspended"
 ACTING = (State.RUNNING, State.STARTING)
 NO_LEASE = (
@@ -92,7 +93,6 @@ class SingletonHost:
         self.events = runtime.events
         runtime.events.subscribe(ActorFailed, self._failed)
         self.failures: dict[str, tuple[int, str]] = {}  # of the present instance, until it starts
-        self._drains = True
         self._ordered: set[tuple[str, int]] = set()
         self._refs: dict[tuple[str, int], ActorRef[Any]] = {}
 
@@ -131,14 +131,25 @@ class SingletonHost:
         if effect.unguarded:
             self.leases.unguard(effect.type_name)
         reason = StopReason(_STOP_CAUSES[effect.cause], effect.reason)
-        self._runtime.stop(ref, reason, drain=self._drains, at_once=effect.at_once)
+        self._runtime.stop(ref, reason, at_once=effect.at_once)
 
-    def hurry(self) -> None:
-        """The node's leave runs out of time: who is to stop, now or later, does so after the
-        message it is at, and the rest of its mailbox goes to the next instance."""
-        self._drains = False
-        for key in sorted(self._ordered):
-            self._runtime.stop(self._refs[key], drain=False)
+    def hurry(self, last_at: float) -> None:
+        """The node's leave runs out of time: an instance stops after the message it is at, as soon
+        as the proxies have room for the rest; at `last_at` (loop time) anyway, its children too."""
+        loop, reason = self._runtime.loop, StopReason(StopCause.SHUTDOWN)
+        is_last = loop.time() >= last_at
+        for name, attempt in sorted(self._ordered):
+            ref = self._refs[name, attempt]
+            cell = self._runtime.cell_at(ref.path, ref.uid)
+            if cell is None:
+                continue
+            if is_last:
+                cell.stop_without_drain(reason)
+            # Half: newer messages wait there as well.
+            elif len(cell.mailbox or ()) <= self._proxies.get(name).buffer_size // 2:
+                cell.order_stop(reason, drain=False)
+        if self._ordered and not is_last:
+            loop.call_later(_HURRY_EVERY_S, self.hurry, last_at)
 
     def route(self, effect: RouteSingleton) -> None:
         """Tell the proxy where messages go."""

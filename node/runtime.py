@@ -807,7 +807,8 @@ class Runtime:
         left = list(self._cells.values())
         for cell in left:
             self.log("actor did not stop in time", cell.path)
-            cell.kill(reason)
+            if cell.parent is None:
+                cell.kill(reason)
         if left:
             await self._ends(left, self.loop.time() + min(timeout_s, KILL_S))
         self.abandon_all()

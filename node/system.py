@@ -136,6 +136,7 @@ class ActorSystem:
         self._core: NodeCore | None = None
         self._daemon: Daemon | None = None
         self._transport: Transport | None = None
+        self._rounds_forwarded = 0
         self._singleton_host: SingletonHost | None = None
         self._proxies: SingletonProxies | None = None
         self._regions: Regions | None = None
@@ -589,9 +590,11 @@ class ActorSystem:
                 released = self._daemon is None or await self._stop_singletons(self._daemon, until)
                 self._fail_held_soon()
                 # Twice: a handler may take its timeout, and post_stop after it.
-                await self.runtime.shutdown(
+                in_time = await self.runtime.shutdown(
                     2 * self.settings.stop_timeout_s, then=lambda: self._send_last_words(until)
                 )
+                # Late, but by itself, is stopped too.
+                released |= in_time and self._released is not None and self._released.done()
                 if not released:
                     if self._leases is not None:
                         self._leases.releases_at_close = False
@@ -652,12 +655,12 @@ class ActorSystem:
         # for the message they are at then.
         stop_s = self.settings.stop_timeout_s
         limit_s = min((5 if had_shards else 3) * stop_s, until - self._loop.time())
-        hurry = self._loop.call_later(
-            max(limit_s - stop_s, limit_s / 2), self._singleton_host.hurry
-        )
+        spare_s = min(stop_s, limit_s / 2)
+        last_at = self._loop.time() + limit_s - spare_s / 5
+        hurry = self._loop.call_later(limit_s - spare_s, self._singleton_host.hurry, last_at)
         try:
             async with asyncio.timeout(limit_s):
-                await self._released
+                await asyncio.shield(self._released)
         except TimeoutError:
             logger.error("what is unique did not stop in time", extra=self._unique_left())
             return False
@@ -666,7 +669,7 @@ class ActorSystem:
         # Others may take us for the host though we are not: just after a move, or as the next one.
         is_sent_to = had_shards or any(m.is_offered for m in self._core.singletons.values())
         if is_sent_to or self._holds_for_a_host():
-            await self._forward_the_rest(until)
+            await self._forward_the_rest(until - stop_s)  # the other actors have yet to stop
         return True
 
     async def _send_last_words(self, until: float) -> None:
@@ -688,7 +691,7 @@ class ActorSystem:
         )
 
     async def _forward_the_rest(self, until: float) -> None:
-        """Stay until nothing is held here or passes through any more: for a stop timeout at most,
+        """Stay until nothing is held here or passes through any more: for a stop timeout in all,
         and no round begins after `until` (loop time) but the first."""
         assert self._core is not None
         assert self._proxies is not None
@@ -698,7 +701,8 @@ class ActorSystem:
         if view is None or len(view.members) < 2:
             return
         rounds_max = max(FORWARD_ROUNDS_MAX, round(self.settings.stop_timeout_s / FORWARD_S))
-        for number in range(rounds_max):
+        for number in range(max(1, rounds_max - self._rounds_forwarded)):
+            self._rounds_forwarded += 1
             before = self._proxies.forwarded_count, self._regions.forwarded_count
             await asyncio.sleep(FORWARD_S)
             after = self._proxies.forwarded_count, self._regions.forwarded_count

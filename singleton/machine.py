@@ -305,6 +305,9 @@ class SingletonMachine:
         self._unproven: set[NodeId] = set()
         self._resend_at = math.inf
         self._epoch = 0
+        self._office_epoch = 0  # in which we hosted last
+        self._is_rivalled = False  # our instance ends because another one acts
+        self._was_moved = False  # our last instance stopped for a move
         self._announce_at = math.inf
         self._lease_wanted = False  # from `WantLease` until it is lost or released
         self._lease_granted = False
@@ -385,10 +388,13 @@ class SingletonMachine:
             self._announce_at = now + self._settings.announce_interval_s
             # Who may host beside us is told too: out of reach as it is, it may be back by now.
             self._notify(NoticeKind.HOLDS, self._told | self._unproven)
-        elif self._moving_to is not None and now >= self._announce_at:
-            # A stop may take longer than a claim is kept, and then the oldest would take over.
+        elif self.state in ENDING and now >= self._announce_at:
+            # A stop may take longer than the others remember who is to follow.
             self._announce_at = now + self._settings.announce_interval_s
-            self._move_to(self._moving_to, now)
+            if self._moving_to is not None:
+                self._move_to(self._moving_to, now)
+            if self._leaving:
+                self._notify(NoticeKind.WITHDRAWN, self._next_eligible())
         return self._finish(now)
 
     # views
@@ -752,6 +758,7 @@ class SingletonMachine:
                 asked.kind, asked.who, asked.heard_at = AnswerKind.REFUSED, sender, now
             if self.state in HOLDING and self._elected() == self.self_id:
                 self._notify(NoticeKind.HOLDS, (sender,))
+            self._end_drain_for(sender, notice.epoch)
             return
         self._claims.pop(sender, None)
         if notice.kind is NoticeKind.MOVES and notice.who in self._view.by_id:
@@ -760,6 +767,16 @@ class SingletonMachine:
             self._withdrawn[sender] = now + self._settings.withdrawn_kept_s
         if asked is not None and asked.kind is not AnswerKind.NONE:
             self._send_ask(sender)
+
+    def _end_drain_for(self, host: NodeId, epoch: int) -> None:
+        """One took over while ours, cut off, worked off its mailbox. Under a lease the gate has
+        ended that, unless `on_lease_lost="drain"` asks for it."""
+        drains = self.state is State.STOPPING and self._live and not self._is_rivalled
+        if drains and epoch >= self._office_epoch and not self._settings.leased:
+            self._is_rivalled, self._moving_to = True, None
+            why = f"{host.address} hosts already"
+            cause = StopCause.STOOD_DOWN
+            self._out.append(StopInstance(self.type_name, self.attempt, cause, why, at_once=True))
 
     def _is_fresh(self, sender: NodeId, round_: int) -> bool:
         if round_ < self._heard_round.get(sender, 0):
@@ -884,8 +901,8 @@ class SingletonMachine:
 
     def _watch_elders(self, now: float) -> None:
         """Repeat our notice while older members may believe themselves elected, or may host; and
-        that of a move, until the instance has stopped."""
-        if self.state in ENDING and self._moving_to is not None:
+        that of a move or a leave, until the instance has stopped."""
+        if self.state in ENDING and self._live and (self._moving_to is not None or self._leaving):
             self._announce_at = min(self._announce_at, now + self._settings.announce_interval_s)
             return
         if self.state not in HOLDING:
@@ -1094,13 +1111,14 @@ class SingletonMachine:
         self._unproven = set() if self._settings.leased else set(silent)
         self._asked.clear()
         self._failures = 0
-        # Our own, where a move came to nothing.
-        handed, self._handed = self._handed or self._given, None
+        own = self._given if self._was_moved else None  # the move came to nothing
+        handed, self._handed = self._handed or own, None
         state = None
         if handed is not None and handed[0] == self._epoch and not silent:
             state = handed[1]  # nobody has hosted since
         self._given = None
         self._epoch += 1
+        self._office_epoch, self._is_rivalled = self._epoch, False
         self._claims.pop(self.self_id, None)  # promised to us; from here on we hold it
         self._start_instance(now, state)
         self._notify(NoticeKind.HOLDS, self._told)
@@ -1151,6 +1169,7 @@ class SingletonMachine:
     ) -> None:
         self._stopping_since = now
         self._stop_reason = reason
+        self._is_rivalled = at_once
         if self._live:
             self._history(InstanceEvent.STOPPING, reason)
             order = StopInstance(
@@ -1186,13 +1205,13 @@ class SingletonMachine:
 
     def _keep_state(self, state: bytes | None) -> None:
         self._given = None
-        hosts = {peer for peer, claim in self._claims.items() if not claim.is_promised}
-        if hosts & (self._told | self._spoke):
+        self._was_moved = self._moving_to is not None
+        if self._is_rivalled:
             return  # another one hosts and goes on: this is stale
         if state is not None and len(state) > STATE_BYTES_MAX:
             self._out.append(Publish(StateTooLarge(self.type_name, len(state))))
         elif state is not None:
-            self._given = (self._epoch, state)
+            self._given = (self._office_epoch, state)
 
     def _hand_over(self, peer: NodeId) -> None:
         """Before it is told that nothing runs here any more; not once another one has hosted."""

@@ -44,12 +44,26 @@ class Worker(Actor):
         self.shop.steps.append(self.shop.here().name)
         self.shop.began_with.append(self.count)
 
+    async def post_stop(self, reason: StopReason) -> None:
+        await asyncio.sleep(self.shop.clean_up_s)
+
     @on(Job)
     async def job(self, job: Job) -> None:
         await asyncio.sleep(self.shop.job_s)
         self.count += 1
         self.shop.steps.append(self.shop.here().name)
         self.shop.done.append(job.number)
+
+
+class Foreman(Actor):
+    """Lets a child do the jobs."""
+
+    def __init__(self, *id_and_shop: object) -> None:
+        self.worker: ActorRef[Job] = self.context.spawn(Worker, id_and_shop[-1])
+
+    @on(Job)
+    def job(self, job: Job) -> None:
+        self.worker.tell(job)
 
 
 class LastWord(Actor):
@@ -67,6 +81,7 @@ class Shop(World):
 
     def __init__(self, level: str = "none", job_s: float = JOB_S) -> None:
         self.job_s = job_s
+        self.clean_up_s = 0.0
         self.steps: list[str] = []
         self.done: list[int] = []
         self.began_with: list[int] = []
@@ -127,6 +142,72 @@ def test_a_leaver_passes_on_what_it_has_no_time_for(is_moving: bool) -> None:
         shop.run_for(s=25.0)
         assert shop.done == list(range(60))
         assert shop.began_with == [0, shop.steps.count("a") - 1]
+
+
+def test_a_leaver_works_on_until_the_proxies_have_room_for_the_rest() -> None:
+    """S12."""
+    with Shop(job_s=0.0025) as shop:
+        shop.pile_up(5500)
+        assert shop.leave("a").exit_code == 0
+        shop.run_for(s=3.0)
+        assert shop.done == list(range(5500))
+
+
+def test_a_leaver_whose_singleton_ends_late_but_by_itself_leaves_in_order() -> None:
+    """I-48."""
+    with Shop(job_s=3.0) as shop:
+        shop.clean_up_s = 3.5
+        shop.pile_up(6)
+        assert shop.leave("a").exit_code == 0
+        shop.run_for(s=10.0)
+        assert shop.done == list(range(6))
+
+
+@pytest.mark.parametrize("is_entity", [False, True])
+def test_the_mailbox_of_a_child_does_not_hold_up_a_leave(is_entity: bool) -> None:
+    """What it had no time for is dead letters: nobody else is that child."""
+    with Shop() as shop:
+        cluster = shop["d"].system.cluster
+
+        def start() -> ActorRef[Any]:
+            if is_entity:
+                return cluster.sharding.start(type_name="foreman", actor=Foreman, args=(shop,))["x"]
+            return cluster.singleton.start(type_name="foreman", actor=Foreman, args=(shop,))
+
+        shop.refs["d"] = shop["d"].call(start)
+        shop.run_for(s=2.0)
+        shop.pile_up(80)
+        assert shop.leave("d").exit_code == 0
+        assert len(shop.done) + len(shop.dead_letters) == 80
+
+
+def test_a_leaver_waits_one_stop_timeout_for_a_host_and_no_longer() -> None:
+    with Shop() as shop:
+        shop.pile_up(40)
+        shop.move("b")
+        shop.run_for(s=0.1)
+        shop.tell("c", 40)
+        begun = shop.now
+        assert shop.leave("c").exit_code == 0
+        assert 5.0 <= shop.now - begun < 6.0
+        assert [letter.message for letter in shop.dead_letters] == [Job(40)]
+
+
+def test_one_that_still_works_off_its_mailbox_ends_when_it_hears_of_its_successor() -> None:
+    """S4, S14: two act no longer than 3 s after the heal, and its state goes to nobody."""
+    with Shop() as shop:
+        shop.move("b")
+        shop.run_for(s=1.0)
+        shop.pile_up(120)
+        shop.move("a")
+        shop.run_for(s=0.1)
+        shop.partition("b | a c d")
+        shop.run_for(s=20.0)
+        shop.heal_all()
+        shop.run_for(s=3.0)
+        shop.steps.clear()
+        shop.run_for(s=5.0)
+        assert (shop.hosts, shop.began_with) == ("a", [0, 0, 0])
 
 
 @pytest.mark.parametrize("sender", ["b", "c"])
