@@ -64,6 +64,7 @@ class SingletonProxies:
     def __init__(self, runtime: Runtime) -> None:
         self._runtime = runtime
         self._proxies: dict[str, SingletonProxy] = {}
+        self._peer_count = 1
         runtime.path_handlers[PREFIX] = self.deliver
         runtime.return_handlers[PREFIX] = self.take_back
         runtime.path_refs[PREFIX] = self._ref_at
@@ -74,9 +75,17 @@ class SingletonProxies:
         proxy = self._proxies.get(type_name)
         if proxy is None:
             proxy = self._proxies[type_name] = SingletonProxy(self._runtime, type_name)
+            proxy.peer_count = self._peer_count
         if buffer_size is not None:
             proxy.buffer_size = buffer_size
         return proxy
+
+    def set_member_count(self, count: int) -> None:
+        """So many members may send. Room is never taken back: what a leaver sent still waits."""
+        if count - 1 > self._peer_count:
+            self._peer_count = count - 1
+            for proxy in self._proxies.values():
+                proxy.peer_count = self._peer_count
 
     def find(self, type_name: str) -> SingletonProxy | None:
         """The proxy of a type, if there is one here."""
@@ -145,8 +154,10 @@ class SingletonProxies:
 class SingletonProxy:
     """The way to one singleton from this node. `ref` is what users hold.
 
-    `buffer_size` bounds what is held; beyond it the newest message is a dead letter, with one
-    warning until the buffer has been emptied. `held_count` and `dropped_count` tell of both.
+    `buffer_size` bounds what is held of this node, and `peer_count` times as much what came from
+    others: they all send to the next host while that waits for the former one, or for the lease.
+    Beyond it the newest message is a dead letter, with one warning until the buffer has been
+    emptied. `held_count` and `dropped_count` tell of both.
     """
 
     __slots__ = (
@@ -158,6 +169,7 @@ class SingletonProxy:
         "_is_here",
         "_is_resting_over",
         "_is_warned",
+        "_own_count",
         "_path",
         "_rest",
         "_retry",
@@ -166,6 +178,7 @@ class SingletonProxy:
         "buffer_size",
         "dropped_count",
         "forwarded_count",
+        "peer_count",
         "ref",
         "type_name",
     )
@@ -173,6 +186,7 @@ class SingletonProxy:
     def __init__(self, runtime: Runtime, type_name: str, buffer_size: int = 1000) -> None:
         self.type_name = type_name
         self.buffer_size = buffer_size
+        self.peer_count = 1
         self.dropped_count = 0
         self.forwarded_count = 0
         self._runtime = runtime
@@ -182,6 +196,7 @@ class SingletonProxy:
         self._is_here = False
         self._was_used = False  # something of this node went to the present host
         self._held: deque[tuple[NodeId | None, Delivery]] = deque()
+        self._own_count = 0  # of those held, the ones of this node
         self._is_warned = False
         self._fails = ""  # why an ask of this node without a host fails instead of being held
         self._drain: LocalAsk | None = None
@@ -252,7 +267,7 @@ class SingletonProxy:
 
     def hand_back(self, deliveries: list[Delivery]) -> None:
         """Hold what an instance here did not handle, before all that came later."""
-        later, self._held = self._held, deque()
+        later = self._take_held()
         for delivery in deliveries:
             asker = delivery.asker
             self._hold(asker.node if isinstance(asker, RemoteAsk) else None, delivery)
@@ -281,7 +296,7 @@ class SingletonProxy:
     def fail_held(self, why: str) -> None:
         """Fail the asks of this node that wait for a host, now and from now on."""
         self._fails = why
-        held, self._held = self._held, deque()
+        held = self._take_held()
         for node, delivery in held:
             self._hold(node, delivery)
 
@@ -292,7 +307,7 @@ class SingletonProxy:
         if self._rest is not None:
             self._rest.cancel()
             self._rest = None
-        held, self._held = self._held, deque()
+        held = self._take_held()
         for _, delivery in held:
             self._runtime.dead_letter(delivery, self._recipient, Why.SHUTDOWN)
 
@@ -319,7 +334,12 @@ class SingletonProxy:
         if self._fails and is_hostless and node is None and asker is not None:
             asker.fail(DeadActorError(f"{self._recipient}: {self._fails}"))
             return
-        if len(self._held) < self.buffer_size:
+        if node is None:
+            has_room = self._own_count < self.buffer_size
+            self._own_count += has_room
+        else:
+            has_room = len(self._held) - self._own_count < self.peer_count * self.buffer_size
+        if has_room:
             self._held.append((node, delivery))
             return
         self.dropped_count += 1
@@ -332,11 +352,15 @@ class SingletonProxy:
                 extra={"singleton": self.type_name, "buffer_size": self.buffer_size},
             )
 
+    def _take_held(self) -> deque[tuple[NodeId | None, Delivery]]:
+        held, self._held, self._own_count = self._held, deque(), 0
+        return held
+
     def _flush(self) -> None:
         """Try everything held once more, in order; what cannot go yet is held again."""
         if self._host is None or not self._held:
             return
-        held, self._held = self._held, deque()
+        held = self._take_held()
         for node, delivery in held:
             if delivery.hops >= HOPS_MAX:
                 delivery.hops = HOPS_MAX - 1  # this route is news, or time has passed: one more

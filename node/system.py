@@ -804,6 +804,8 @@ class ActorSystem:
                     for member in fact.members
                     if member.status < Status.DOWN
                 }
+                if self._proxies is not None:
+                    self._proxies.set_member_count(len(self._member_at))
                 self.cluster.view_changed(fact)
             case AllReleased():
                 if self._released is not None and not self._released.done():

@@ -279,3 +279,17 @@ def test_a_ref_that_was_sent_does_not_depend_on_who_sent_it() -> None:
         shop["c"].call(worker.tell, Job(0))
         shop.run_for(s=1.0)
         assert shop.done == [0]
+
+
+@pytest.mark.parametrize(("each", "dead"), [(1000, 0), (1500, 2000)])
+def test_the_next_host_holds_as_much_as_the_proxies_of_all_would(each: int, dead: int) -> None:
+    """S12: they send to it while it waits for the leaver; the bound is per member, not for all."""
+    with Shop(job_s=3.0) as shop:
+        shop.pile_up(1)
+        shop.job_s = 0.0
+        shop["a"].call(lambda: asyncio.create_task(shop["a"].system.leave()))
+        shop.run_for(s=0.1)
+        for sender in "abcd":
+            shop.tell(sender, *range(each))
+        shop.run_for(s=5.0)
+        assert (len(shop.done), len(shop.dead_letters)) == (1 + 4000, dead)
