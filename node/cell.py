@@ -1267,11 +1267,10 @@ class Cell:
             cell.order_stop(reason, drain=False)
 
     def kill(self, reason: StopReason) -> None:
-        """As `stop_without_drain`; coroutines under way are cancelled now, later ones soon."""
-        for cell in self._subtree():
-            cell.order_stop(reason, drain=False)
-            cell._is_killed = True
-            cell._cut_short()
+        """As `stop_without_drain`; its own coroutine is cancelled now, later ones soon."""
+        self.stop_without_drain(reason)
+        self._is_killed = True
+        self._cut_short()
 
     def stop_at_once(self, reason: StopReason) -> None:
         """As `stop_without_drain`, and handlers are cancelled: another instance acts already."""

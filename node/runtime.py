@@ -807,8 +807,7 @@ class Runtime:
         left = list(self._cells.values())
         for cell in left:
             self.log("actor did not stop in time", cell.path)
-            if cell.parent is None:
-                cell.kill(reason)
+            cell.kill(reason)
         if left:
             await self._ends(left, self.loop.time() + min(timeout_s, KILL_S))
         self.abandon_all()
