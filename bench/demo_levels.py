@@ -31,7 +31,7 @@ from bench.partition.cluster import (
     Network,
 )
 from bench.partition.judging import Instance
-from bench.processes import Members
+from bench.ports import free_ports
 from node.history import boottime_s
 
 NODES = 3
@@ -165,8 +165,7 @@ def _start(stack: ExitStack, directory: Path) -> list[Level]:
         if whole is not None:
             network = _Part(whole, place * NODES)
         else:
-            with Members(directory) as members:
-                network = LoopbackNetwork(members.free_ports(NODES))
+            network = LoopbackNetwork(free_ports(NODES))
         home = directory / str(place)
         home.mkdir()
         cluster = stack.enter_context(Cluster(home, network, [*SHORT, *own]))

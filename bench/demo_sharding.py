@@ -21,6 +21,7 @@ from rich.console import Console
 from rich.live import Live
 from rich.text import Text
 
+from bench.ports import free_port
 from bench.processes import Member, Members, NotSeenError
 from examples.carts import SHARD_COUNT, AddItem
 from node import ActorSystem, Entities, TenureError
@@ -128,7 +129,7 @@ class Stage:
 async def play(members: Members, console: Console, live: Live) -> bool:
     """The acts; True when everything was answered that had to be."""
     three = members.start_three(app=APP, arguments=PROTECTION)
-    port, seed = members.free_ports(1)[0], three[0].address
+    port, seed = free_port(), three[0].address
     system = ActorSystem(port=port, seeds=[seed], protection="downing")
     async with system:
         carts = system.cluster.sharding.start_proxy(type_name="cart", shard_count=SHARD_COUNT)
@@ -152,7 +153,7 @@ async def joins(members: Members, stage: Stage, customer: Customer, seed: str) -
     """A fourth process takes its part."""
     stage.say("A fourth process joins, and gets its part, a few shards at a time.")
     customer.act = act = Act()
-    port = members.free_ports(1)[0]
+    port = free_port()
     members.start("d", port=port, seeds=[seed], app=APP, arguments=PROTECTION)
     await stage.wait("the fourth has its part", lambda: stage.is_even("abcd"))
     await stage.calm()

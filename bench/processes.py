@@ -10,9 +10,7 @@ from __future__ import annotations
 
 import json
 import os
-import random
 import signal
-import socket
 import subprocess
 import sys
 import time
@@ -22,6 +20,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, Self
 
+from bench.ports import free_port, free_ports
 from node.history import boottime_s
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -29,9 +28,6 @@ COUNTER_APP = "examples.counter:setup"
 
 POLL_S = 0.005
 END_TIMEOUT_S = 15.0
-
-# Below the kernel's range for outgoing connections: none of those can sit on a port chosen here.
-PORTS = range(20_000, 32_000)
 
 
 class Line(NamedTuple):
@@ -119,7 +115,6 @@ class Members:
         self.directory = directory
         self.members: list[Member] = []
         self._loop = loop
-        self._ports_given: set[int] = set()
 
     def __enter__(self) -> Self:
         return self
@@ -140,7 +135,7 @@ class Members:
         """Start `python -m node` on loopback; `seeds` are ports there or whole addresses (none:
         its own, it founds)."""
         history, log = self.directory / f"{name}.history", self.directory / f"{name}.log"
-        address = f"127.0.0.1:{self.free_ports(1)[0]}" if http else None
+        address = f"127.0.0.1:{free_port()}" if http else None
         command = [sys.executable, "-m", "node", "--port", str(port), "--name", name]
         for seed in seeds or (port,):
             command += ["--seed", seed if isinstance(seed, str) else f"127.0.0.1:{seed}"]
@@ -163,19 +158,11 @@ class Members:
         arguments: Sequence[str] = (),
     ) -> list[Member]:
         """Three members at once, the first one the seed of all."""
-        ports = self.free_ports(3)
+        ports = free_ports(3)
         return [
             self.start(name, port=port, seeds=ports[:1], http=http, app=app, arguments=arguments)
             for name, port in zip("abc", ports, strict=True)
         ]
-
-    def free_ports(self, count: int) -> list[int]:
-        """Ports on 127.0.0.1 that nobody listens on and that were not given out here before."""
-        # The system's randomness: two runs at once choose different ports.
-        candidates = random.SystemRandom().sample(PORTS, 40 * count)
-        free = [port for port in candidates if port not in self._ports_given and _is_free(port)]
-        self._ports_given.update(free[:count])
-        return free[:count]
 
     def wait(self, what: str, fact: Callable[[], Any], timeout_s: float = 20.0) -> Any:
         """The first true value of `fact()`. Raises `NotSeenError`, naming `what`, after
@@ -264,12 +251,3 @@ def clean_environment() -> dict[str, str]:
 
 def _sees_up(member: Member, wanted: set[str]) -> bool:
     return wanted <= member.up_members()
-
-
-def _is_free(port: int) -> bool:
-    with socket.socket() as candidate:
-        try:
-            candidate.bind(("127.0.0.1", port))
-        except OSError:
-            return False
-    return True

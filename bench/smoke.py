@@ -16,6 +16,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from bench.ports import free_port
 from bench.processes import ROOT, Member, Members, NotSeenError, clean_environment
 from bench.report import Row, row
 from node.history import boottime_s
@@ -115,7 +116,7 @@ def run(*, quick: bool, loop: str = "uvloop") -> tuple[dict[str, object], list[R
 
 
 def _start(members: Members) -> list[float]:
-    member = members.start("a", port=members.free_ports(1)[0], app=None)
+    member = members.start("a", port=free_port(), app=None)
     members.wait("both lanes bound", lambda: member.seen("bound"))
     return [member.seen("bound")[0].at_s - member.started_at_s]
 

@@ -27,7 +27,8 @@ from bench.gossip.namespaces import Hosts, NotPossibleError
 from bench.partition.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork, Network
 from bench.partition.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.subject import BLOCK, SENT, SHARDED, WORK_EVERY, WORK_EVERY_S
-from bench.processes import Members, NotSeenError
+from bench.ports import free_ports
+from bench.processes import NotSeenError
 
 UNDER_LEASE = ("lease", "lease+guard")
 CUT = ("partition", "partition-store", "one-way", "store-cut-host")
@@ -180,7 +181,7 @@ def _places(stack: ExitStack, cell: Cell, directory: Path) -> tuple[Network, Sto
     """Where the members of a cell run, and the store of its leases: an etcd is the last host."""
     etcd = cell.level in UNDER_LEASE and cell.store == "etcd"
     count = cell.nodes + etcd
-    free = Members(directory).free_ports(2 * count)
+    free = free_ports(2 * count)
     ports = [free[2 * host : 2 * host + 2] for host in range(count)]
     hosts = None
     network: Network

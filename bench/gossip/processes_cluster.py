@@ -19,7 +19,8 @@ from pathlib import Path
 from typing import Any, NamedTuple, Self
 
 from bench.gossip.peers.facts import BLOCK_S, BULK_TO, FACTS, GO, boottime_s
-from bench.processes import Members, NotSeenError, spawn
+from bench.ports import free_ports
+from bench.processes import NotSeenError, spawn
 
 MEMBER_APP = "bench.gossip.peers.member:setup"
 START_TIMEOUT_S = 120.0
@@ -111,7 +112,7 @@ class Cluster:
         self.side = side
         self.directory = directory
         self.members: dict[str, Started] = {}
-        self.ports = sorted(Members(directory).free_ports(count))
+        self.ports = sorted(free_ports(count))
         self.facts: list[Fact] = []
         self.seen: dict[str, Seen] = {}
         self._facts_path = directory / "facts"

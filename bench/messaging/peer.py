@@ -12,7 +12,6 @@ import asyncio
 import gc
 import importlib
 import os
-import socket
 from time import perf_counter
 from types import ModuleType
 
@@ -22,14 +21,6 @@ from bench.messaging.driver import Driver, Figures
 from bench.messaging.session import facts, input_ends, resident_bytes, say, serve, serve_side
 
 SPAWN_FOR_COUNT = 2000
-
-
-def free_port() -> int:
-    """A port of 127.0.0.1 on which nobody listens at this moment."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port: int = probe.getsockname()[1]
-        return port
 
 
 async def receive(peer: ModuleType, port: int) -> None:

@@ -26,9 +26,9 @@ from typing import Any
 
 from bench.messaging.child import Child, NotMeasuredError
 from bench.messaging.environments import PEERS, NotAvailableError, Peer, interpreter_of
-from bench.messaging.peer import free_port
 from bench.messaging.raw import RAW_ROWS
 from bench.messaging.table import CURVE, FLOOR, OFF, ON, OURS, RAW
+from bench.ports import free_port
 from bench.processes import ROOT, clean_environment
 
 REMOTE_ROWS = ("ask1", "ask64", "ask1024", "tell_100", "tell_1k", "tell_64k", "tell_1m")

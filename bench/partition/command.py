@@ -27,7 +27,8 @@ from bench.partition.cluster import Cluster, LoopbackNetwork, NamespaceNetwork
 from bench.partition.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.rounds import FAULTS, Rounds, Samples, Timings
 from bench.partition.virtual import frames_per_s
-from bench.processes import Members, NotSeenError
+from bench.ports import free_ports
+from bench.processes import NotSeenError
 from bench.report import Row
 from node.history import boottime_s
 
@@ -361,12 +362,12 @@ def _cluster(
         directory = Path(name)
         count = members + spare
         if one_host:
-            network = LoopbackNetwork(Members(directory).free_ports(count))
+            network = LoopbackNetwork(free_ports(count))
             with Cluster(directory, network, flags, each_hosts=each_hosts) as cluster:
                 yield cluster
             return
         if arguments.delay_ms or not can_make_networks():
-            free = Members(directory).free_ports(2 * count)
+            free = free_ports(2 * count)
             ports = [free[2 * number : 2 * number + 2] for number in range(count)]
             with OneWayProxies(ports, arguments.delay_ms / 1000.0) as proxies:
                 ways = ProxyNetwork(ports, proxies)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import socket
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +14,7 @@ import lease
 import node
 import sharding
 import singleton
+from bench.ports import free_port
 from node import (
     Actor,
     ActorFailed,
@@ -182,8 +182,7 @@ async def test_hosts_and_seeds_may_be_names_or_numbers_of_either_family(host: st
 
 
 async def test_a_seed_that_names_ourselves_otherwise_is_ourselves() -> None:
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = free_port()
     async with ActorSystem(host="127.0.0.1", port=port, seeds=[f"localhost:{port}"]) as system:
         await system.cluster.up(timeout_s=5)
 

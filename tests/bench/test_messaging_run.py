@@ -17,9 +17,9 @@ from bench import report
 from bench.messaging import command, environments, results, rounds
 from bench.messaging.child import Child, NotMeasuredError
 from bench.messaging.environments import NotAvailableError, Peer
-from bench.messaging.peer import free_port
 from bench.messaging.rounds import Bench, Plan
 from bench.messaging.table import CURVE, FLOOR, JUDGED, OFF, ON, OURS, RAW, judge, reported
+from bench.ports import free_port
 
 ROW_S = 0.05
 ROWS = frozenset(

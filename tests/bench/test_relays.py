@@ -9,6 +9,7 @@ import socket
 
 import pytest
 
+from bench.ports import free_port
 from bench.relays import Gate, Relays
 
 LOCALHOST = "127.0.0.1"
@@ -83,8 +84,7 @@ async def test_what_is_sent_arrives_and_both_sides_end() -> None:
 async def test_nobody_behind_it_is_the_end_of_the_connection() -> None:
     """And not of the relay."""
     relays = Relays()
-    with socket.create_server((LOCALHOST, 0)) as server:
-        place = server.getsockname()
+    place = (LOCALHOST, free_port())
     port = await relays.listen((LOCALHOST, 0), place, _gates)
     reader, writer = await asyncio.open_connection(LOCALHOST, port)
     async with asyncio.timeout(10):

@@ -16,6 +16,7 @@ from typing import Any
 
 import pytest
 
+from bench.ports import free_port
 from bench.processes import Member, Members
 from node import ActorRef, ActorSystem, AskTimeoutError, DeadActorError, DeadLetter
 from tests.faults.apps import Number, WhoIsThere
@@ -95,7 +96,7 @@ async def test_a_peer_that_stops_reading_and_goes_on(members: Members) -> None:
     Its connection lives on meanwhile, so nothing else is lost: told = handled + dead letters.
     """
     async with ActorSystem(port=0, found=True) as system:
-        peer = await join(members, system, "b", members.free_ports(1)[0])
+        peer = await join(members, system, "b", free_port())
         sender = Sender(system)
         sink = system.resolve(f"{peer.address}/user/sink")
         sender.tell(sink, 10)
@@ -129,7 +130,7 @@ async def test_a_peer_that_stops_for_so_long_that_it_is_given_up(members: Member
     """What was on its way may be lost with the connection; nothing comes twice or out of order,
     and once it goes on it gets all that is sent from then on."""
     async with ActorSystem(port=0, found=True) as system:
-        peer = await join(members, system, "b", members.free_ports(1)[0])
+        peer = await join(members, system, "b", free_port())
         sender = Sender(system)
         sink = system.resolve(f"{peer.address}/user/sink")
         os.kill(peer.process.pid, signal.SIGSTOP)
@@ -161,7 +162,7 @@ async def test_a_peer_that_stops_for_so_long_that_it_is_given_up(members: Member
 async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> None:
     """With `await ref.send` nothing is lost either: the sender is as slow as the peer."""
     async with ActorSystem(port=0, found=True) as system:
-        peer = await join(members, system, "b", members.free_ports(1)[0])
+        peer = await join(members, system, "b", free_port())
         sender = Sender(system)
         sink = system.resolve(f"{peer.address}/user/sink")
         os.kill(peer.process.pid, signal.SIGSTOP)
@@ -191,7 +192,7 @@ async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> Non
 async def test_a_peer_restarted_under_load(members: Members) -> None:
     """I-70: what was meant for the former process never reaches the new one at its address."""
     async with ActorSystem(port=0, found=True) as system:
-        port = members.free_ports(1)[0]
+        port = free_port()
         first = await join(members, system, "b1", port)
         sender = Sender(system)
         at_address = system.resolve(f"{first.address}/user/sink")

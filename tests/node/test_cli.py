@@ -16,6 +16,7 @@ from zlib import crc32
 
 import pytest
 
+from bench.ports import free_port
 from node import cli, client
 from node.errors import SettingsError
 from node.management import reserve, start_management
@@ -501,8 +502,7 @@ async def test_a_member_that_says_no_is_exit_code_1(
 
 def test_nobody_there_is_exit_code_69(capsys: pytest.CaptureFixture[str]) -> None:
     """What to look at is in the text."""
-    with reserve("127.0.0.1", 0) as listener:
-        port = listener.getsockname()[1]
+    port = free_port()
     arguments = ["status", "--timeout-s", "0.1", "--http", f"127.0.0.1:{port}"]
     assert cli.main(arguments) == client.NOT_REACHABLE == 69
     assert f"was it started with --http 127.0.0.1:{port}?" in capsys.readouterr().err
@@ -512,8 +512,7 @@ async def test_a_member_that_is_about_to_serve_is_waited_for(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     """Right after `python -m node … &` there is nobody yet, and a second later there is."""
-    with reserve("127.0.0.1", 0) as listener:
-        port = listener.getsockname()[1]
+    port = free_port()
     served = Served(StandInSystem(), f"127.0.0.1:{port}")
     refused = client.Connection("127.0.0.1", port, 0.01)
     with pytest.raises(client.NotReachableError):

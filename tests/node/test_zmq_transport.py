@@ -13,6 +13,7 @@ from collections.abc import Callable
 import msgpack
 import pytest
 
+from bench.ports import free_port
 from gossip.membership import NodeId
 from node.environment import DialOutcome, Lane
 from node.errors import AddressInUseError, SettingsError
@@ -43,14 +44,6 @@ from tests.node.zmq_stage import (
 
 STRANGER = NodeId(HOST, 1234, 77)
 FDS = "/proc/self/fd/"
-
-
-def free_port() -> int:
-    """A port nobody listens on just now."""
-    with socket.socket() as probe:
-        probe.bind((HOST, 0))
-        port: int = probe.getsockname()[1]
-        return port
 
 
 # -- messages ---------------------------------------------------------------------------------
@@ -1034,8 +1027,7 @@ async def test_flush_does_not_wait_for_a_seed_that_nobody_serves() -> None:
     """A leaver whose seed is gone ends at once."""
     async with Stage() as stage:
         a = await stage.node(1)
-        with socket.create_server((HOST, 0)) as free:
-            port: int = free.getsockname()[1]
+        port = free_port()
         a.transport.send_control(NodeId(HOST, port, 0), b"x")
         started_at = time.monotonic()
         await a.transport.flush(WAIT_S)

@@ -18,6 +18,7 @@ from types import TracebackType
 import pytest
 import zmq
 
+from bench.ports import free_port
 from gossip.membership import NodeId
 from node.environment import Inbox, Lane, LinkMemory
 from node.hello import Hello, pack_hello
@@ -298,9 +299,9 @@ async def descriptors_fall_to(count: int) -> None:
 
 async def turn_away_one(dial: Callable[[int], None]) -> int:
     """Call `dial(port)`, end the connection that comes, and stop listening; returns the port."""
-    with socket.create_server((HOST, 0)) as listener:
+    port = free_port()
+    with socket.create_server((HOST, port)) as listener:
         listener.setblocking(False)
-        port: int = listener.getsockname()[1]
         dial(port)
         async with asyncio.timeout(WAIT_S):
             connection, _ = await asyncio.get_running_loop().sock_accept(listener)

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
 
+from bench.ports import free_port, free_ports
 from bench.processes import Member, Members
 from tests.conftest import HowMany, loop_name
 
@@ -53,9 +54,9 @@ def test_kill_9_moves_the_singleton_and_a_leave_moves_it_faster(members: Members
 
 def test_the_oldest_member_hosts(members: Members) -> None:
     """S1: the host is chosen from membership alone, by age."""
-    first = members.start("a", port=members.free_ports(1)[0])
+    first = members.start("a", port=free_port())
     members.wait_all_up([first])
-    second = members.start("b", port=members.free_ports(1)[0], seeds=[first.port])
+    second = members.start("b", port=free_port(), seeds=[first.port])
     members.wait("b sees two up", lambda: len(second.up_members()) == 2)
     assert members.host_of(COUNTER) is first
     assert second.seen("started", singleton=COUNTER) == []
@@ -67,7 +68,7 @@ def test_symmetric_starts_form_one_cluster_each(tmp_path: Path, how_many: HowMan
         directory = tmp_path / str(attempt)
         directory.mkdir()
         with Members(directory, loop=loop_name()) as members:
-            ports = members.free_ports(5)
+            ports = free_ports(5)
             five = [
                 members.start(name, port=port, seeds=ports)
                 for name, port in zip("abcde", ports, strict=True)
@@ -83,7 +84,7 @@ def test_symmetric_starts_form_one_cluster_each(tmp_path: Path, how_many: HowMan
 def test_a_member_alone_ends_in_order(members: Members) -> None:
     """SIGTERM and SIGINT are exit code 0, also without anybody to hand over to."""
     for number in (signal.SIGTERM, signal.SIGINT):
-        member = members.start(number.name, port=members.free_ports(1)[0])
+        member = members.start(number.name, port=free_port())
         members.wait_all_up([member])
         members.end(member, number)
         assert members.wait_end(member) == 0
@@ -92,7 +93,7 @@ def test_a_member_alone_ends_in_order(members: Members) -> None:
 
 def test_sigterm_while_still_looking_for_the_cluster(members: Members) -> None:
     """A member that waits for its seeds ends in order as well."""
-    mute, port = members.free_ports(2)
+    mute, port = free_ports(2)
     member = members.start("a", port=port, seeds=[mute])
     members.wait("a listens", lambda: member.seen("bound"))
     members.end(member, signal.SIGTERM)
@@ -102,7 +103,7 @@ def test_sigterm_while_still_looking_for_the_cluster(members: Members) -> None:
 
 def test_a_second_signal_ends_at_once(members: Members) -> None:
     """The operator's last word: the process ends although an actor has not stopped."""
-    member = members.start("a", port=members.free_ports(1)[0], app="tests.processes.apps:stubborn")
+    member = members.start("a", port=free_port(), app="tests.processes.apps:stubborn")
     members.wait_all_up([member])
     members.end(member, signal.SIGTERM)
     stopping = members.directory / "a.stopping"
@@ -113,9 +114,7 @@ def test_a_second_signal_ends_at_once(members: Members) -> None:
 
 def test_a_member_without_http_loads_nothing_heavy(members: Members) -> None:
     """aiohttp, prometheus_client, kubernetes_asyncio and rich cost those who use them."""
-    member = members.start(
-        "a", port=members.free_ports(1)[0], app="tests.processes.apps:report_modules"
-    )
+    member = members.start("a", port=free_port(), app="tests.processes.apps:report_modules")
     members.wait_all_up([member])
     report = members.directory / "a.modules"
     members.wait("its modules", report.exists)

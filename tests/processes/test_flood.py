@@ -5,6 +5,7 @@ from __future__ import annotations
 import signal
 from pathlib import Path
 
+from bench.ports import free_port, free_ports
 from bench.processes import Members
 from tests.processes.apps import FLOOD_BACKLOG, MOVE_COUNT
 
@@ -16,7 +17,7 @@ def numbers(path: Path) -> list[int]:
 
 def test_what_reached_the_mailbox_is_handled(members: Members) -> None:
     """I-143: told = handled + dead letters, in order, and no hole in what was handled."""
-    member = members.start("a", port=members.free_ports(1)[0], app="tests.processes.apps:flood")
+    member = members.start("a", port=free_port(), app="tests.processes.apps:flood")
     handled, told, dead = (members.directory / f"a.{kind}" for kind in ("handled", "told", "dead"))
     members.wait("a flood", lambda: len(numbers(handled)) > FLOOD_BACKLOG)
     told_before = numbers(told)[-1]
@@ -30,7 +31,7 @@ def test_what_reached_the_mailbox_is_handled(members: Members) -> None:
 
 def test_a_leave_moves_a_flooded_singleton_without_loss(members: Members) -> None:
     """I-53, S12: each number told to a singleton that moves is handled once, in order."""
-    ports = members.free_ports(2)
+    ports = free_ports(2)
     host = members.start("a", port=ports[0], app="tests.processes.apps:sink_singleton")
     members.wait_all_up([host])
     sender = members.start(

@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 
+from bench.ports import free_port, free_ports
 from bench.processes import ROOT, Member, Members, clean_environment
 from node.client import Connection, RefusedError
 
@@ -161,7 +162,7 @@ def status(member: Member) -> str:
 
 def test_down_from_the_command_line(members: Members) -> None:
     """The member that is downed stops in order and ends with 11; the command waits for it."""
-    ports = members.free_ports(3)
+    ports = free_ports(3)
     three = [
         members.start(
             name,
@@ -202,7 +203,7 @@ def wait_gone(members: Members, member: Member, leaver: Member) -> None:
 
 def test_http_ends_with_its_member(members: Members) -> None:
     """A member that serves HTTP exits with 0 on SIGTERM like any other."""
-    member = members.start("a", port=members.free_ports(1)[0], http=True)
+    member = members.start("a", port=free_port(), http=True)
     members.wait_all_up([member])
     serving(members, member)
     members.end(member, signal.SIGTERM)

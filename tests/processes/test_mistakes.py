@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from bench import processes
+from bench.ports import free_port, free_ports
 from bench.processes import COUNTER_APP, Member, Members, clean_environment
 
 
@@ -22,7 +23,7 @@ def ends_with(
     arguments: Sequence[str] = (),
 ) -> Member:
     """Start a member that must end by itself, with this exit code and these words on stderr."""
-    port = members.free_ports(1)[0]
+    port = free_port()
     member = members.start("x", port=port, seeds=seeds, app=app, arguments=arguments)
     assert members.wait_end(member) == code, member.log()
     for text in texts:
@@ -66,7 +67,7 @@ def test_a_seed_that_does_not_resolve(members: Members) -> None:
 
 def test_one_seed_that_resolves_is_enough(members: Members) -> None:
     """A name that does not resolve now must not keep a member out of its cluster."""
-    ports = members.free_ports(2)
+    ports = free_ports(2)
     first = members.start("a", port=ports[0])
     members.wait_all_up([first])
     seeds: list[int | str] = ["no-such-host.invalid:25520", ports[0]]
@@ -130,7 +131,7 @@ def test_a_second_signal_ends_an_application_that_holds_on(members: Members, whe
 
 def in_its_application(members: Members, app: str) -> Member:
     """A member that is being held by its application, which says so by a file."""
-    member = members.start("x", port=members.free_ports(1)[0], app=f"tests.processes.{app}")
+    member = members.start("x", port=free_port(), app=f"tests.processes.{app}")
     members.wait("the application holds it", lambda: (members.directory / "entered").exists())
     return member
 
@@ -147,14 +148,14 @@ def test_files_that_cannot_be_used(members: Members, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     state_dir, none = str(tmp_path / "file" / "x"), str(tmp_path / "none")
     ends_with(members, 2, f"state_dir={state_dir!r} cannot", arguments=["--state-dir", state_dir])
-    address = f"127.0.0.1:{members.free_ports(1)[0]}"
+    address = f"127.0.0.1:{free_port()}"
     arguments = ["--http", address, "--http-token-file", none]
     ends_with(members, 2, f"http_token_file={none!r} cannot be read", arguments=arguments)
 
 
 def test_a_damaged_state_file_only_warns(members: Members, tmp_path: Path) -> None:
     """What was remembered is a help, not a condition."""
-    port = members.free_ports(1)[0]
+    port = free_port()
     state_dir = tmp_path / "state"
     arguments = ["--state-dir", str(state_dir)]
     first = members.start("a", port=port, arguments=arguments)
@@ -174,7 +175,7 @@ def test_variables_of_a_kubernetes_service(
     """A Service called `tenure` in the namespace: one line at info, and the member starts."""
     service = {"TENURE_SERVICE_HOST": "10.0.0.7", "TENURE_PORT": "tcp://10.0.0.7:25520"}
     monkeypatch.setattr(processes, "clean_environment", lambda: {**clean_environment(), **service})
-    member = members.start("a", port=members.free_ports(1)[0])
+    member = members.start("a", port=free_port())
     members.wait_all_up([member])
     assert member.log().count("variables that Kubernetes sets for a Service") == 1
     assert 'variables="TENURE_PORT TENURE_SERVICE_HOST"' in member.log()
@@ -198,7 +199,7 @@ def test_a_member_that_does_not_fit_is_refused(
     members: Members, arguments: Sequence[str], texts: Sequence[str]
 ) -> None:
     """Exit code 3 with both values; the cluster goes on."""
-    member = members.start("a", port=members.free_ports(1)[0])
+    member = members.start("a", port=free_port())
     members.wait_all_up([member])
     ends_with(members, 3, *texts, seeds=[member.port], arguments=arguments)
     assert member.up_members() == {member.address}
@@ -208,7 +209,7 @@ def test_a_member_that_does_not_fit_is_refused(
 
 def test_an_http_client_on_the_lanes_is_harmless(members: Members) -> None:
     """Both lanes drop a stranger's bytes and go on; the next member joins as ever."""
-    control, data, other = members.free_ports(3)
+    control, data, other = free_ports(3)
     member = members.start("a", port=control, arguments=["--data-port", str(data)])
     members.wait_all_up([member])
     strangers = [talk_http(port) for port in (control, data) for _ in range(20)]

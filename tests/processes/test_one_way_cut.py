@@ -18,6 +18,7 @@ import pytest
 from bench.gossip.namespaces import Hosts, can_make_networks
 from bench.gossip.processes_cluster import Started
 from bench.partition.proxies import OneWayProxies
+from bench.ports import free_ports
 from bench.processes import Members, spawn
 from tests.conftest import loop_name
 
@@ -109,7 +110,7 @@ def _on_hosts(directory: Path) -> Iterator[Three]:
 
 def _behind_proxies(directory: Path) -> Iterator[Three]:
     with Members(directory) as members:
-        free = members.free_ports(2 * len(NAMES))
+        free = free_ports(2 * len(NAMES))
         ports = [free[2 * number : 2 * number + 2] for number in range(len(NAMES))]
         with OneWayProxies(ports) as proxies:
             three = Three(directory, members, proxies)

@@ -20,7 +20,7 @@ from bench.gossip.namespaces import Hosts, can_make_networks
 from bench.partition.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork
 from bench.partition.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.rounds import DOWNED
-from bench.processes import Members
+from bench.ports import free_ports
 from tests.conftest import loop_name
 
 COUNT = 3
@@ -42,8 +42,7 @@ def _on_hosts(directory: Path) -> Iterator[Cluster]:
 
 
 def _behind_proxies(directory: Path) -> Iterator[Cluster]:
-    with Members(directory) as members:
-        free = members.free_ports(2 * COUNT)
+    free = free_ports(2 * COUNT)
     ports = [free[2 * number : 2 * number + 2] for number in range(COUNT)]
     with OneWayProxies(ports) as proxies:
         network = ProxyNetwork(ports, proxies)
@@ -94,8 +93,7 @@ def test_the_host_that_is_cut_off_falls_silent_goes_and_joins_again(three: Clust
 def test_a_host_that_slept_begins_no_step_before_it_exits(tmp_path: Path) -> None:
     """I-86: stopped until another instance acts and continued, the host begins no step at all: it
     finds that its contact is over first, and exits when it is told that it is down."""
-    with Members(tmp_path) as members:
-        network = LoopbackNetwork(members.free_ports(COUNT))
+    network = LoopbackNetwork(free_ports(COUNT))
     flags = [*QUICK, *NO_PROOF]
     with Cluster(tmp_path, network, flags, loop=loop_name()) as cluster:
         cluster.start()
@@ -120,8 +118,7 @@ def test_a_host_that_slept_begins_no_step_before_it_exits(tmp_path: Path) -> Non
 def test_a_crash_that_the_kernel_proves_is_taken_over_at_once(tmp_path: Path) -> None:
     """`kill -9` of the host, all on one kernel: another instance acts long before `down_after_s`,
     and nobody else exits."""
-    with Members(tmp_path) as members:
-        network = LoopbackNetwork(members.free_ports(COUNT))
+    network = LoopbackNetwork(free_ports(COUNT))
     with Cluster(tmp_path, network, QUICK, loop=loop_name()) as cluster:
         cluster.start()
         cluster.restarts = False
@@ -143,8 +140,7 @@ def test_while_the_lease_store_is_down_nobody_acts_and_nobody_ends(tmp_path: Pat
     """Review F19: `kill -9` of the host under lease-majority while the store takes no write. The
     others neither act nor end; one acts as soon as the store is back."""
     store = tmp_path / "leases.db"
-    with Members(tmp_path) as members:
-        network = LoopbackNetwork(members.free_ports(COUNT))
+    network = LoopbackNetwork(free_ports(COUNT))
     by_lease = ("--downing", "lease-majority", "--lease", f"sqlite:///{store}")
     flags = [*by_lease, *QUICK[2:], *NO_PROOF]
     with Cluster(tmp_path, network, flags, loop=loop_name()) as cluster:

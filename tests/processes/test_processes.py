@@ -8,18 +8,17 @@ from __future__ import annotations
 import json
 import os
 import signal
-import socket
 import subprocess
 import sys
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from bench.ports import ports_in_a_row
 from bench.processes import ROOT, clean_environment
 from node.history import boottime_s
 from tests.conftest import loop_name
@@ -30,29 +29,13 @@ TTL_S = 30.0
 """Longer than a test waits for anything: what comes before was given back."""
 
 
-def block_of_ports(count: int) -> int:
-    """The first of so many free ports in a row."""
-    for _ in range(50):
-        with ExitStack() as stack:
-            first = stack.enter_context(socket.socket())
-            first.bind(("127.0.0.1", 0))
-            base: int = first.getsockname()[1]
-            try:
-                for number in range(1, count):
-                    stack.enter_context(socket.socket()).bind(("127.0.0.1", base + number))
-            except (OSError, OverflowError):
-                continue
-            return base
-    raise AssertionError("no ports in a row are free")
-
-
 class Supervised:
     """A supervisor with its members, on ports in a row; `http` and `histories` by member."""
 
     def __init__(self, directory: Path, count: int, *flags: str, app: str = "counting") -> None:
         self.count = count
         self.directory = directory
-        self.port, self.http = block_of_ports(count), block_of_ports(count)
+        self.port, self.http = ports_in_a_row(count)[0], ports_in_a_row(count)[0]
         self.log = directory / "log"
         with self.log.open("wb") as log:
             self.process = subprocess.Popen(

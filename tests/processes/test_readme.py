@@ -11,8 +11,8 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
+from bench.ports import free_ports, ports_in_a_row
 from bench.processes import ROOT, Members, clean_environment
-from tests.processes.test_processes import block_of_ports
 from tests.style.test_readme import blocks
 
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552")
@@ -33,7 +33,7 @@ def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
     Nothing waits here: every line must work right after the one before.
     """
     _, block, *_ = blocks("sh")
-    for shown, free in zip(PORTS, members.free_ports(len(PORTS)), strict=True):
+    for shown, free in zip(PORTS, free_ports(len(PORTS)), strict=True):
         block = block.replace(shown, str(free))
     block = block.replace("--state-dir state", f"--state-dir {tmp_path}")
     venv, *lines = block.splitlines()
@@ -66,7 +66,7 @@ def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
 def test_members_under_a_supervisor(tmp_path: Path) -> None:
     """On free ports; all are up, one command looks inside, one signal ends them in order."""
     *_, block = blocks("sh")
-    port, http = block_of_ports(3), block_of_ports(3)
+    port, http = ports_in_a_row(3)[0], ports_in_a_row(3)[0]
     command = block.replace("25520", str(port)).replace("8550", str(http)).split()
     assert command[0] == "python"
     process = subprocess.Popen(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import signal
 from pathlib import Path
 
+from bench.ports import free_ports
 from bench.processes import Members
 from node.history import boottime_s
 
@@ -14,7 +15,7 @@ APP = "tests.processes.apps:undying"
 def test_a_handler_that_ignores_cancellation_is_ended_before_the_next_host_starts(
     members: Members, tmp_path: Path
 ) -> None:
-    ports = members.free_ports(2)
+    ports = free_ports(2)
     arguments = ["--stop-timeout-s", "0.5"]
     first = members.start("a", port=ports[0], app=APP, arguments=arguments)
     steps = tmp_path / "a.steps"

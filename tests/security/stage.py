@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import zmq
 
-from bench.processes import Members
+from bench.ports import free_ports
 from bench.relays import Gate, Relays
 from gossip.membership import NodeId
 from node.environment import Lane
@@ -55,11 +55,6 @@ def trust_each_other(directories: Sequence[Path]) -> None:
     lines = [public_line(directory) for directory in directories]
     for directory in directories:
         trust(directory, lines)
-
-
-def free_ports(count: int) -> list[int]:
-    """Ports on 127.0.0.1 nobody listens on."""
-    return Members(Path()).free_ports(count)
 
 
 def line_of(pair: KeyPair, port: int = 0) -> str:

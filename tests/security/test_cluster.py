@@ -15,6 +15,7 @@ from typing import Any
 
 import pytest
 
+from bench.ports import free_port, free_ports
 from bench.processes import Member, Members
 from gossip.membership import Member as Record
 from gossip.membership import NodeId
@@ -30,7 +31,6 @@ from tests.processes.conftest import members as members  # the fixture
 from tests.processes.test_flood import numbers
 from tests.security.stage import (
     KeyedStage,
-    free_ports,
     key_directory,
     public_line,
     trust,
@@ -46,7 +46,7 @@ class Keys:
 
     def __init__(self, members: Members, names: str) -> None:
         self._members = members
-        self.ports = members.free_ports(len(names))
+        self.ports = free_ports(len(names))
         self.directories = [
             key_directory(members.directory / f"keys-{name}", port=port, name=name)
             for name, port in zip(names, self.ports, strict=True)
@@ -115,7 +115,7 @@ def test_a_member_without_keys_is_told_that_it_needs_them(members: Members) -> N
     keys = Keys(members, "a")
     a = keys.start(0)
     members.wait_all_up([a])
-    bare = members.start("bare", port=members.free_ports(1)[0], seeds=[a.port], http=True)
+    bare = members.start("bare", port=free_port(), seeds=[a.port], http=True)
     members.wait("it says why", lambda: f"refused: {a.address} " in bare.log())
     members.wait("/cluster says why", lambda: "this node has none" in explain_of(bare))
     assert not bare.up_members()
@@ -289,7 +289,7 @@ async def test_wrong_keys_leave_nothing_bound(tmp_path: Path) -> None:
     """A system with a damaged key directory does not start, and its port is free afterwards."""
     directory = key_directory(tmp_path / "keys")
     (directory / "secret").chmod(0o644)
-    (port,) = free_ports(1)
+    port = free_port()
     system = ActorSystem(Settings(port=port, found=True, keys=str(directory)))
     with pytest.raises(SettingsError, match="chmod 600"):
         await system.open()

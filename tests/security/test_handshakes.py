@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 import zmq
 
+from bench.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.environment import Lane
 from node.errors import SettingsError
@@ -20,7 +21,6 @@ from tests.security.stage import (
     Keyed,
     KeyedStage,
     Proxy,
-    free_ports,
     key_directory,
     lanes,
     line_of,
@@ -170,7 +170,7 @@ async def test_the_far_end_must_prove_the_key_of_its_address(tmp_path: Path) -> 
     """Another process at a trusted address gets nothing: it cannot show that address' key."""
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
-        (port,) = free_ports(1)
+        port = free_port()
         fake = await stage.node(key_directory(tmp_path / "fake", port=port), port, 13)
         # `a` takes the address of the impostor for one of b's, whose key it knows.
         await a.trusts(f"{b.transport.public_key.hex()} {HOST}:{port}")
@@ -380,7 +380,7 @@ async def test_a_man_in_the_middle_with_a_key_of_his_own_is_refused(tmp_path: Pa
     dialled node a stranger's."""
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
-        (port,) = free_ports(1)
+        port = free_port()
         middle = key_directory(tmp_path / "middle", port=port)
         trust(middle, [public_line(middle), a.line, b.line])
         await a.trusts(f"{b.transport.public_key.hex()} {HOST}:{port}")

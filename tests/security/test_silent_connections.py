@@ -11,6 +11,7 @@ from types import TracebackType
 
 import pytest
 
+from bench.ports import free_ports
 from bench.processes import Member, Members
 from node.environment import Lane
 from node.tcp_connections import bytes_received, hang_up, identify
@@ -138,7 +139,7 @@ def test_2000_silent_connections_stop_nobody(tmp_path: Path, keyed: bool) -> Non
     """While 2,000 silent connections are held open on both lanes of a member, renewed whenever it
     ends them, others join and its singleton moves; its memory does not grow with them."""
     with Members(tmp_path, loop=loop_name()) as members:
-        ports = members.free_ports(3)
+        ports = free_ports(3)
         arguments: list[list[str]] = [[], [], []]
         if keyed:
             directories = [

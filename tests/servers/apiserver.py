@@ -21,7 +21,7 @@ from typing import Any
 import yaml
 
 from bench.etcd import EtcdCluster
-from bench.ports import free_ports
+from bench.ports import free_port
 
 READY_S = 60.0
 ADMIN_TOKEN = "token-of-the-administrator"
@@ -45,7 +45,7 @@ class ApiServer:
     def __init__(self, folder: Path) -> None:
         self.etcd = EtcdCluster(folder)
         self.process: subprocess.Popen[bytes] | None = None
-        (self.port,) = free_ports(1)
+        self.port = free_port()
         self.url = f"https://127.0.0.1:{self.port}"
         self._folder = folder
         self._log = folder / "apiserver.log"

@@ -11,7 +11,7 @@ from typing import Any
 from thespian.actors import Actor, ActorSystem
 
 from bench.messaging.driver import Ledger, Side
-from bench.messaging.peer import free_port
+from bench.ports import free_port
 
 ANSWER_TIMEOUT_S = 30.0
 

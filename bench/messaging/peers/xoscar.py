@@ -10,7 +10,7 @@ from typing import Any
 import xoscar
 
 from bench.messaging.driver import Ledger, Side
-from bench.messaging.peer import free_port
+from bench.ports import free_port
 
 
 class Receiver(xoscar.Actor):
