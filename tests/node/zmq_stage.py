@@ -18,7 +18,7 @@ from types import TracebackType
 import pytest
 import zmq
 
-from bench.ports import free_port
+from bench.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.environment import Inbox, Lane, LinkMemory
 from node.hello import Hello, pack_hello
@@ -358,7 +358,9 @@ class Process:
 
     def __init__(self) -> None:
         self._process = subprocess.Popen(
-            [sys.executable, "-c", ROUTERS, "0", "0"], stdout=subprocess.PIPE, text=True
+            [sys.executable, "-c", ROUTERS, *map(str, free_ports(2))],
+            stdout=subprocess.PIPE,
+            text=True,
         )
         assert self._process.stdout is not None
         self.control_port, self.data_port = map(int, self._process.stdout.readline().split())
