@@ -18,7 +18,7 @@ import random
 import re
 import weakref
 from collections import deque
-from collections.abc import Awaitable, Callable, Coroutine, Iterable
+from collections.abc import Callable, Coroutine, Iterable
 from threading import get_ident
 from typing import Any, NoReturn, cast, get_args
 
@@ -781,16 +781,19 @@ class Runtime:
 
     # The end
 
-    async def shutdown(
-        self, timeout_s: float = 10.0, *, then: Callable[[], Awaitable[None]] | None = None
-    ) -> bool:
+    async def shutdown(self, timeout_s: float = 10.0) -> bool:
+        """`stop_actors`, with its result, and then `close`."""
+        in_time = await self.stop_actors(timeout_s)
+        self.close()
+        return in_time
+
+    async def stop_actors(self, timeout_s: float) -> bool:
         """Stop all actors, those under /user before the others, children before parents.
 
         What reached a mailbox is still handled, within `timeout_s` for everything; then what is
         left is cancelled and becomes dead letters, and what takes no notice is abandoned. When it
         returns, no actor acts any more; True when all had ended in time, else the log names those
-        that had not. A second call does the same. `then` is awaited when they have ended, while
-        what they said can still be sent.
+        that had not. A second call does the same. Messages can still be sent and passed on.
         """
         self._is_closing = True
         reason = StopReason(StopCause.SHUTDOWN)
@@ -811,11 +814,12 @@ class Runtime:
         if left:
             await self._ends(left, self.loop.time() + min(timeout_s, KILL_S))
         self.abandon_all()
-        if then is not None:
-            await then()
+        return not left
+
+    def close(self) -> None:
+        """Send nothing to other nodes any more, and fail the asks that wait for one."""
         self.remote.close()
         self._limiter.close()
-        return not left
 
     def not_ended(self) -> tuple[str, ...]:
         """The paths of all actors that have not ended, sorted."""

@@ -590,9 +590,8 @@ class ActorSystem:
                 released = self._daemon is None or await self._stop_singletons(self._daemon, until)
                 self._fail_held_soon()
                 # Twice: a handler may take its timeout, and post_stop after it.
-                in_time = await self.runtime.shutdown(
-                    2 * self.settings.stop_timeout_s, then=lambda: self._send_last_words(until)
-                )
+                in_time = await self.runtime.stop_actors(2 * self.settings.stop_timeout_s)
+                await self._send_last_words(until)
                 # Late, but by itself, is stopped too.
                 released |= in_time and self._released is not None and self._released.done()
                 if not released:
@@ -614,6 +613,8 @@ class ActorSystem:
                     "not_ended": self.runtime.abandon_all(),
                 },
             )
+        # Only now: until all have seen the leave, one may take us for a host, a newcomer above all.
+        self.runtime.close()
         await self._close()
         self._terminated_with(Terminated(end.reason, end.code))
 

@@ -52,13 +52,15 @@ want of ours, nor refused an answer; and who shows the type is asked, whatever i
 
 **Moving** by order: the host names its successor to everybody, and all take that for a claim of the
 successor: it is elected, asks like anybody, and the host stands down for it. Should it not come to
-hold the office, the claim is forgotten, and the oldest eligible member hosts.
+hold the office, the claim is forgotten (at once when its record shows that it gave the type up),
+and the oldest eligible member hosts.
 
 **Leaving** or stopped by the user: out of the election at once, told to the next two eligible
 members so that they collect the other answers meanwhile; `NONE` goes to those that asked the
-instant the instance has terminated. A manager that withdrew answers until the process ends. An
-instance that ends by itself is restarted here after a backoff, the office being held meanwhile;
-with `restart_on_termination=False` the node withdraws instead and the next eligible member hosts.
+instant the instance has terminated, and a leaver then tells everybody, so that messages go to the
+next one. A manager that withdrew answers until the process ends. An instance that ends by itself is
+restarted here after a backoff, the office being held meanwhile; with `restart_on_termination=False`
+the node withdraws instead and the next eligible member hosts.
 """
 
 from __future__ import annotations
@@ -67,7 +69,7 @@ import enum
 import math
 import random
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from gossip.effects import Paused, PeerMessage, Publish, Send
@@ -296,6 +298,7 @@ class SingletonMachine:
         self._moving_to: NodeId | None = None  # by order, until our instance has stopped
         self._spoke: set[NodeId] = set()  # told its claim while our view held it unreachable
         self._withdrawn: dict[NodeId, float] = {}  # said that they will not host: until then
+        self._resigned: set[NodeId] = set()  # their records showed the type, and do not any more
         self._heard_round: dict[NodeId, int] = {}
         self._early: dict[NodeId, tuple[HandOverAsk, float]] = {}
         self._waiting: dict[NodeId, int] = {}  # asked while stopping: told when it has stopped
@@ -414,6 +417,8 @@ class SingletonMachine:
         )
         if self.state in HOLDING:
             self._notify(NoticeKind.HOLDS, told - self._told)
+        elif self._leaving and self._hosts:
+            self._notify(NoticeKind.WITHDRAWN, told - self._told)
         self._told = told
         self._spoke -= told
         # Back in reach it is told who hosts, and answers if it does too; proven gone it is gone.
@@ -432,12 +437,28 @@ class SingletonMachine:
             for peer, until in self._withdrawn.items()
             if peer in known and not self._is_back(before.get(peer), known[peer])
         }
+        self._note_resigned(before, view)
         for sender, (ask, at) in list(self._early.items()):
             if now - at > 2 * self._settings.ask_resend_s or sender in view.gone:
                 del self._early[sender]
             elif sender in known and _may_ask(known[sender]):
                 del self._early[sender]
                 self._on_ask(sender, ask, now)
+
+    def _note_resigned(self, before: Mapping[NodeId, Member], view: MembershipView) -> None:
+        """A move to one that gave the type up is void. A record that has not shown it *yet* voids
+        nothing: the host may have had the news before us."""
+        self._resigned.intersection_update(view.by_id)
+        for member in view.members:
+            old = before.get(member.id)
+            if old is None or old.types == member.types:
+                continue
+            if hosted(member, self.type_name) is not None:
+                self._resigned.discard(member.id)
+            elif hosted(old, self.type_name) is not None:
+                self._resigned.add(member.id)
+                if member.id in self._claims and self._claims[member.id].is_promised:
+                    del self._claims[member.id]
 
     def _is_back(self, before: Member | None, after: Member) -> bool:
         """True when the record of a withdrawn member shows the type again after it had not."""
@@ -795,8 +816,11 @@ class SingletonMachine:
     def _claim(self, peer: NodeId, epoch: int, now: float, *, is_promised: bool = False) -> None:
         if peer == self.self_id and self.state in HOLDING:
             return
+        if is_promised and peer in self._resigned:
+            return
         self._withdrawn.pop(peer, None)
         if not is_promised:
+            self._resigned.discard(peer)
             self._given = None
         until = now + self._settings.claim_timeout_s
         self._claims[peer] = _Claim(epoch, until, is_promised)
@@ -1195,7 +1219,9 @@ class SingletonMachine:
         self.started_at = math.inf
         self._round += 1
         if self._latch:
-            self._notify(NoticeKind.WITHDRAWN, self._next_eligible())
+            # A leaver's record still shows the type: untold, the others would go on sending to it.
+            told = self._told if self._leaving else self._next_eligible()
+            self._notify(NoticeKind.WITHDRAWN, told)
         moving_to, self._moving_to = self._moving_to, None
         if moving_to is None or self._latch:
             self._notify(NoticeKind.RELEASED, self._told)

@@ -255,6 +255,44 @@ def test_a_move_whose_target_leaves_keeps_the_state_and_says_so() -> None:
         assert (shop.hosts, shop.began_with) == ("a", [0, 4])
 
 
+@pytest.mark.parametrize("lead_s", [-0.1, 0.0, 0.01])
+@pytest.mark.parametrize("does_leave", [False, True])
+def test_nobody_waits_for_a_target_that_stopped_the_type(lead_s: float, does_leave: bool) -> None:
+    """S12, S14: the promise is void, whether the stop is heard of before the move or after."""
+    with Shop() as shop:
+        shop.pile_up(1)
+        shop.shape(delay_s=(0.004, 0.04))
+        stop = shop["c"].system.cluster.singleton.stop
+        shop.after(0.1 - lead_s, lambda: shop["c"].call(stop, type_name=NAME))
+        shop.run_for(s=0.1)
+        move = shop.move("c", by="a")
+        if does_leave:
+            shop["a"].call(lambda: asyncio.create_task(shop["a"].system.leave()))
+        shop.run_for(s=1.0)
+        assert shop.began_with == [0, 1]
+        assert isinstance(move.exception(), LookupError)
+
+
+@pytest.mark.parametrize("level", ["none", "downing"])
+@pytest.mark.parametrize("does_join", [False, True])
+def test_nothing_goes_to_a_leaver_while_its_successor_waits(level: str, does_join: bool) -> None:
+    """S12: b waits for the answer of c, for longer than a passes on what comes."""
+    with Shop(level, job_s=0.0) as shop:
+        if does_join:
+            shop.leave("d")
+            shop.run_for(s=2.0)
+        shop.shape(delay_s=(0.01, 0.01))
+        shop.pause("c", s=2.0)
+        shop["a"].call(lambda: asyncio.create_task(shop["a"].system.leave()))
+        if does_join:
+            shop.start("d")
+        shop.run_for(s=0.01)
+        for number in range(500):
+            shop.after(number * 0.005, shop.tell, "d", number)
+        shop.run_for(s=8.0)
+        assert shop.done == list(range(500))
+
+
 def test_the_state_of_one_that_hosted_beside_another_goes_to_nobody() -> None:
     """S14: the other one went on, so it is stale."""
     with Shop() as shop:
