@@ -40,7 +40,7 @@ from singleton.events import (
     StartRequested,
     StopRequested,
 )
-from singleton.machine import State
+from singleton.machine import SingletonMachine, State
 from singleton.settings import SingletonSettings, terms_of
 
 if TYPE_CHECKING:
@@ -56,6 +56,7 @@ _STOP_CAUSES = {
     InstanceStop.STOOD_DOWN: StopCause.HANDED_OVER,
     InstanceStop.LEASE_LOST: StopCause.LEASE_LOST,
 }
+MOVE_RESEND_S = 0.5
 _FAULTS_SHOWN_MAX = 3
 _HURRY_EVERY_S = 0.1
 SUSPENDED = "suspended"
@@ -376,32 +377,45 @@ class Singletons:
                 why = f"nobody hosts it now: {machine.explain(self._clock())}"
             raise LookupError(f"{type_name} is not moved; {who}{why}")
         target = able[to] if to is not None else next(iter(able.values()))
-        moved: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-
-        def shown(fact: SingletonStateChanged) -> None:
-            if fact.type_name != type_name or fact.host is None or moved.done():
-                return
-            if fact.host == target:
-                moved.set_result(None)
-            elif target not in (machine.host, *machine.movable()):
-                why = f"that member may not host it any more, so {fact.host.address} does"
-                moved.set_exception(
-                    LookupError(f"{type_name} is not moved to {target.address}: {why}")
-                )
-
-        unsubscribe = self._host.events.subscribe(SingletonStateChanged, shown)
-        self._host.feed(MoveRequested(type_name, target))
         try:
             async with asyncio.timeout(timeout_s):
-                await moved
+                await self._order_until_moved(machine, target)
         except TimeoutError:
             explain = machine.explain(self._clock())
             raise TimeoutError(
                 f"{type_name} is not at {target.address} after {timeout_s:g} s: {explain}"
             ) from None
+        return target.address
+
+    async def _order_until_moved(self, machine: SingletonMachine, target: NodeId) -> None:
+        """An order has no answer, and comes to nothing where it reaches one that does not host yet,
+        or not any more. So it is repeated."""
+        name = machine.type_name
+        moved: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+
+        def look(host: NodeId | None) -> None:
+            if host is None or moved.done():
+                return
+            if host == target:
+                moved.set_result(None)
+            elif target not in (machine.host, *machine.movable()):
+                why = f"that member may not host it any more, so {host.address} does"
+                moved.set_exception(LookupError(f"{name} is not moved to {target.address}: {why}"))
+
+        def shown(fact: SingletonStateChanged) -> None:
+            if fact.type_name == name:
+                look(fact.host)
+
+        unsubscribe = self._host.events.subscribe(SingletonStateChanged, shown)
+        try:
+            while not moved.done():
+                if machine.host is not None:
+                    self._host.feed(MoveRequested(name, target))
+                await asyncio.wait([moved], timeout=MOVE_RESEND_S)
+                look(machine.host)
         finally:
             unsubscribe()
-        return target.address
+        moved.result()
 
     def stop(self, *, type_name: str) -> None:
         """Do not host this type here again, until `start` is called; a running instance stops and

@@ -293,6 +293,17 @@ def test_nothing_goes_to_a_leaver_while_its_successor_waits(level: str, does_joi
         assert shop.done == list(range(500))
 
 
+def test_a_move_that_is_ordered_before_the_next_host_has_begun_is_carried_out() -> None:
+    with Shop() as shop:
+        shop.pile_up(2)
+        shop["a"].call(shop["a"].system.cluster.singleton.stop, type_name=NAME)
+        shop.run_for(s=0.1)
+        move = shop.move("d")
+        shop.run_for(s=3.0)
+        assert move.result() == shop["d"].address
+        assert shop.began_with == [0, 2, 2]
+
+
 def test_the_state_of_one_that_hosted_beside_another_goes_to_nobody() -> None:
     """S14: the other one went on, so it is stale."""
     with Shop() as shop:
