@@ -18,9 +18,12 @@ Order. Between one sender and the singleton it holds also over a planned move an
 node sends a `DrainMark` after its last message to the former host, which passes it on behind that
 message like any other; whoever hosts answers it. Until then new messages of this node wait, at most
 `DRAIN_TIMEOUT_S` once there is a host. After a crash there is nobody to pass anything on, and order
-is not promised.
+is not promised. What this node only passes on needs the same, when the next host changes again or
+a message had been sent back. So there is one mark for each number of hops that messages had made
+when they came here, and only those with that number wait for it: what it follows has made more by
+then, so it may come by here again, and no mark waits for itself.
 
-Budget: with a host, one comparison and one dictionary look-up more than a plain ref; no object is
+Budget: with a host, few comparisons and one dictionary look-up more than a plain ref; no object is
 made. `bench.messaging` holds it.
 """
 
@@ -33,6 +36,7 @@ from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId
 from node.ask import LocalAsk, RemoteAsk
+from node.codec import HOPS_MAX as HOPS_COUNTED
 from node.errors import DeadActorError
 from node.events import Why
 from node.mailbox import Delivery
@@ -161,11 +165,12 @@ class SingletonProxy:
     """
 
     __slots__ = (
-        "_drain",
-        "_drain_timer",
+        "_drain_timers",
+        "_drains",
         "_fails",
         "_held",
         "_host",
+        "_is_flushing",
         "_is_here",
         "_is_resting_over",
         "_is_warned",
@@ -174,7 +179,7 @@ class SingletonProxy:
         "_rest",
         "_retry",
         "_runtime",
-        "_was_used",
+        "_sent_hops",
         "buffer_size",
         "dropped_count",
         "forwarded_count",
@@ -194,13 +199,14 @@ class SingletonProxy:
         self.ref: ActorRef[Any] = ActorRef(runtime, None, self._path, 0)
         self._host: NodeId | None = None
         self._is_here = False
-        self._was_used = False  # something of this node went to the present host
+        self._sent_hops: set[int] = set()  # of what went to the present host, as it came here
         self._held: deque[tuple[NodeId | None, Delivery]] = deque()
         self._own_count = 0  # of those held, the ones of this node
         self._is_warned = False
         self._fails = ""  # why an ask of this node without a host fails instead of being held
-        self._drain: LocalAsk | None = None
-        self._drain_timer: asyncio.TimerHandle | None = None
+        self._drains: dict[int, LocalAsk] = {}  # by the hops of those that wait for it
+        self._drain_timers: dict[int, asyncio.TimerHandle] = {}
+        self._is_flushing = False  # a route is news, or time has passed: one more hop
         self._retry: asyncio.TimerHandle | None = None  # set: the host cannot be reached now
         self._rest: asyncio.TimerHandle | None = None  # set: some wait for other views
         self._is_resting_over = False  # they have waited long enough
@@ -222,7 +228,7 @@ class SingletonProxy:
         host = self._host
         if host is None:
             return ""
-        if self._drain is not None:
+        if 0 in self._drains:
             return f"{host.address} hosts it, and what went to the former host is not handled yet"
         if self._is_here:
             return ""
@@ -231,13 +237,13 @@ class SingletonProxy:
     def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
         """Take one message; `node` is where it came from, None for here. Never raises."""
         host = self._host
-        if host is None or (self._drain is not None and node is None):
+        if host is None or delivery.hops in self._drains:
             self._hold(node, delivery)
         elif self._is_here:
             self._deliver_here(node, delivery)
         elif self._retry is not None:
             self._hold(node, delivery)
-        elif delivery.hops >= HOPS_MAX:
+        elif delivery.hops >= HOPS_MAX and not self._is_flushing:
             self._rest_for(RETRY_S)
             self._hold(node, delivery)
         elif node is not None and node == host and not self._is_resting_over:
@@ -246,9 +252,11 @@ class SingletonProxy:
             self._rest_for(NEWS_S)
             self._hold(node, delivery)
         else:
-            if node is None:
-                self._was_used = True
+            if delivery.hops < HOPS_COUNTED:
+                self._sent_hops.add(delivery.hops)
             else:
+                delivery.hops -= 1  # the wire counts no further
+            if node is not None:
                 self.forwarded_count += 1
             self._runtime.forward(delivery, host)
 
@@ -284,13 +292,14 @@ class SingletonProxy:
         self._host = host
         self._end_retry()
         was_here, self._is_here = self._is_here, host == self._runtime.here
-        was_used, self._was_used = self._was_used, False
+        sent_hops, self._sent_hops = self._sent_hops, set()
         # What went to an instance of this process is handled before it stops, so before any other
         # begins. While one mark is on its way nothing was sent that a second could follow.
-        if was_used and former_in_reach and former and not was_here and self._drain is None:
-            self._begin_drain(former)
-        elif self._drain is not None and host is not None:
-            self._time_drain(self._drain)  # what the mark follows can leave only now
+        if former_in_reach and former and not was_here:
+            for hops in sorted(sent_hops):
+                self._begin_drain(former, hops)
+        for hops in self._drains:
+            self._time_drain(hops)
         self._flush()
 
     def fail_held(self, why: str) -> None:
@@ -302,7 +311,8 @@ class SingletonProxy:
 
     def close(self) -> None:
         """Hold nothing any more: what is held becomes dead letters."""
-        self._end_drain()
+        for hops in list(self._drains):
+            self._end_drain(hops)
         self._end_retry()
         if self._rest is not None:
             self._rest.cancel()
@@ -361,40 +371,38 @@ class SingletonProxy:
         if self._host is None or not self._held:
             return
         held = self._take_held()
+        self._is_flushing = True
         for node, delivery in held:
-            if delivery.hops >= HOPS_MAX:
-                delivery.hops = HOPS_MAX - 1  # this route is news, or time has passed: one more
             self.deliver(node, delivery)
+        self._is_flushing = False
         if not self._held:
             self._is_warned = False
 
-    def _begin_drain(self, former: NodeId) -> None:
-        loop = self._runtime.loop
-        drain = LocalAsk(loop.create_future(), answer_schema(DrainMark))
-        self._drain = drain
+    def _begin_drain(self, former: NodeId, hops: int) -> None:
+        future = self._runtime.loop.create_future()
+        drain = self._drains[hops] = LocalAsk(future, answer_schema(DrainMark))
+        future.add_done_callback(lambda _: self._drained(hops, drain))
+        self._runtime.forward(Delivery(DrainMark(), None, drain, self._path, 0, hops), former)
+
+    def _time_drain(self, hops: int) -> None:
+        """From now, and only with a host: until then what the mark follows cannot go on."""
+        if timer := self._drain_timers.pop(hops, None):
+            timer.cancel()
         if self._host is not None:
-            self._time_drain(drain)
-        drain.future.add_done_callback(lambda _: self._drained(drain))
-        self._runtime.forward(Delivery(DrainMark(), None, drain, self._path), former)
+            self._drain_timers[hops] = self._runtime.loop.call_later(
+                DRAIN_TIMEOUT_S, self._drained, hops, self._drains[hops]
+            )
 
-    def _time_drain(self, drain: LocalAsk) -> None:
-        if self._drain_timer is not None:
-            self._drain_timer.cancel()
-        loop = self._runtime.loop
-        self._drain_timer = loop.call_later(DRAIN_TIMEOUT_S, self._drained, drain)
-
-    def _drained(self, drain: LocalAsk) -> None:
+    def _drained(self, hops: int, drain: LocalAsk) -> None:
         """The mark has arrived, or cannot, or took too long: new messages wait no longer."""
-        if drain is self._drain:
-            self._end_drain()
+        if drain is self._drains.get(hops):
+            self._end_drain(hops)
             self._flush()
 
-    def _end_drain(self) -> None:
-        if self._drain is not None:
-            if self._drain_timer is not None:
-                self._drain_timer.cancel()
-            self._runtime.remote.forget(self._drain)
-            self._drain = self._drain_timer = None
+    def _end_drain(self, hops: int) -> None:
+        if timer := self._drain_timers.pop(hops, None):
+            timer.cancel()
+        self._runtime.remote.forget(self._drains.pop(hops))
 
     def _retry_later(self) -> None:
         if self._retry is None:

@@ -419,8 +419,49 @@ def test_two_moves_in_a_row_keep_the_order_too(trio: Trio) -> None:
     assert trio.letters == []
 
 
+def test_what_is_passed_on_keeps_its_order_when_the_next_host_changes(trio: Trio) -> None:
+    """F26: c notices nothing, so it is for a to wait."""
+    trio.route(A, C)
+    trio.route(B, A)
+    trio.greet(C, "c1")
+    trio.run_for(0.1)
+    trio.start(A)
+    trio.route(A, A)
+    trio.greet(C, "c2")
+    trio.run_for(0.1)
+    trio.route(A, B)
+    trio.run_for(0.1)
+    assert trio.log == ["c1", "c2"]
+
+
+def test_time_without_a_host_does_not_count_against_a_mark(trio: Trio) -> None:
+    trio.route(A, C)
+    trio.greet(C, "c1")
+    trio.route(B, C)
+    trio.route(None, C)
+    trio.greet(C, "c2")
+    trio.run_for(2 * DRAIN_TIMEOUT_S)
+    trio.start(B)
+    trio.route(B, B, C)
+    trio.run_for(0.1)
+    trio.route(B, A)
+    trio.run_for(0.1)
+    assert trio.log == ["c1", "c2"]
+
+
+def test_a_message_outlasts_more_hops_than_the_wire_counts(trio: Trio) -> None:
+    trio.route(B, A)
+    trio.route(A, B)
+    trio.greet(A, "once")
+    trio.run_for(300 * RETRY_S)
+    trio.start(C)
+    trio.route(C)
+    trio.run_for(2 * DRAIN_TIMEOUT_S)
+    assert trio.log == ["once"]
+
+
 def test_what_comes_over_another_node_does_not_wait_for_our_drain(trio: Trio) -> None:
-    """Only this node's own messages could overtake; holding the others would be a deadlock."""
+    """It may be what the mark follows; to hold it would be a deadlock."""
     trio.start(A)
     trio.route(A)
     trio.greet(C, "c1")
