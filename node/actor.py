@@ -7,6 +7,7 @@ else `receive`). Does not decide when a handler runs or what a failure leads to:
 
 from __future__ import annotations
 
+import inspect
 import math
 import random
 from collections.abc import Awaitable, Callable, Hashable, Iterable
@@ -92,6 +93,7 @@ class Actor:
 
     def __init_subclass__(cls, **kwargs: Any) -> None:
         super().__init_subclass__(**kwargs)
+        _check_hooks(cls)
         cls._tenure_handlers = _collect_handlers(cls)
 
     def receive(self, message: Any, /) -> Any:
@@ -125,6 +127,21 @@ class Actor:
         """Called (plain or async) on the instance that failed, before its children stop and its
         `post_stop` runs. `message` is the one it failed on; None for a failed start, or a child's
         escalated failure."""
+
+
+def _check_hooks(cls: type[Actor]) -> None:
+    for name, own in vars(cls).items():
+        hook = vars(Actor).get(name)
+        if name.startswith("_") or not (inspect.isfunction(hook) and inspect.isfunction(own)):
+            continue
+        given = list(inspect.signature(hook).parameters)
+        try:
+            inspect.signature(own, follow_wrapped=False).bind(*given)
+        except TypeError as error:
+            raise TypeError(
+                f"{cls.__qualname__}.{name} cannot be called ({error}): "
+                f"write def {name}({', '.join(given)})"
+            ) from None
 
 
 def _collect_handlers(cls: type[Actor]) -> dict[type, Handler]:

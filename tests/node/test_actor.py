@@ -157,6 +157,16 @@ def test_handler_is_found_by_class_then_by_base_then_receive() -> None:
     ]
 
 
+@pytest.mark.parametrize(
+    ("hook", "mend"), [("post_stop", "self, reason"), ("pre_restart", "self, error, message")]
+)
+def test_a_hook_that_cannot_be_called_is_an_error_at_definition(hook: str, mend: str) -> None:
+    """Not at the first stop or failure, when it is needed."""
+    with pytest.raises(TypeError, match=rf"Careless.{hook} .* write def {hook}\({mend}\)"):
+        type("Careless", (Actor,), {hook: lambda self: None})
+    type("Liberal", (Actor,), {hook: lambda *anything: None})
+
+
 def test_two_handlers_of_one_class_for_one_type_are_an_error_at_definition() -> None:
     with pytest.raises(TypeError, match="one and two both handle Greet"):
 
