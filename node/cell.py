@@ -37,6 +37,7 @@ import sys
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine, Iterable
 from dataclasses import dataclass
+from itertools import takewhile
 from types import CoroutineType
 from typing import TYPE_CHECKING, Any
 
@@ -748,7 +749,11 @@ class Cell:
             self._stash.append(item)
 
     def unstash_all(self) -> None:
-        """Put the stash back in front of the mailbox."""
+        """Put the stash back in front of the mailbox, unless that is not handled any more."""
+        if self.closed:
+            ahead = takewhile(lambda item: isinstance(item, _OWN), self.mailbox or ())
+            if any(isinstance(item, StopMark) and item.is_first for item in ahead):
+                return
         if self._stash:
             if self.mailbox is None:
                 self.mailbox = deque()
@@ -1239,7 +1244,7 @@ class Cell:
         if drain:
             self.mailbox.append(StopMark(self._stop_reason))
         else:
-            self.mailbox.appendleft(StopMark(self._stop_reason))
+            self.mailbox.appendleft(StopMark(self._stop_reason, is_first=True))
         if self._backoff is not None:
             self._backoff.cancel()
             self._backoff = self.runtime.loop.call_soon(self.start)
@@ -1267,8 +1272,8 @@ class Cell:
             cell.order_stop(reason, drain=False)
 
     def kill(self, reason: StopReason) -> None:
-        """As `stop_without_drain`; its own coroutine is cancelled now, later ones soon."""
-        self.stop_without_drain(reason)
+        """Stop without drain; its coroutine is cancelled now, later ones soon. Children drain."""
+        self.order_stop(reason, drain=False)
         self._is_killed = True
         self._cut_short()
 

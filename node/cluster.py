@@ -11,7 +11,7 @@ import asyncio
 import inspect
 import re
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -58,7 +58,8 @@ _STOP_CAUSES = {
 }
 MOVE_RESEND_S = 0.5
 _FAULTS_SHOWN_MAX = 3
-_HURRY_EVERY_S = 0.1
+_HURRY_EVERY_S = 0.5
+_HURRY_HANDLED_MIN = 10  # in that time: who is slower saves few messages, and risks its stop
 SUSPENDED = "suspended"
 ACTING = (State.RUNNING, State.STARTING)
 NO_LEASE = (
@@ -134,23 +135,28 @@ class SingletonHost:
         reason = StopReason(_STOP_CAUSES[effect.cause], effect.reason)
         self._runtime.stop(ref, reason, at_once=effect.at_once)
 
-    def hurry(self, last_at: float) -> None:
+    def hurry(self, last_at: float, before: Mapping[str, int] | None = None) -> None:
         """The node's leave runs out of time: an instance stops after the message it is at, as soon
-        as the proxies have room for the rest; at `last_at` (loop time) anyway, its children too."""
+        as the proxies have room for the rest or that hardly shrinks; at `last_at` (loop time)
+        anyway, its children too. `before`: the lengths of the mailboxes at the last look."""
+        left: dict[str, int] = {}
         loop, reason = self._runtime.loop, StopReason(StopCause.SHUTDOWN)
-        is_last = loop.time() >= last_at
+        is_last = loop.time() >= last_at - 0.01  # timers may fire a tick early
         for name, attempt in sorted(self._ordered):
             ref = self._refs[name, attempt]
             cell = self._runtime.cell_at(ref.path, ref.uid)
             if cell is None:
                 continue
+            left[name] = count = len(cell.mailbox or ())
+            is_slow = before is not None and before.get(name, count) - count < _HURRY_HANDLED_MIN
             if is_last:
                 cell.stop_without_drain(reason)
             # Half: newer messages wait there as well.
-            elif len(cell.mailbox or ()) <= self._proxies.get(name).buffer_size // 2:
+            elif is_slow or count <= self._proxies.get(name).buffer_size // 2:
                 cell.order_stop(reason, drain=False)
         if self._ordered and not is_last:
-            loop.call_later(_HURRY_EVERY_S, self.hurry, last_at)
+            next_at = min(last_at, loop.time() + _HURRY_EVERY_S)
+            loop.call_at(next_at, self.hurry, last_at, left)
 
     def route(self, effect: RouteSingleton) -> None:
         """Tell the proxy where messages go."""

@@ -38,7 +38,7 @@ from gossip.messages import JoinRequest
 from node import wire
 from node.core import NodeCore
 from node.environment import Environment, Lane, LinkMemory, Transport
-from sharding.effects import CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
+from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
 from singleton.effects import (
     DropLease,
     RouteSingleton,
@@ -113,6 +113,9 @@ class Sharded(Protocol):
 
     def open_shards(self, effect: OpenShards) -> None:
         """Take messages for them here."""
+
+    def abort_shards(self, effect: AbortShards) -> None:
+        """End at once the entities that are stopping."""
 
     def close_shards(self, effect: CloseShards) -> None:
         """Stop their entities; answered by an event."""
@@ -218,6 +221,7 @@ class Daemon:
             DropLease: host.drop_lease,
             WatchLease: host.watch_lease,
             OpenShards: regions.open_shards,
+            AbortShards: regions.abort_shards,
             CloseShards: regions.close_shards,
             RouteShards: regions.route,
             DrainRoute: regions.drain,

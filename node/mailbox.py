@@ -64,12 +64,14 @@ class Delivery:
 
 
 class StopMark:
-    """The stop order in its place: what lies before it is still handled."""
+    """The stop order in its place: what lies before it is still handled. `is_first`: no message
+    may get before it."""
 
-    __slots__ = ("reason",)
+    __slots__ = ("is_first", "reason")
 
-    def __init__(self, reason: StopReason) -> None:
+    def __init__(self, reason: StopReason, *, is_first: bool = False) -> None:
         self.reason = reason
+        self.is_first = is_first
 
 
 class ChildFailed:

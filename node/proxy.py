@@ -32,6 +32,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections import deque
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId
@@ -274,15 +275,13 @@ class SingletonProxy:
             self.deliver(origin, delivery)
 
     def hand_back(self, deliveries: list[Delivery]) -> None:
-        """Hold what an instance here did not handle, before all that came later."""
-        later = self._take_held()
-        for delivery in deliveries:
-            asker = delivery.asker
-            self._hold(asker.node if isinstance(asker, RemoteAsk) else None, delivery)
-        for node, delivery in later:
-            self._hold(node, delivery)
-        self._runtime.count("singleton: handed back", len(deliveries))
-        self._flush()
+        """What an instance here did not handle goes on, or is held, before all that came later."""
+        back = [
+            (each.asker.node if isinstance(each.asker, RemoteAsk) else None, each)
+            for each in deliveries
+        ]
+        self._runtime.count("singleton: handed back", len(back))
+        self._pass_on([*back, *self._take_held()])
 
     def set_route(self, host: NodeId | None, *, former_in_reach: bool) -> None:
         """Messages go to `host` from now on, those held first and in their order."""
@@ -368,9 +367,10 @@ class SingletonProxy:
 
     def _flush(self) -> None:
         """Try everything held once more, in order; what cannot go yet is held again."""
-        if self._host is None or not self._held:
-            return
-        held = self._take_held()
+        if self._host is not None and self._held:
+            self._pass_on(self._take_held())
+
+    def _pass_on(self, held: Iterable[tuple[NodeId | None, Delivery]]) -> None:
         self._is_flushing = True
         for node, delivery in held:
             self.deliver(node, delivery)

@@ -39,7 +39,7 @@ from node.remembering import Remembering
 from node.schema import answer_schema
 from node.settings import is_unicode
 from node.supervision import PASSIVATED, StopCause, StopReason, Supervision
-from sharding.effects import CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
+from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
 from sharding.events import RouteDrained, ShardsClosed, ShardsWanted
 from sharding.settings import ShardingSettings, shard_of
 
@@ -258,6 +258,15 @@ class Regions:
     def close_shards(self, effect: CloseShards) -> None:
         """Perform `CloseShards`."""
         self.by_type[effect.type_name].close_shards(effect.shards, effect.force_after_s)
+
+    def abort_shards(self, effect: AbortShards) -> None:
+        """Perform `AbortShards`."""
+        self.by_type[effect.type_name].abort_shards(effect.shards)
+
+    def end_drains(self) -> None:
+        """The node's leave runs out of time."""
+        for region in self.by_type.values():
+            region.end_drains()
 
     def route(self, effect: RouteShards) -> None:
         """Perform `RouteShards`."""
@@ -669,6 +678,23 @@ class Region:
                 shard.force = loop.call_later(force_after_s, self._hurry, shard)
             else:
                 self._closed(shard)
+
+    def abort_shards(self, shards: Iterable[int]) -> None:
+        """Those of them that are still closing do so at once."""
+        for shard in filter(None, map(self._closing.get, shards)):
+            shard.drains = False
+            shard.remembered.clear()
+            for entity in list(shard.entities.values()):
+                if entity.cell is not None:
+                    entity.cell.stop_at_once(_DISPLACED)
+
+    def end_drains(self) -> None:
+        """In the shards that are closing, children too stop after the messages they are at."""
+        for shard in list(self._closing.values()):
+            shard.drains = False
+            for entity in list(shard.entities.values()):
+                if entity.cell is not None:
+                    entity.cell.stop_without_drain(_MOVED)
 
     def _hurry(self, shard: HereShard) -> None:
         """What its entities have left goes on elsewhere; what they are at has its stop timeout."""

@@ -91,6 +91,7 @@ FLUSH_TIMEOUT_S = 1.0
 LOOK_UP_AGAIN_S, LOOK_UP_AGAIN_MAX_S = 1.0, 30.0
 NOT_STOPPED_EXIT = 70
 HOSTED_PART = 0.75  # of the whole ordered shutdown, for what is unique; other actors have the rest
+SENDING_PART = 0.9  # of the same, for what is still held; then the leave is announced
 _NOT_STOPPED = "a singleton or a shard did not stop; the leave is not told"
 _NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
 FAIL_HELD_S = 1.0  # a successor is normally there within milliseconds
@@ -584,14 +585,15 @@ class ActorSystem:
         cut = Exit(NOT_STOPPED_EXIT, "the ordered shutdown was cut short; the leave is not told")
         self._write("leaving", detail=end.reason)
         shutdown_s = self.settings.shutdown_timeout_s
-        until = self.runtime.loop.time() + HOSTED_PART * shutdown_s
+        begun = self.runtime.loop.time()
+        until = begun + HOSTED_PART * shutdown_s
         try:
             async with asyncio.timeout(shutdown_s):
                 released = self._daemon is None or await self._stop_singletons(self._daemon, until)
                 self._fail_held_soon()
                 # Twice: a handler may take its timeout, and post_stop after it.
                 in_time = await self.runtime.stop_actors(2 * self.settings.stop_timeout_s)
-                await self._send_last_words(until)
+                await self._send_last_words(begun + SENDING_PART * shutdown_s)
                 # Late, but by itself, is stopped too.
                 released |= in_time and self._released is not None and self._released.done()
                 if not released:
@@ -658,7 +660,7 @@ class ActorSystem:
         limit_s = min((5 if had_shards else 3) * stop_s, until - self._loop.time())
         spare_s = min(stop_s, limit_s / 2)
         last_at = self._loop.time() + limit_s - spare_s / 5
-        hurry = self._loop.call_later(limit_s - spare_s, self._singleton_host.hurry, last_at)
+        hurry = self._loop.call_later(limit_s - spare_s, self._hurry, last_at)
         try:
             async with asyncio.timeout(limit_s):
                 await asyncio.shield(self._released)
@@ -672,6 +674,12 @@ class ActorSystem:
         if is_sent_to or self._holds_for_a_host():
             await self._forward_the_rest(until - stop_s)  # the other actors have yet to stop
         return True
+
+    def _hurry(self, last_at: float) -> None:
+        assert self._regions is not None
+        assert self._singleton_host is not None
+        self._regions.end_drains()
+        self._singleton_host.hurry(last_at)
 
     async def _send_last_words(self, until: float) -> None:
         """What actors told as they ended may be held for want of a host, too."""

@@ -30,6 +30,15 @@ class CloseShards:
 
 
 @dataclass(frozen=True, slots=True)
+class AbortShards:
+    """These shards are being closed, and another node has them too: their entities end at once. The
+    `ShardsClosed` that is due comes sooner, and no second one."""
+
+    type_name: str
+    shards: tuple[int, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class RouteShards:
     """Where messages for these shards go; None: they are held here, and `ShardsWanted` tells of
     them."""

@@ -19,6 +19,7 @@ from dataclasses import dataclass, field
 from gossip.effects import PeerMessage, Publish, Send
 from gossip.membership import MembershipView, NodeId, Status
 from sharding.effects import (
+    AbortShards,
     CloseShards,
     DrainRoute,
     Evacuated,
@@ -64,6 +65,7 @@ class _Owned:
 
     term: Term
     stopping: bool = False
+    at_once: bool = False
 
 
 @dataclass(slots=True)
@@ -397,8 +399,7 @@ class RegionMachine:
         orphans = tuple(s for s in shards if s in self._owned and self._owned[s].term < term)
         if orphans:
             self.counters["sharding: orphans stopped"] += len(orphans)
-            running = tuple(s for s in orphans if not self._owned[s].stopping)
-            self._close(running, at_once=True)
+            self._close(orphans, at_once=True)
 
     def _on_host(self, sender: NodeId, message: HostShards) -> None:
         is_out = not self._hosts or self._leaving
@@ -489,10 +490,16 @@ class RegionMachine:
         shards = self._in_time(message.shards, message.number)
         absent = tuple(shard for shard in shards if shard not in self._owned)
         self._say_stopped(sender, message.term, absent)
-        running = (s for s in shards if s in self._owned and not self._owned[s].stopping)
-        self._close(tuple(running), at_once=message.at_once)
+        self._close(tuple(s for s in shards if s in self._owned), at_once=message.at_once)
 
     def _close(self, shards: tuple[int, ...], *, at_once: bool = False) -> None:
+        if at_once:
+            owned = self._owned
+            if draining := tuple(s for s in shards if owned[s].stopping and not owned[s].at_once):
+                self._out.append(AbortShards(self.type_name, draining))
+            for shard in shards:
+                owned[shard].at_once = True
+        shards = tuple(shard for shard in shards if not self._owned[shard].stopping)
         if not shards:
             return
         for shard in shards:

@@ -419,6 +419,8 @@ class SingletonMachine:
             self._notify(NoticeKind.HOLDS, told - self._told)
         elif self._leaving and self._hosts:
             self._notify(NoticeKind.WITHDRAWN, told - self._told)
+        if self._drains_unguarded:
+            self._notify(NoticeKind.DRAINS, told - self._told)
         self._told = told
         self._spoke -= told
         # Back in reach it is told who hosts, and answers if it does too; proven gone it is gone.
@@ -779,7 +781,8 @@ class SingletonMachine:
                 asked.kind, asked.who, asked.heard_at = AnswerKind.REFUSED, sender, now
             if self.state in HOLDING and self._elected() == self.self_id:
                 self._notify(NoticeKind.HOLDS, (sender,))
-            self._end_drain_for(sender, notice.epoch)
+        if notice.kind in (NoticeKind.HOLDS, NoticeKind.DRAINS):
+            self._end_drain_for(sender)
             return
         self._claims.pop(sender, None)
         if notice.kind is NoticeKind.MOVES and notice.who in self._view.by_id:
@@ -789,11 +792,16 @@ class SingletonMachine:
         if asked is not None and asked.kind is not AnswerKind.NONE:
             self._send_ask(sender)
 
-    def _end_drain_for(self, host: NodeId, epoch: int) -> None:
-        """One took over while ours, cut off, worked off its mailbox. Under a lease the gate has
-        ended that, unless `on_lease_lost="drain"` asks for it."""
+    @property
+    def _drains_unguarded(self) -> bool:
+        """Our instance works off its mailbox, and nothing else would end that for a rival. Under a
+        lease the gate does, unless `on_lease_lost="drain"` asks otherwise."""
         drains = self.state is State.STOPPING and self._live and not self._is_rivalled
-        if drains and epoch >= self._office_epoch and not self._settings.leased:
+        return drains and not self._settings.leased
+
+    def _end_drain_for(self, host: NodeId) -> None:
+        """Another instance acts, from which ours was cut off."""
+        if self._drains_unguarded:
             self._is_rivalled, self._moving_to = True, None
             why = f"{host.address} hosts already"
             cause = StopCause.STOOD_DOWN

@@ -33,6 +33,7 @@ class NoticeKind(enum.IntEnum):
     RELEASED = 1  # the sender held it and does so no more; its instance has terminated
     WITHDRAWN = 2  # the sender will not host again: elect another (its instance may still stop)
     MOVES = 3  # the sender hands the office to `who`, who asks like anybody before it starts
+    DRAINS = 4  # to one that comes into reach: the sender's instance is stopping, and still acts
 
 
 @dataclass(frozen=True, slots=True)

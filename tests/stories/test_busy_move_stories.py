@@ -66,6 +66,25 @@ class Foreman(Actor):
         self.worker.tell(job)
 
 
+class Hoarder(Worker):
+    """Puts jobs aside until a long one, of a negative number, is over."""
+
+    is_ready = False
+
+    @on(Job)
+    async def job(self, job: Job) -> None:
+        if job.number < 0:
+            try:
+                await asyncio.sleep(100.0)
+            finally:
+                self.is_ready = True
+                self.context.unstash_all()
+        elif self.is_ready:
+            await super().job(job)
+        else:
+            self.context.stash()
+
+
 class LastWord(Actor):
     """Tells a job as it ends."""
 
@@ -106,6 +125,22 @@ class Shop(World):
     def pile_up(self, count: int) -> None:
         self.tell("d", *range(count))
         self.run_for(s=0.1)
+
+    def hire_foremen(self, names: str) -> None:
+        """These host entities, and tell their jobs to one of those."""
+        for name in names:
+            start = self[name].system.cluster.sharding.start
+            foremen = self[name].call(start, type_name="foreman", actor=Foreman, args=(self,))
+            self.refs[name] = foremen["x"]
+        self.run_for(s=2.0)
+
+    def acting_after_a_heal(self) -> set[str]:
+        """Who acts when it is 3 s ago."""
+        self.heal_all()
+        self.run_for(s=3.0)
+        self.steps.clear()
+        self.run_for(s=2.0)
+        return set(self.steps)
 
     def move(self, to: str, by: str = "a") -> asyncio.Task[str]:
         move = self[by].system.cluster.singleton.move
@@ -208,6 +243,86 @@ def test_one_that_still_works_off_its_mailbox_ends_when_it_hears_of_its_successo
         shop.steps.clear()
         shop.run_for(s=5.0)
         assert (shop.hosts, shop.began_with) == ("a", [0, 0, 0])
+
+
+@pytest.mark.parametrize("do_both_stop", [False, True])
+def test_the_younger_of_two_ends_after_the_heal_though_it_was_stopping(do_both_stop: bool) -> None:
+    """S14."""
+    with Shop() as shop:
+        shop.partition("a | b c d")
+        shop.run_for(s=25.0)
+        stopping = shop.steps[-1] + ("a" if do_both_stop else "")
+        shop.tell("a", *range(120, 240))
+        shop.pile_up(120)
+        for name in stopping:
+            shop[name].call(shop[name].system.cluster.singleton.stop, type_name=NAME)
+        shop.run_for(s=10.0)
+        assert len(shop.acting_after_a_heal()) == 1
+
+
+def test_a_stash_does_not_keep_the_loser_at_work() -> None:
+    """S14."""
+    with Shop() as shop:
+        for node in shop:
+            start = node.system.cluster.singleton.start
+            shop.refs[node.name] = node.call(start, type_name="h", actor=Hoarder, args=(shop,))
+        shop.run_for(s=2.0)
+        shop.partition("a | b c d")
+        shop.run_for(s=25.0)
+        shop.tell("d", *range(100), -1)
+        shop.run_for(s=0.1)
+        assert shop.acting_after_a_heal() == set()
+
+
+def test_the_loser_passes_all_it_has_to_the_winner_whatever_the_buffer_holds() -> None:
+    """S12: all but the job that is cancelled."""
+    with Shop() as shop:
+        shop.partition("a | b c d")
+        shop.run_for(s=25.0)
+        shop.pile_up(2000)
+        assert shop.acting_after_a_heal() == {"a"}
+        shop.job_s = 0.0
+        shop.run_for(s=2.0)
+        assert len(shop.done) == 1999
+
+
+def test_an_entity_that_is_stopping_ends_at_once_when_another_has_its_shard() -> None:
+    with Shop() as shop:
+        shop.hire_foremen("a")
+        shop.tell("a", *range(200, 400))
+        shop.run_for(s=1.0)
+        shop.hire_foremen("bcd")
+        shop.partition("a | b c d")
+        shop.run_for(s=25.0)
+        shop.pile_up(200)
+        shop.run_for(s=2.0)
+        shop["a"].call(shop["a"].system.cluster.sharding.stop, type_name="foreman")
+        shop.run_for(s=0.5)
+        assert len(shop.acting_after_a_heal()) == 1
+
+
+def test_a_shard_that_moves_waits_for_the_mailboxes_of_children() -> None:
+    """Nobody could handle those in their place."""
+    with Shop() as shop:
+        shop.hire_foremen("d")
+        shop.pile_up(120)
+        shop.hire_foremen("abc")
+        shop["d"].call(shop["d"].system.cluster.sharding.stop, type_name="foreman")
+        shop.run_for(s=30.0)
+        shop.tell("a", 120)
+        shop.run_for(s=35.0)
+        assert shop.done == list(range(121))
+
+
+def test_a_slow_leaver_keeps_its_time_for_the_stop() -> None:
+    """I-48: to work on would save one message, and cost the state and the exit code."""
+    with Shop(job_s=2.7) as shop:
+        shop.clean_up_s = 4.0
+        shop.pile_up(700)
+        assert shop.leave("a").exit_code == 0
+        shop.job_s = 0.0
+        shop.run_for(s=5.0)
+        assert (shop.done, shop.began_with) == (list(range(700)), [0, 4])
 
 
 @pytest.mark.parametrize("sender", ["b", "c"])
