@@ -47,7 +47,7 @@ help:
 	@echo 'make bench-gossip     membership: experiments S1–S10 simulated, R1–R7 with processes'
 	@echo 'make bench-partition  members cut apart, paused, killed; as root, in network namespaces'
 	@echo 'make bench-lease      what a lease costs, takeovers, pauses, outages (SQLite)'
-	@echo 'make bench-failover   each level against each fault, an hour; failover.html in $$(FAILOVER_OUT)'
+	@echo 'make bench-failover   each level against each fault, ten rounds; failover.html in $$(FAILOVER_OUT)'
 	@echo 'make bench-sharding   what entities cost, rolling restarts, kills, a lost lease'
 	@echo 'make bench-messaging  tells, asks, bulk; PEERS=casty,xoscar measures those too'
 

@@ -181,6 +181,7 @@ class Cell:
         "_handlers",
         "_is_forced",
         "_is_killed",
+        "_is_overdue",
         "_is_to_restart",
         "_pace",
         "_pipes",
@@ -264,6 +265,7 @@ class Cell:
         self._after_hook: Callable[[BaseException | None], None] | None = None
         self._cancels = 0  # how often the coroutine was cancelled
         self._is_killed = False  # no time is left to wait for coroutines
+        self._is_overdue = False  # its drain ends with the first handler that has to be cancelled
         self._is_forced = False  # none is begun any more
         self._is_to_restart = False  # a sibling failed, and shares its fate
         gated = None if parent is None else parent._gated
@@ -695,6 +697,8 @@ class Cell:
         if isinstance(error, asyncio.CancelledError) and not self._is_loss(error):
             if self._cancels:
                 self._stopped_early()
+                if self._is_overdue and self._stop_reason is not None:
+                    self.order_stop(self._stop_reason, drain=False)
                 return
             error = cancelled_by_others()
         self._fail(error, self._message())
@@ -1270,6 +1274,16 @@ class Cell:
         """It and all below it stop after the messages they are at."""
         for cell in self._subtree():
             cell.order_stop(reason, drain=False)
+
+    @property
+    def waits_for_children(self) -> bool:
+        """It has handled its last message, and they have not."""
+        return self.state is State.STOPPING and bool(self.children)
+
+    def mark_overdue(self) -> None:
+        """It and all below it drain only as long as their handlers end by themselves."""
+        for cell in self._subtree():
+            cell._is_overdue = True
 
     def kill(self, reason: StopReason) -> None:
         """Stop without drain; its coroutine is cancelled now, later ones soon. Children drain."""

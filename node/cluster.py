@@ -11,7 +11,7 @@ import asyncio
 import inspect
 import re
 import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, fields, replace
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -58,8 +58,8 @@ _STOP_CAUSES = {
 }
 MOVE_RESEND_S = 0.5
 _FAULTS_SHOWN_MAX = 3
-_HURRY_EVERY_S = 0.5
-_HURRY_HANDLED_MIN = 10  # in that time: who is slower saves few messages, and risks its stop
+_HURRY_EVERY_S = 0.1
+_HURRY_HANDLED_MIN = 20  # in a second: who is slower saves few messages, and risks its stop
 SUSPENDED = "suspended"
 ACTING = (State.RUNNING, State.STARTING)
 NO_LEASE = (
@@ -95,7 +95,7 @@ class SingletonHost:
         self.events = runtime.events
         runtime.events.subscribe(ActorFailed, self._failed)
         self.failures: dict[str, tuple[int, str]] = {}  # of the present instance, until it starts
-        self._ordered: set[tuple[str, int]] = set()
+        self._ordered: dict[tuple[str, int], tuple[float, int]] = {}  # when, with what mailbox
         self._refs: dict[tuple[str, int], ActorRef[Any]] = {}
 
     def start_instance(self, effect: StartInstance) -> None:
@@ -125,38 +125,36 @@ class SingletonHost:
         """Order the stop; the answer comes once `post_stop` is over."""
         key = (effect.type_name, effect.attempt)
         ref = self._refs.get(key)
-        if ref is None or self._runtime.cell_at(ref.path, ref.uid) is None:
+        if ref is None or (cell := self._runtime.cell_at(ref.path, ref.uid)) is None:
             event = InstanceStopped(*key, effect.reason)
             self._runtime.loop.call_soon(self.feed, event)
             return
-        self._ordered.add(key)
+        self._ordered.setdefault(key, (self._runtime.loop.time(), len(cell.mailbox or ())))
         if effect.unguarded:
             self.leases.unguard(effect.type_name)
         reason = StopReason(_STOP_CAUSES[effect.cause], effect.reason)
         self._runtime.stop(ref, reason, at_once=effect.at_once)
 
-    def hurry(self, last_at: float, before: Mapping[str, int] | None = None) -> None:
+    def hurry(self, last_at: float) -> None:
         """The node's leave runs out of time: an instance stops after the message it is at, as soon
         as the proxies have room for the rest or that hardly shrinks; at `last_at` (loop time)
-        anyway, its children too. `before`: the lengths of the mailboxes at the last look."""
-        left: dict[str, int] = {}
+        anyway, its children too."""
         loop, reason = self._runtime.loop, StopReason(StopCause.SHUTDOWN)
-        is_last = loop.time() >= last_at - 0.01  # timers may fire a tick early
-        for name, attempt in sorted(self._ordered):
+        is_last = loop.time() >= last_at
+        for (name, attempt), (since, had) in sorted(self._ordered.items()):
             ref = self._refs[name, attempt]
             cell = self._runtime.cell_at(ref.path, ref.uid)
             if cell is None:
                 continue
-            left[name] = count = len(cell.mailbox or ())
-            is_slow = before is not None and before.get(name, count) - count < _HURRY_HANDLED_MIN
+            count = len(cell.mailbox or ())
+            is_slow = had - count < _HURRY_HANDLED_MIN * (loop.time() - since)
             if is_last:
                 cell.stop_without_drain(reason)
             # Half: newer messages wait there as well.
             elif is_slow or count <= self._proxies.get(name).buffer_size // 2:
                 cell.order_stop(reason, drain=False)
         if self._ordered and not is_last:
-            next_at = min(last_at, loop.time() + _HURRY_EVERY_S)
-            loop.call_at(next_at, self.hurry, last_at, left)
+            loop.call_later(_HURRY_EVERY_S, self.hurry, last_at)
 
     def route(self, effect: RouteSingleton) -> None:
         """Tell the proxy where messages go."""
@@ -176,7 +174,7 @@ class SingletonHost:
     def _ended(self, key: tuple[str, int], reason: StopReason, state: bytes | None) -> None:
         self._refs.pop(key, None)
         if key in self._ordered:
-            self._ordered.discard(key)
+            del self._ordered[key]
             self.feed(InstanceStopped(*key, str(reason), state))
         else:
             self.feed(InstanceFailed(*key, str(reason)))
@@ -367,7 +365,7 @@ class Singletons:
 
         It stops where it is, having handled what it has, and messages wait meanwhile. It does not
         come back by itself. Raises `LookupError`, saying who could, when there is no such member
-        that may host it, or it goes away meanwhile; and `TimeoutError`, saying what it waits for.
+        that may host it, or it does not take over; and `TimeoutError`, saying what it waits for.
         """
         machine = self._core.singletons.get(type_name)
         if machine is None:
@@ -395,17 +393,24 @@ class Singletons:
 
     async def _order_until_moved(self, machine: SingletonMachine, target: NodeId) -> None:
         """An order has no answer, and comes to nothing where it reaches one that does not host yet,
-        or not any more. So it is repeated."""
-        name = machine.type_name
+        or not any more. So it is repeated, but not once the host has acted on it: each try that
+        fails is seconds without an instance."""
+        name, was_tried = machine.type_name, False
         moved: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
         def look(host: NodeId | None) -> None:
+            nonlocal was_tried
+            is_tried = machine.is_promised_to(target)
+            was_tried |= is_tried
             if host is None or moved.done():
                 return
             if host == target:
                 moved.set_result(None)
             elif target not in (machine.host, *machine.movable()):
                 why = f"that member may not host it any more, so {host.address} does"
+                moved.set_exception(LookupError(f"{name} is not moved to {target.address}: {why}"))
+            elif was_tried and not is_tried:
+                why = f"that member did not take over in time, so {host.address} hosts"
                 moved.set_exception(LookupError(f"{name} is not moved to {target.address}: {why}"))
 
         def shown(fact: SingletonStateChanged) -> None:
@@ -415,7 +420,7 @@ class Singletons:
         unsubscribe = self._host.events.subscribe(SingletonStateChanged, shown)
         try:
             while not moved.done():
-                if machine.host is not None:
+                if machine.host is not None and not was_tried:
                     self._host.feed(MoveRequested(name, target))
                 await asyncio.wait([moved], timeout=MOVE_RESEND_S)
                 look(machine.host)

@@ -708,7 +708,12 @@ class Region:
     def _force(self, shard: HereShard) -> None:
         shard.force = None
         for entity in list(shard.entities.values()):
-            if entity.cell is not None:
+            if entity.cell is None:
+                continue
+            entity.cell.mark_overdue()
+            if entity.cell.waits_for_children:
+                self._runtime.log("a shard waits for the children of an entity", entity.cell.path)
+            else:
                 self._runtime.log("an entity does not stop and is cancelled", entity.cell.path)
                 entity.cell.kill(_MOVED)
 

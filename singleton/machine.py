@@ -566,6 +566,10 @@ class SingletonMachine:
         self._claim(to, self._epoch, now, is_promised=True)
         self._notify(NoticeKind.MOVES, self._told, who=to)
 
+    def is_promised_to(self, node: NodeId) -> bool:
+        """True while the host has named it as its successor, and it has not taken over."""
+        return node in self._claims and self._claims[node].is_promised
+
     def movable(self) -> list[NodeId]:
         """Who else may host now, the oldest first."""
         withdrawn = {*self._withdrawn, self.self_id} if self._latch else {*self._withdrawn}

@@ -58,8 +58,13 @@ class Worker(Actor):
 class Foreman(Actor):
     """Lets a child do the jobs."""
 
-    def __init__(self, *id_and_shop: object) -> None:
-        self.worker: ActorRef[Job] = self.context.spawn(Worker, id_and_shop[-1])
+    def __init__(self, *id_and_shop: Any) -> None:
+        self.shop: Shop = id_and_shop[-1]
+        self.worker: ActorRef[Job] = self.context.spawn(Worker, self.shop)
+
+    async def post_stop(self, reason: StopReason) -> None:
+        await asyncio.sleep(self.shop.clean_up_s)
+        self.shop.foremen_ended += 1
 
     @on(Job)
     def job(self, job: Job) -> None:
@@ -101,6 +106,7 @@ class Shop(World):
     def __init__(self, level: str = "none", job_s: float = JOB_S) -> None:
         self.job_s = job_s
         self.clean_up_s = 0.0
+        self.foremen_ended = 0
         self.steps: list[str] = []
         self.done: list[int] = []
         self.began_with: list[int] = []
@@ -302,8 +308,9 @@ def test_an_entity_that_is_stopping_ends_at_once_when_another_has_its_shard() ->
 
 
 def test_a_shard_that_moves_waits_for_the_mailboxes_of_children() -> None:
-    """Nobody could handle those in their place."""
+    """Nobody could handle those in their place. The entity keeps its time for `post_stop`."""
     with Shop() as shop:
+        shop.clean_up_s = 1.5
         shop.hire_foremen("d")
         shop.pile_up(120)
         shop.hire_foremen("abc")
@@ -311,7 +318,40 @@ def test_a_shard_that_moves_waits_for_the_mailboxes_of_children() -> None:
         shop.run_for(s=30.0)
         shop.tell("a", 120)
         shop.run_for(s=35.0)
-        assert shop.done == list(range(121))
+        assert (shop.done, shop.foremen_ended) == (list(range(121)), 1)
+
+
+def test_a_shard_does_not_wait_for_each_message_of_a_child_that_hangs() -> None:
+    with Shop(job_s=1000.0) as shop:
+        shop.hire_foremen("d")
+        shop.pile_up(120)
+        shop.hire_foremen("abc")
+        shop["d"].call(shop["d"].system.cluster.sharding.stop, type_name="foreman")
+        shop.run_for(s=21.0)
+        assert (len(shop.dead_letters), shop.foremen_ended) == (120, 1)
+
+
+def test_one_slow_message_does_not_make_a_leaver_give_up() -> None:
+    """S12."""
+    with Shop(job_s=0.02) as shop:
+        shop.clean_up_s = 0.1
+        shop.pile_up(5500)
+        shop.after(9.9, setattr, shop, "job_s", 0.7)
+        shop.after(10.1, setattr, shop, "job_s", 0.0005)
+        assert shop.leave("a").exit_code == 0
+        shop.run_for(s=3.0)
+        assert shop.done == list(range(5500))
+
+
+@pytest.mark.parametrize("by", ["a", "b"])
+def test_a_move_that_was_tried_in_vain_is_not_tried_again(by: str) -> None:
+    """Each try costs seconds without an instance."""
+    with Shop() as shop:
+        shop.cut("c", from_="a")
+        move = shop.move("c", by=by)
+        shop.run_for(s=20.0)
+        assert len(shop.began_with) == 2
+        assert isinstance(move.exception(), LookupError)
 
 
 def test_a_slow_leaver_keeps_its_time_for_the_stop() -> None:
