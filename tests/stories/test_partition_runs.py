@@ -57,7 +57,7 @@ FOUND_BY = {
     "nonce-per-process": 15,
     "early-release": 1,
     "rebuild-without-report": 12,
-    "term-from-up-number": 25,
+    "term-from-up-number": 54,
 }
 """The first seed that finds it. Another kind of run moves them all: then simulate tells the new."""
 
