@@ -70,7 +70,8 @@ class DropLease:
 
 @dataclass(frozen=True, slots=True)
 class WatchLease:
-    """Keep an eye on who holds it, since it may be wanted here: then it is known how old it is."""
+    """Keep an eye on who holds it, since it may be wanted here: then it is known how old it is.
+    Said again, it is a look now."""
 
     type_name: str
     wanted: bool

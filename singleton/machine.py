@@ -319,6 +319,7 @@ class SingletonMachine:
         self._lease_said = ""
         self._lease_not_before = -math.inf  # it was lost: wait until then
         self._lease_watched = False
+        self._lease_looked_for: tuple[NodeId, int] | None = None  # the latest host and its epoch
         self._lease_late_s = 0.0  # for so long it was over when its loss was noticed
         self._risk = ""  # why the lease may end; "": it is not at risk
         self._store_heard_at = math.inf  # while it does not answer: when it did last
@@ -834,6 +835,11 @@ class SingletonMachine:
         if not is_promised:
             self._resigned.discard(peer)
             self._given = None
+            if self._lease_watched and (peer, epoch) != self._lease_looked_for:
+                # A free record is not watched, and the ttl of the new one counts from when we
+                # first see it.
+                self._lease_looked_for = (peer, epoch)
+                self._out.append(WatchLease(self.type_name, True))
         until = now + self._settings.claim_timeout_s
         self._claims[peer] = _Claim(epoch, until, is_promised)
 

@@ -72,6 +72,8 @@ class Shop(World):
         on_lease_lost: Any = "stop",
         ttls_s: dict[str, float] | None = None,
         strategy: str = "none",
+        *,
+        one_host: bool = False,
     ) -> None:
         self.store = SimStore(self, 1)
         self.refs: dict[str, ActorRef[Any]] = {}
@@ -86,7 +88,7 @@ class Shop(World):
             acquire_retry_interval_s=RETRY_S,
             hand_over_timeout_s=5.0,
         )
-        super().__init__(1, nodes, setup=self.open_shop, settings=settings)
+        super().__init__(1, nodes, setup=self.open_shop, settings=settings, one_host=one_host)
 
     def open_shop(self, system: ActorSystem) -> None:
         """Start the type on the node whose step this is."""
@@ -339,3 +341,15 @@ def test_a_member_with_another_ttl_does_not_host_and_says_so() -> None:
         shop.leave(host)
         shop.run_for(s=5.0)
         assert len(shop.tills) == 1
+
+
+def test_a_crash_before_the_first_renewal_costs_only_what_is_left() -> None:
+    """S11: where a store does not tell a record's age, the next host must have seen it come."""
+    with Shop(4, one_host=True) as shop:
+        shop.run_until(lambda: bool(shop.tills))
+        host = shop.tills[0]
+        acquired_at = shop.now
+        shop.run_for(s=1.5)
+        shop.crash(host)
+        shop.run_until(lambda: any(name != host for name in shop.tills))
+        assert TTL_S - 0.1 <= shop.now - acquired_at <= TTL_S + 0.7
