@@ -583,11 +583,16 @@ class DowningMachine:
     def _me(self) -> Member | None:
         return self._view.by_id.get(self.self_id) if self._view is not None else None
 
-    def _known(self) -> set[NodeId]:
-        """Ourselves, and who has answered since the last change and is not down."""
+    def _known(self, now: float) -> set[NodeId]:
+        """Ourselves, and who has answered since the last change and is not down.
+
+        One that is unreachable has to go on answering: when it falls silent again no view changes,
+        so it would be counted on, and waited for, for ever.
+        """
         assert self._view is not None
         members = self._view.by_id
-        known = self._contact.known_since(self._changed_at)
+        silent = self._lost - self._contact.known_since(now - self.settings.contact_s)
+        known = self._contact.known_since(self._changed_at) - silent
         alive = {n for n in known if n in members and members[n].status < Status.DOWN}
         return alive | {self.self_id}
 
@@ -614,13 +619,13 @@ class DowningMachine:
             self_id=self.self_id,
         )
 
-    def _ask_strategy(self, lost: frozenset[NodeId]) -> Proposal:
+    def _ask_strategy(self, lost: frozenset[NodeId], now: float) -> Proposal:
         """What the strategy says; what members noted before they were lost themselves never takes
         along more than that."""
         assert self.strategy is not None
         partition = self._partition(lost)
         proposal = self.strategy.decide(partition)
-        without = partition.without_last_words(self._known())
+        without = partition.without_last_words(self._known(now))
         if without is partition:
             return proposal
         milder = self.strategy.decide(without)
@@ -635,12 +640,12 @@ class DowningMachine:
         if not self._pending:
             return
         assert self.strategy is not None
-        known = self._known()
+        known = self._known(now)
         unknown = self._unknown(known)
-        proposal = self._ask_strategy(self._lost)
+        proposal = self._ask_strategy(self._lost, now)
         careful = proposal
         if unknown:
-            careful = self._ask_strategy(self._lost | unknown)
+            careful = self._ask_strategy(self._lost | unknown, now)
         by_lease = proposal.kind.asks_lease
         has_base = self._contact.base is not None
         # Who became up at the moment of the cut knows no view that all had: it cannot decide, and
@@ -838,7 +843,7 @@ class DowningMachine:
             self._round_number += 1
             self._round = Round(self._round_number, subjects, self.settings, self._out.append)
             self.counters["rounds"] += 1
-        known = self._known()
+        known = self._known(now)
         side = self._side(known)
         self._round.ask(side, sorted(node for node in side if node in known), now)
         return frozenset(self._round.may_mark(self._promises.made, self._wins, now))
@@ -868,7 +873,7 @@ class DowningMachine:
         reachable = [
             node
             for node in sorted(subjects)
-            if node not in self._view.unreachable or node in self._known()
+            if node not in self._view.unreachable or node in self._known(now)
         ]
         if not reachable:
             self._stop_at = math.inf
@@ -974,7 +979,7 @@ class DowningMachine:
             return "not a member of a cluster yet"
         parts = [self._explain_split(now)] if self._lost else []
         if self._round is not None:
-            parts.append(self._explain_round())
+            parts.append(self._explain_round(now))
         elif self._ordered or self._wanted_down:
             nodes = self._ordered.keys() | self._wanted_down.keys()
             parts.append(f"an operator ordered {_addresses(nodes)} down")
@@ -991,7 +996,7 @@ class DowningMachine:
         words = f"unreachable: {_addresses(self._lost)}"
         stable_s = max(0.0, now - self._changed_at)
         left_s = self.settings.down_after_s - stable_s
-        unknown = self._unknown(self._known())
+        unknown = self._unknown(self._known(now))
         if self._lose_since < math.inf:
             ends_s = max(0.0, self._lose_since + self.settings.down_after_s - now)
             words += f"; this side loses, this node ends in {ends_s:.1f} s unless it heals"
@@ -1002,7 +1007,7 @@ class DowningMachine:
             elif not self._leads and self._decider is not None:
                 words += f"; {self._decider.address} decides for this side"
         elif left_s > 0:
-            expected = self._ask_strategy(self._lost).why
+            expected = self._ask_strategy(self._lost, now).why
             words += f"; decided in {left_s:.1f} s if nothing changes ({expected})"
         if unknown:
             words += f"; no answer of {_addresses(unknown)} since it changed"
@@ -1010,13 +1015,13 @@ class DowningMachine:
             words += "; no converged view was seen yet"
         return words
 
-    def _explain_round(self) -> str:
+    def _explain_round(self, now: float) -> str:
         assert self._round is not None
         silent = self._round.silent
         words = f"downing {_addresses(self._round.subjects)}"
         if silent:
             return f"{words}: waiting for the promise of {_addresses(silent)}"
-        if not self._wins(self._side(self._known())):
+        if not self._wins(self._side(self._known(now))):
             return f"{words}: this side would not survive by {self.strategy}"
         return f"{words}: waiting until their last grants are over"
 

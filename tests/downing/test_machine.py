@@ -396,6 +396,38 @@ def test_one_more_that_falls_silent_while_a_round_runs_does_not_stop_it() -> Non
     assert side.marked == "e d"
 
 
+def last_heard(side: Driven, names: str) -> None:
+    """These answer one round of pings, though they are unreachable, and never again."""
+    for name in names.split():
+        ping = side.sent(ContactPing, to=name)[-1]
+        side.hear(name, ContactAck(ping.seq, Grant.UNREACHABLE, ping.base_digest))
+
+
+@pytest.mark.parametrize("names", ["d", "d e"])
+@pytest.mark.parametrize(("heard_s", "marked_s"), [(1.0, 5.01), (4.9, 7.5)])
+def test_the_unreachable_that_answered_once_are_not_waited_for(
+    names: str, heard_s: float, marked_s: float
+) -> None:
+    """I-88: their second silence changes no view, so nothing but time can end that wait."""
+    side = Driven("a b c d e")
+    side.see("a b c | d e")
+    side.go(heard_s)
+    last_heard(side, names)
+    side.go(marked_s - heard_s)
+    assert side.marked == "d e"
+
+
+def test_the_unreachable_that_answered_once_keep_no_side_alive() -> None:
+    """D7: two of the five agreed on can down nobody, so they must not stay either."""
+    side = Driven("a b c d e")
+    side.see("a b | c d")
+    side.go(3.0)
+    last_heard(side, "c")
+    side.go(8.0)
+    assert side.marked == ""
+    assert side.has_ended
+
+
 # promise rounds, as a promiser
 
 
