@@ -221,6 +221,11 @@ class Contact:
         """Members that have answered a ping sent at or after this instant."""
         return {node for node, sent_at in self._acked.items() if sent_at >= since}
 
+    @property
+    def refused_for_good(self) -> set[NodeId]:
+        """Members that say they have promised never to grant us again."""
+        return {node for node, grant in self.refusals.items() if grant is Grant.PROMISED}
+
     # the count
 
     def survives(self, present: Collection[NodeId]) -> bool:

@@ -318,16 +318,26 @@ class DowningMachine:
         """Members have promised never to grant us again. We end once that is enough for ever, or
         once two of them say so and another one has told us to stop."""
         assert self._view is not None
-        promised = {n for n, g in self._contact.refusals.items() if g is Grant.PROMISED}
-        rest = {member.id for member in self._view.members} - promised
+        promised = self._contact.refused_for_good
         others = len(self._view.members) - 1
         told = now < self._doubtful_until and len(promised) >= min(REMINDERS_MIN, others)
-        # Who lives by a lease may yet get it.
-        by_lease = isinstance(self.strategy, LeaseMajority)
-        for_ever = not by_lease and self._contact.base and not self._contact.survives(rest)
-        if told or for_ever:
+        if told or not self._may_live_without(promised):
             self._end(DOWNED_EXIT, f"downed: {_addresses(promised)} promised it while they did "
                       f"not reach this node")  # fmt: skip
+
+    def _may_live_without(self, refusing: set[NodeId]) -> bool:
+        """False when those that can still grant or promise will never be a side."""
+        view = self._view
+        assert view is not None
+        if not self._contact.base:
+            return True
+        # Who lives by a lease may yet get it; but only a split makes anybody ask for it.
+        is_settled = not self._lost and self._contact.base_digest == view.members_digest
+        if isinstance(self.strategy, LeaseMajority) and not is_settled:
+            return True
+        given_up = self._lost.intersection(self._promises.made)
+        living = {member.id for member in view.members if member.status < Status.DOWN}
+        return self._contact.survives(living - refusing - given_up)
 
     def _on_proposal(
         self, sender: NodeId, proposal: ProposeDown, via: NodeId | None, now: float
@@ -849,14 +859,19 @@ class DowningMachine:
         return frozenset(self._round.may_mark(self._promises.made, self._wins, now))
 
     def _side(self, known: Collection[NodeId]) -> list[NodeId]:
-        """Everybody else who counts and is with us, also one that only a record calls away."""
+        """Everybody else who counts and is with us, also one that only a record calls away.
+
+        Not who has promised about us: it hears no proposal of ours.
+        """
         assert self._view is not None
+        refusing = self._contact.refused_for_good
         return [
             member.id
             for member in self._view.members
             # One that is exiting counts no more here, but it does in the base.
             if Status.UP <= member.status < Status.DOWN
             and member.id != self.self_id
+            and member.id not in refusing
             and (member.id not in self._lost or member.id in known)
         ]
 
@@ -908,6 +923,9 @@ class DowningMachine:
 
     def _pass_on_orders(self, now: float) -> None:
         """To the leader, whoever that is by now."""
+        if (begun := self._ordered.keys() - self._wanted_down.keys()) and not self._leads:
+            self._wanted_down.update({node: self._ordered[node] for node in begun})
+            self._order_at = now
         kept_s = self.settings.order_kept_s
         for node in [n for n, since in self._wanted_down.items() if now >= since + kept_s]:
             del self._wanted_down[node]
@@ -918,11 +936,13 @@ class DowningMachine:
             return
         self._order_at = now + self.settings.ack_timeout_s
         assert self._view is not None
-        for node in sorted(self._wanted_down):
+        # A leader that is doomed for us alone decides for all others.
+        deciders = sorted({n for n in (self._decider, self._view.leader) if n is not None})
+        for node, since in sorted(self._wanted_down.items()):
             if self._leads:
-                self._ordered.setdefault(node, now)
-            elif self._decider is not None:
-                self._out.append(Send(self._decider, OrderDown(node)))
+                self._ordered.setdefault(node, since)
+            else:
+                self._out += (Send(to, OrderDown(node)) for to in deciders if to != self.self_id)
 
     # words
 

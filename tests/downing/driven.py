@@ -229,7 +229,7 @@ class Driven:
             case ContactPing():
                 grant = self.grants.get(name, Grant.GIVEN)
                 answer: object = ContactAck(message.seq, grant, message.base_digest)
-            case ProposeDown():
+            case ProposeDown() if self.grants.get(name) is not Grant.PROMISED:
                 quiet_s = self.quiet_s.get(name, 10.0)
                 about = tuple((n, quiet_s) for n in message.subjects if n != node)
                 answer = PromiseDown(message.round, about)

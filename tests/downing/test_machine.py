@@ -594,6 +594,39 @@ def test_two_refusals_alone_end_nobody_that_can_live_without_them() -> None:
     assert side.ended.code == 10
 
 
+def test_who_has_promised_about_the_decider_is_not_waited_for() -> None:
+    """I-88: it answers pings, and never a proposal; the others are a side without it."""
+    side = Driven("a b c d e")
+    side.grants = {"b": Grant.PROMISED}
+    side.see("a b c d | e")
+    side.go(5.1)
+    assert side.marked == "e"
+    assert not side.has_ended
+
+
+def test_a_decider_that_needs_one_who_has_promised_about_it_ends() -> None:
+    """I-88: it wins by the count, and can neither act nor down anybody."""
+    side = Driven("a b c")
+    side.grants = {"b": Grant.PROMISED}
+    side.see("a b | c")
+    side.go(4.9)
+    assert not side.has_ended, "c may come back yet"
+    side.go(1.0)
+    assert side.marked == ""
+    assert side.has_ended
+
+
+def test_who_is_refused_for_good_waits_for_no_lease_that_nobody_asks() -> None:
+    """I-96: contact takes all members then; only in a split can the lease stand in for one."""
+    whole, split = (Driven("a b c", strategy=LEASE, wanted=True) for _ in range(2))
+    split.see("a b | c")
+    for side in (whole, split):
+        side.grants = {"b": Grant.PROMISED}
+        side.go(10.0)
+    assert whole.has_ended
+    assert not split.has_ended
+
+
 # orders of an operator
 
 
@@ -662,6 +695,22 @@ def test_who_does_not_lead_passes_the_order_on_until_it_is_done() -> None:
     side.go(0.6)
     assert side.sent(OrderDown) == []
     assert side.sent(ProposeDown), "it leads now, and carries it out itself"
+
+
+@pytest.mark.parametrize("subject", ["a", "b"])
+def test_who_leads_no_more_passes_on_the_order_it_began(subject: str) -> None:
+    """It has promised already, and its reminder alone moves nobody."""
+    side = Driven("a b c d e", me="e")
+    side.see("a b c d | e")
+    side.order(subject)
+    side.go(1.0)
+    side.see("a b c d e")
+    side.go(0.1)
+    assert side.sent(OrderDown, "a") == [OrderDown(node_of(subject))]
+    side.go(60.0)
+    side.forget()
+    side.go(5.0)
+    assert side.sent(OrderDown) == []
 
 
 def test_an_order_that_cannot_be_carried_out_is_dropped_after_a_minute() -> None:
