@@ -880,6 +880,22 @@ def test_an_operator_downs_a_host_that_hears_nothing() -> None:
         assert world.log.overlaps() == []
 
 
+@pytest.mark.parametrize("seed", range(6))
+def test_losers_that_are_heard_once_more_before_they_die_are_replaced(seed: int) -> None:
+    """I-88: a heal long enough to answer a ping, too short to be reachable again."""
+    with Downing(seed=seed, into_cut="lost") as world:
+        assert world.ready() == "a"
+        world.cut("a b")
+        world.run_until(lambda: len(getattr(world["c"].view, "unreachable", ())) == 2, within_s=20)
+        world.run_for(s=0.1)
+        world.heal_all()
+        world.run_for(s=0.05)
+        world.crash("a b", silent=True)
+        world.until_taken_over(within_s=20)
+        assert world.living == "c d e"
+        assert world.log.overlaps() == []
+
+
 PLANTED = [
     ("no-contact", lambda: test_a_host_cut_off_alone_falls_silent_before_it_is_replaced(5)),
     ("no-gate", lambda: test_d5_a_stopped_host_begins_nothing_after_it_wakes(15.0)),
