@@ -23,6 +23,7 @@ import math
 from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import Any
 
+from downing.absence import Absence
 from downing.messages import ContactAck, ContactPing, Grant
 from downing.settings import DowningSettings
 from downing.strategies import Strategy
@@ -39,7 +40,8 @@ class Contact:
     """Pings and grants of one node.
 
     send: takes the effects, in order. `until` is the result; `base` the members of the last
-    converged view; `given` when each process got its last grant from us.
+    converged view; `given` when each process got its last grant from us; `dead_side` members
+    that may have downed us before they crashed: with any, the base stays what it is for ever.
     """
 
     def __init__(
@@ -54,6 +56,8 @@ class Contact:
         self.base_digest = 0
         self.given: dict[NodeId, float] = {}
         self.refusals: dict[NodeId, Grant] = {}
+        self.dead_side: frozenset[NodeId] = frozenset()
+        self._absence = Absence(strategy, settings.contact_s)
         self._strategy = strategy
         self._settings = settings
         self._send = send
@@ -81,11 +85,13 @@ class Contact:
     def ask(self, now: float, *, wanted: bool, all_members: bool) -> None:
         """Ask on, or no more. all_members: not only enough for contact, because somebody is
         unreachable and all have to be known."""
-        was_active, self._is_active = self._is_active, wanted or all_members
+        was_active = self._is_active
+        self._is_active = wanted or all_members or self._absence.is_out_of_touch(now)
         hurries = all_members and not self._asks_all
         self._asks_all = all_members
         if not self._is_active:
             self._next_at = self._relay_at = math.inf
+            self._absence.rest()
         elif not was_active or hurries:
             self.hurry(now)
 
@@ -95,10 +101,17 @@ class Contact:
             last = self._sent_at.get(self._seq, -math.inf)
             self._next_at = min(self._next_at, max(now, last + HURRY_GAP_S))
 
+    def paused(self, gap_s: float, now: float) -> None:
+        """This process did not run for so long: ask at once."""
+        self._absence.paused(self._targets, gap_s)
+        self.hurry(now)
+
     def view_changed(self, view: MembershipView, now: float) -> None:
         """Another view; one that all have agreed on is the new base."""
         before = self._view
         self._view = view
+        if before is not None and not self.dead_side:
+            self.dead_side = self._absence.dead_side(before, view, self.base or (), now)
         if view.agreed:
             self.take_base()
         if before is not None and before.members == view.members:
@@ -121,6 +134,9 @@ class Contact:
     def take_base(self) -> None:
         """The present view was seen converged, by us or by who told us."""
         assert self._view is not None
+        if self.dead_side:
+            return
+        self._absence.agreed()
         if self.base_digest != self._view.members_digest or self.base is None:
             self.base_digest = self._view.members_digest
             self.base = counted(self._view.members)
@@ -148,6 +164,7 @@ class Contact:
             oldest = next(iter(self._sent_at))
         self._is_full = False
         self._asked = tuple(self._chosen())
+        self._absence.asked(self._asked, now)
         for node in [n for n, at in self._granted.items() if self._is_over(at, now)]:
             del self._granted[node]
         ping = ContactPing(self._seq, self.base_digest)
@@ -203,6 +220,8 @@ class Contact:
             return False
         self._hear_base(ack.base_digest)
         self._acked[sender] = max(sent_at, self._acked.get(sender, -math.inf))
+        if ack.grant in (Grant.GIVEN, Grant.UNREACHABLE):
+            self._absence.heard(sender, sent_at, now)
         if ack.grant is Grant.GIVEN:
             self.refusals.pop(sender, None)
             self._granted[sender] = max(sent_at, self._granted.get(sender, -math.inf))

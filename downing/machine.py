@@ -68,6 +68,7 @@ from downing.strategies import (
     DownAll,
     LeaseMajority,
     Proposal,
+    ProposalKind,
     Strategy,
     down_everything,
     warnings,
@@ -225,6 +226,9 @@ class DowningMachine:
         self._stopped.intersection_update(members)
         if self.strategy is not None:
             self._follow_reachability(view, before, now)
+            if dead := self._contact.dead_side:
+                self._end(DOWNED_EXIT, f"downed: {_addresses(dead)} ended while this node was out "
+                          "of touch with them, and were enough to have downed it")  # fmt: skip
 
     def _follow_reachability(
         self, view: MembershipView, before: MembershipView | None, now: float
@@ -277,7 +281,7 @@ class DowningMachine:
         self._whole_since += event.gap_s
         if self._lose_since < math.inf:
             self._lose_since = now if restart else self._lose_since + event.gap_s
-        self._contact.hurry(now)
+        self._contact.paused(event.gap_s, now)
 
     def _on_wanted(self, event: ContactWanted, now: float) -> None:
         self._wanted = event.wanted
@@ -335,9 +339,12 @@ class DowningMachine:
         is_settled = not self._lost and self._contact.base_digest == view.members_digest
         if isinstance(self.strategy, LeaseMajority) and not is_settled:
             return True
-        given_up = self._lost.intersection(self._promises.made)
-        living = {member.id for member in view.members if member.status < Status.DOWN}
-        return self._contact.survives(living - refusing - given_up)
+        rest = view.by_id.keys() - refusing
+        if self._lost:
+            # No smaller base will be agreed on before these are downed.
+            rest -= self._lost.intersection(self._promises.made)
+            rest -= {member.id for member in view.members if member.status >= Status.DOWN}
+        return self._contact.survives(rest)
 
     def _on_proposal(
         self, sender: NodeId, proposal: ProposeDown, via: NodeId | None, now: float
@@ -706,6 +713,8 @@ class DowningMachine:
                 else f"{self.strategy}: this node has been a member for too short a time to know a "
                 "view that all agreed on"
             )
+            kind = ProposalKind.DOWN_REACHABLE
+            verdict = Proposal(kind, kind, (self.self_id,), words)
         if unknown:
             words += f"; no answer of {_addresses(unknown)}"
         self._decided(verdict)

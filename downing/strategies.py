@@ -107,6 +107,10 @@ class Strategy(ABC):
         sets of one electorate share a member.
         """
 
+    def may_have_won(self, electorate: Iterable[Member], side: Collection[NodeId]) -> bool:
+        """True when `side` must be expected to have downed the others, had it lost them."""
+        return self.survives(electorate, side)
+
     def decide(self, view: PartitionView) -> Proposal:
         """What to down, seen from `view.self_id`: nobody as long as nobody is unreachable."""
         if not view.unreachable:
@@ -379,8 +383,14 @@ class LeaseMajority(Strategy):
         return _answer(self, kind, words, "none" if hurries else "minority")
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """All of the counted: for less, only the lease can tell."""
-        return _is_whole(counted(electorate, self.role), present)
+        """All of the counted, of whatever role: any of them may get the lease without the rest."""
+        return _is_whole(counted(electorate), present)
+
+    def may_have_won(self, electorate: Iterable[Member], side: Collection[NodeId]) -> bool:
+        """Half of the counted. Fewer can win too, but to expect that would end a whole cluster
+        whenever one member hangs and is killed."""
+        voters = counted(electorate)
+        return 2 * len(_among(voters, side)) >= len(voters) > 0
 
 
 @dataclass(frozen=True)

@@ -41,7 +41,7 @@ from downing.messages import (
 )
 from gossip.effects import Paused
 from gossip.events import Exit
-from gossip.membership import Cause
+from gossip.membership import Cause, MembershipView
 from tests.conftest import HowMany
 from tests.downing.cases import node_of
 from tests.downing.driven import Driven
@@ -625,6 +625,87 @@ def test_who_is_refused_for_good_waits_for_no_lease_that_nobody_asks() -> None:
         side.go(10.0)
     assert whole.has_ended
     assert not split.has_ended
+
+
+def test_a_refusal_ends_nobody_while_the_base_is_about_to_shrink() -> None:
+    side = Driven("a b c d e", me="c", wanted=True)
+    side.grants = {"b": Grant.PROMISED}
+    side.see("a b c dx ex")
+    side.go(1.0)
+    assert not side.has_ended
+
+
+# crashes that are proven
+
+
+def prove(side: Driven, names: str) -> None:
+    """These have crashed, and the rest agrees on a view without them."""
+    gone = side.view.gone | {node_of(name): Cause.CRASHED for name in names.split()}
+    members = tuple(member for member in side.view.members if member.id not in gone)
+    side.handle(
+        MembershipView(side.me, 2, members=members, gone=gone, leader=members[0].id, agreed=True)
+    )
+    side.go(1.0)
+
+
+@pytest.mark.parametrize("absence", ["none", "pause", "unanswered", "unreachable"])
+@pytest.mark.parametrize(
+    ("strategy", "dead", "were_a_side"),
+    [
+        ("keep-majority", "b c", True),
+        ("keep-majority", "b", False),
+        ("keep-referee:referee=b:25520", "b", True),
+        ("keep-referee:referee=a:25520", "b c", False),
+        (LEASE, "b c", True),
+        (LEASE, "b", False),
+        ("down-all", "b c", False),
+    ],
+)
+def test_a_side_that_died_unheard_may_have_downed_us(
+    absence: str, strategy: str, dead: str, were_a_side: bool
+) -> None:
+    """I-88: the proof tells that they ended, not what they decided before."""
+    side = Driven("a b c", strategy=strategy, wanted=absence == "unanswered")
+    side.silent = set(dead.split())
+    if absence == "unreachable":
+        side.see("a c | b" if dead == "b" else "a | b c")
+    side.go(3.5 if absence == "unanswered" else 1.0)
+    if absence == "pause":
+        side.handle(Paused(3.0))
+    prove(side, dead)
+    assert side.has_ended is (were_a_side and absence != "none")
+    side.handle(ContactWanted(True))
+    side.go(1.0)
+    assert (side.contact_s > 0) is not side.has_ended
+
+
+def test_an_answer_from_before_a_pause_says_nothing_of_the_pause() -> None:
+    side = Driven("a b c", wanted=True)
+    side.late = {"b", "c"}
+    side.go(0.6)
+    side.silent = {"b", "c"}
+    side.now += 30.0
+    side.handle(Paused(30.0))
+    side.deliver()
+    prove(side, "b c")
+    assert side.has_ended
+
+
+def test_under_a_lease_those_of_the_role_are_not_enough_for_contact() -> None:
+    """I-96: a side without the role asks for the lease as well, and may get it."""
+    side = Driven("a* b* c", strategy=f"{LEASE}:role=core", wanted=True)
+    side.see("a* b* | c")
+    side.go(3.0)
+    assert side.contact_s <= 0
+
+
+def test_who_loses_by_the_joint_count_does_not_say_that_it_lives() -> None:
+    side = Driven("a b c", me="b")
+    side.see("ax b | c")
+    side.go(6.0)
+    (decided,) = side.of(DowningDecided)
+    assert decided.kind == "down-reachable"
+    assert "too few of the 3 members" in decided.explain
 
 
 # orders of an operator

@@ -99,12 +99,18 @@ def subsets(members: tuple[Member, ...]) -> Iterable[frozenset[NodeId]]:
             yield ids(chosen)
 
 
+def voters_of(strategy: Strategy, electorate: tuple[Member, ...]) -> frozenset[NodeId]:
+    """Those of the role; all where a lease decides, for which any member may ask."""
+    role = "" if isinstance(strategy, LeaseMajority) else getattr(strategy, "role", "")
+    return ids(counted(electorate, role))
+
+
 @given(strategies(), clusters())
 def test_two_surviving_sets_share_a_counted_member(
     strategy: Strategy, electorate: tuple[Member, ...]
 ) -> None:
     """A set and all the rest of the counted never survive both."""
-    voters = ids(counted(electorate, getattr(strategy, "role", "")))
+    voters = voters_of(strategy, electorate)
     for present in subsets(electorate):
         if strategy.survives(electorate, present):
             assert present & voters
@@ -116,7 +122,7 @@ def test_more_members_never_make_a_set_die(
     strategy: Strategy, electorate: tuple[Member, ...]
 ) -> None:
     """So the best set is all that there is; who is not counted changes nothing."""
-    voters = ids(counted(electorate, getattr(strategy, "role", "")))
+    voters = voters_of(strategy, electorate)
     for present in subsets(electorate):
         lives = strategy.survives(electorate, present)
         assert lives == strategy.survives(electorate, present & voters)
@@ -131,7 +137,7 @@ def test_only_the_whole_survives_where_a_lease_or_nothing_decides(
     strategy: Strategy, electorate: tuple[Member, ...]
 ) -> None:
     """The whole survives under all strategies but a quorum that is missed or outgrown."""
-    voters = ids(counted(electorate, getattr(strategy, "role", "")))
+    voters = voters_of(strategy, electorate)
     fits = not isinstance(strategy, StaticQuorum) or (
         strategy.quorum_size <= len(voters) <= strategy.members_max
     )

@@ -896,6 +896,45 @@ def test_losers_that_are_heard_once_more_before_they_die_are_replaced(seed: int)
         assert world.log.overlaps() == []
 
 
+@pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest"])
+@pytest.mark.parametrize("hosts", [True, False], ids=["host", "standby"])
+def test_who_wakes_to_the_proof_that_all_others_ended_does_not_go_on(
+    hosts: bool, strategy: str
+) -> None:
+    """I-88, S7: they had downed it, and their successors are the cluster."""
+    with Downing("a b c d e", strategy, one_host=True, absent="d e", seeds="a b c") as world:
+        host = world.ready()
+        sleeper = host if hosts else world.younger(host)[-1]
+        world.pause(sleeper, s=60)
+        world.run_for(s=15)
+        world.start("d e")
+        world.run_for(s=15)
+        for name in sorted({"a", "b", "c"} - {sleeper}):
+            world.crash(name)
+            world.run_for(s=5)
+        asleep_at = world.now
+        world.run_for(s=50)
+        assert [
+            step
+            for step in world.log.steps
+            if step.node == sleeper and step.at_s > asleep_at and step.kind != "stop"
+        ] == []
+        assert world.codes(sleeper) == {10}
+        assert world.living == "d e"
+
+
+def test_who_was_heard_after_its_pause_outlives_the_proven_crash_of_all_others() -> None:
+    """S7: a standby has no other reason to ask them."""
+    with Downing("a b c", one_host=True) as world:
+        host = world.ready()
+        other, sleeper = world.younger(host)
+        world.pause(sleeper, s=4)
+        world.run_for(s=10)
+        world.crash([host, other])
+        assert world.until_taken_over() <= 0.6
+        assert world.living == sleeper
+
+
 PLANTED = [
     ("no-contact", lambda: test_a_host_cut_off_alone_falls_silent_before_it_is_replaced(5)),
     ("no-gate", lambda: test_d5_a_stopped_host_begins_nothing_after_it_wakes(15.0)),
