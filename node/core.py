@@ -43,7 +43,7 @@ from gossip.events import (
 )
 from gossip.machine import GossipMachine
 from gossip.membership import MembershipView, NodeId
-from gossip.messages import Head, Relay, Relayed
+from gossip.messages import Head, Relay, Relayed, WhoAreYou
 from node import wire
 from sharding.coordinator import CoordinatorMachine
 from sharding.effects import Evacuated
@@ -318,6 +318,10 @@ class NodeCore:
 
     def _split(self, frame: PeerFrame, now: float) -> None:
         """Membership reads its messages first, so that the others meet the newest view."""
+        if self._has_exited:
+            # Who ends speaks for no part of the cluster: a smaller one would stop for its sake.
+            kept = tuple(m for m in frame.messages if not isinstance(m, WhoAreYou))
+            frame = PeerFrame(frame.sender, frame.head, kept)
         others = [m for m in frame.messages if isinstance(m, OTHERS)]
         if others:
             rest = tuple(m for m in frame.messages if not isinstance(m, OTHERS))

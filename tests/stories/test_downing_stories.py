@@ -6,6 +6,7 @@ the instances themselves wrote? Schedules D1–D9, L1–L6 and H1–H9 are those
 
 from __future__ import annotations
 
+import asyncio
 import dataclasses
 import random
 from collections.abc import Callable
@@ -15,7 +16,7 @@ import pytest
 
 from downing.events import ContactChanged, DowningDecided, DowningUnsettled
 from gossip.membership import Status
-from node import ActorSystem
+from node import Actor, ActorSystem
 from node.settings import Settings
 from node.testkit.sabotage import sabotage
 from node.testkit.stage import Where
@@ -921,6 +922,29 @@ def test_who_wakes_to_the_proof_that_all_others_ended_does_not_go_on(
         ] == []
         assert world.codes(sleeper) == {10}
         assert world.living == "d e"
+
+
+class SlowToStop(Actor):
+    """Keeps its node running for a while after that has decided to end."""
+
+    async def post_stop(self, reason: object) -> None:
+        """Take that time."""
+        await asyncio.sleep(4.0)
+
+
+def test_who_ends_is_no_part_for_which_another_one_stops() -> None:
+    """I-88: one against one, and the stale member is the older."""
+    with Downing("a b c d", one_host=True, absent="d", seeds="a b c") as world:
+        host = world.ready()
+        world.spawn(SlowToStop, node=host)
+        world.pause(host, s=40)
+        world.run_for(s=15)
+        world.start("d")
+        for name in sorted({"a", "b", "c"} - {host}):
+            world.run_for(s=8)
+            world.crash(name)
+        world.run_for(s=30)
+        assert world.living == "d"
 
 
 def test_who_was_heard_after_its_pause_outlives_the_proven_crash_of_all_others() -> None:
