@@ -43,7 +43,7 @@ from gossip.events import (
 )
 from gossip.machine import GossipMachine
 from gossip.membership import MembershipView, NodeId
-from gossip.messages import Head, Relay, Relayed, WhoAreYou
+from gossip.messages import Head, JoinConfirm, JoinRequest, Relay, Relayed, WhoAreYou
 from node import wire
 from sharding.coordinator import CoordinatorMachine
 from sharding.effects import Evacuated
@@ -319,8 +319,10 @@ class NodeCore:
     def _split(self, frame: PeerFrame, now: float) -> None:
         """Membership reads its messages first, so that the others meet the newest view."""
         if self._has_exited:
-            # Who ends speaks for no part of the cluster: a smaller one would stop for its sake.
-            kept = tuple(m for m in frame.messages if not isinstance(m, WhoAreYou))
+            # Who ends speaks for no cluster: a smaller part would stop for its sake, and a joiner
+            # would carry its view on.
+            of_outsiders = (WhoAreYou, JoinRequest, JoinConfirm)
+            kept = tuple(m for m in frame.messages if not isinstance(m, of_outsiders))
             frame = PeerFrame(frame.sender, frame.head, kept)
         others = [m for m in frame.messages if isinstance(m, OTHERS)]
         if others:

@@ -947,6 +947,24 @@ def test_who_ends_is_no_part_for_which_another_one_stops() -> None:
         assert world.living == "d"
 
 
+@pytest.mark.parametrize("before_s", [3.0, 0.3, 0.001, -1.0])
+def test_who_ends_admits_nobody(before_s: float) -> None:
+    """I-88: the joiner would inherit its stale view, and be a cluster of its own."""
+    with Downing("a b c d e f", one_host=True, absent="d e f", seeds="a b c") as world:
+        world.ready()
+        world.spawn(SlowToStop, node="a")
+        world.pause("a", s=40)
+        world.after(40 - before_s, world.start, "f")
+        world.run_for(s=15)
+        world.start("d e")
+        for name in "bc":
+            world.run_for(s=8)
+            world.crash(name)
+        world.run_for(s=40)
+        assert world.log.overlaps() == []
+        assert world.codes("d e") == {None}
+
+
 def test_who_was_heard_after_its_pause_outlives_the_proven_crash_of_all_others() -> None:
     """S7: a standby has no other reason to ask them."""
     with Downing("a b c", one_host=True) as world:
