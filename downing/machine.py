@@ -11,10 +11,11 @@ for `down_after_s`, and until it is *known*: every counted member is unreachable
 ping sent after the last change. The strategy must win in the present view and the answering members
 must survive in the base as well (the joint count). Then it proposes; once every counted member that
 it reaches has promised never to grant the others again, and the last grants are over, they are
-marked down, which nobody can undo.
+marked down, which nobody can undo. Who has promised about the leader itself is not waited for.
 
 **Losing.** Each node of a losing side goes by its own timer. For this question the unknown count
 as lost: after `down_after_s` during which this side would have lost all the time, the node ends.
+It ends at once when members that may have downed it are proven dead (`downing.absence`).
 
 **An arbiter** (lease-majority): one contender per side, its leader, asks the lease. Granted, the
 side lives; denied, all of it end; unknown, nobody acts, nobody ends, and it is asked again.

@@ -102,9 +102,9 @@ class Strategy(ABC):
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
         """True when `present` may live while everybody else of `electorate` is gone.
 
-        Only the counted members of the electorate are looked at (up or leaving, with the role);
-        without any of them nobody survives. More members never make it false, and two surviving
-        sets of one electorate share a member.
+        Only the counted members of the electorate are looked at (up or leaving; with the role,
+        unless a lease decides); without any of them nobody survives. More members never make it
+        false, and two surviving sets of one electorate share a member.
         """
 
     def may_have_won(self, electorate: Iterable[Member], side: Collection[NodeId]) -> bool:
