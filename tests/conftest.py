@@ -23,7 +23,7 @@ LOOPS: dict[str, Callable[[], asyncio.AbstractEventLoop]] = {
 }
 
 
-SERVERS = ("etcd", "kubernetes")
+SERVERS = ("etcd", "kubernetes", "postgresql", "namespaces")
 
 
 class HowMany(Protocol):
