@@ -67,11 +67,22 @@ class Echoes:
     ) -> None:
         self._receive = _by_part(socket) if tuned else socket.recv_multipart
         self._received = received
-        loop.add_reader(int(socket.getsockopt(zmq.FD)), self.drain)
-        loop.call_soon(self.drain)
+        self._loop = loop
+        self._descriptor = int(socket.getsockopt(zmq.FD))
+        loop.add_reader(self._descriptor, self.drain)
+        self._first_drain = loop.call_soon(self.drain)
+
+    def close(self) -> None:
+        """Stop reading. The caller closes the socket."""
+        self._first_drain.cancel()
+        self._loop.remove_reader(self._descriptor)
 
     def drain(self) -> None:
-        """Take all there is. What is sent meanwhile eats no edge: the last look is a receive."""
+        """Receive until the socket is empty.
+
+        A send can consume the descriptor's notification of waiting messages. Sends from the
+        `received` callback are safe, because a receive follows. Call this after any other send.
+        """
         receive, received = self._receive, self._received
         try:
             while True:
@@ -82,7 +93,7 @@ class Echoes:
 
 def _by_part(socket: Socket) -> Callable[[int], list[bytes]]:
     receive = socket.recv
-    if socket.socket_type == zmq.DEALER:
+    if socket.type == zmq.DEALER:
         return lambda flags: [receive(flags)]
     return lambda flags: [receive(flags), receive(flags)]
 
@@ -132,17 +143,24 @@ async def ask(port: int, outstanding: int, for_s: float, *, tuned: bool) -> Figu
         elif not begun:
             done.set_result(None)
 
-    Echoes(socket, loop, answered, tuned=tuned)
-    send()
-    await done
-    spans_s.clear()
-    done = loop.create_future()
-    begun_at = perf_counter()
-    end_at = begun_at + for_s
-    for _ in range(outstanding):
-        send()
-    await done
-    elapsed_s = perf_counter() - begun_at
+    async def run(burst: int) -> None:
+        for _ in range(burst):
+            send()
+        echoes.drain()
+        await done
+
+    echoes = Echoes(socket, loop, answered, tuned=tuned)
+    try:
+        await run(1)
+        spans_s.clear()
+        done = loop.create_future()
+        begun_at = perf_counter()
+        end_at = begun_at + for_s
+        await run(outstanding)
+        elapsed_s = perf_counter() - begun_at
+    finally:
+        echoes.close()
+        context.destroy(linger=0)
     count = len(spans_s)
     return {"n": count, "per_s": count / elapsed_s, **latency(spans_s)}
 
