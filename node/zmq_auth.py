@@ -67,19 +67,34 @@ class Doorkeeper:
         self._answer()
 
     def _answer(self) -> None:
+        drained = False
+        try:
+            drained = self._answer_requests()
+        finally:
+            # The descriptor does not signal again for requests that are already waiting.
+            if not drained:
+                self._schedule()
+
+    def _answer_requests(self) -> bool:
+        """Reply to a limited number of requests. Return True when none is left."""
         for _ in range(_REQUESTS_PER_TURN_MAX):
             if self._socket is None:
-                return
+                return True
             try:
                 request = self._socket.recv_multipart(zmq.NOBLOCK)
-                self._socket.send_multipart(self._reply(request), zmq.NOBLOCK)
             except zmq.Again:
-                return
-        self._schedule()
+                return True
+            request_id = request[1] if len(request) > 1 else b""
+            reply = [_VERSION, request_id, b"500", b"internal error", b"", b""]
+            try:
+                reply = self._reply(request_id, request)
+            finally:
+                # A REP socket receives nothing more until it has replied.
+                self._socket.send_multipart(reply, zmq.NOBLOCK)
+        return False
 
-    def _reply(self, request: list[bytes]) -> list[bytes]:
+    def _reply(self, request_id: bytes, request: list[bytes]) -> list[bytes]:
         """The answer to one request; libzmq drops one whose asker has gone meanwhile."""
-        request_id = request[1] if len(request) > 1 else b""
         if len(request) != 7 or request[0] != _VERSION or request[5] != _MECHANISM:
             return [_VERSION, request_id, b"400", b"only CURVE is spoken here", b"", b""]
         host, key = request[3].decode("ascii", "replace"), request[6]

@@ -14,6 +14,7 @@ from tests.node.zmq_stage import HOST, WAIT_S, on_both_loops
 from tests.security.stage import POLL_S
 
 KEY = b"\1" * 32
+FAILING_KEY = b"\3" * 32
 DOMAIN = ZAP_DOMAIN.encode()
 
 
@@ -43,6 +44,8 @@ async def asker() -> AsyncIterator[Asker]:
 
     def is_trusted(key: bytes, host: str) -> bool:
         asked.append((key, host))
+        if key == FAILING_KEY:
+            raise LookupError("injected")
         return key == KEY
 
     context: zmq.Context[zmq.Socket[bytes]] = zmq.Context()
@@ -99,3 +102,18 @@ async def test_every_request_is_answered_however_many_wait() -> None:
         for number in numbers:
             client.ask(b"1.0", number, DOMAIN, HOST.encode(), b"", b"CURVE", KEY)
         assert [(await client.answer())[1] for _ in numbers] == numbers
+
+
+@on_both_loops
+async def test_a_failing_trust_check_refuses_one_client_and_serves_the_next() -> None:
+    """An unanswered request would block the REP socket, and every later handshake, for good."""
+    errors: list[object] = []
+    asyncio.get_running_loop().set_exception_handler(
+        lambda _loop, context: errors.append(context["exception"])
+    )
+    async with asker() as client:
+        client.ask(b"1.0", b"1", DOMAIN, HOST.encode(), b"", b"CURVE", FAILING_KEY)
+        client.ask(b"1.0", b"2", DOMAIN, HOST.encode(), b"", b"CURVE", KEY)
+        assert (await client.answer())[1:3] == [b"1", b"500"]
+        assert (await client.answer())[1:3] == [b"2", b"200"]
+    assert [type(error) for error in errors] == [LookupError]
