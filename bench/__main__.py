@@ -3,6 +3,8 @@
 smoke exits 0 also when targets are missed, 1 when a count does not add up. messaging exits 0 when
 all targets are met, 1 when one is missed, 3 when something has no figure. gossip (simulate or
 processes), partition, lease, failover and sharding exit as smoke does. 2 is a wrong call.
+
+Results are written only to the paths given with `--json`, `--results` or `--out`.
 """
 
 from __future__ import annotations

@@ -12,7 +12,6 @@ from pathlib import Path
 from bench.gossip import results as gossip
 from bench.report import Row
 
-RESULTS = Path(__file__).parent / "results"
 HEADING = re.compile(r"^## (.+)$", re.MULTILINE)
 
 

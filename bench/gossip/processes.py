@@ -32,7 +32,7 @@ from bench.gossip.processes_experiments import (
     Samples,
     rows_of,
 )
-from bench.gossip.results import RESULTS, write_section
+from bench.gossip.results import write_section
 from bench.messaging.environments import CACHE, NotAvailableError, Peer, interpreter_of
 from bench.processes import ROOT
 from bench.report import Row
@@ -90,7 +90,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--results",
         type=Path,
         metavar="DIR",
-        help="write page and plots here (bench/results; with --quick nowhere)",
+        help="write the page and its plots here; the published ones are in bench/results",
     )
 
 
@@ -138,7 +138,7 @@ def run(arguments: argparse.Namespace) -> int:
     except NotAvailableError as error:
         print(f"gossip processes: {error}", file=sys.stderr)
         return 1
-    directory = arguments.results or (None if arguments.quick else RESULTS)
+    directory = arguments.results
     rows: list[Row] = []
     with own_network() as is_own:
         settings: dict[str, object] = {

@@ -19,7 +19,6 @@ from pathlib import Path
 from bench import report
 from bench.report import Row, shown, target_of
 
-RESULTS = Path(__file__).parents[1] / "results"
 PAGE = "gossip.md"
 SIMULATED, REAL = "S", "R"
 TITLES = {

@@ -20,7 +20,7 @@ from bench.gossip import experiments_crash as crash
 from bench.gossip import experiments_faults as faults
 from bench.gossip import experiments_life as life
 from bench.gossip.experiments import Experiment, Results, Scale, run_all
-from bench.gossip.results import RESULTS, write_section
+from bench.gossip.results import write_section
 from bench.report import Row
 
 EXPERIMENTS: dict[str, Experiment] = {
@@ -65,7 +65,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--results",
         type=Path,
         metavar="DIR",
-        help="write page and plots here (bench/results; with --quick nowhere)",
+        help="write the page and its plots here; the published ones are in bench/results",
     )
 
 
@@ -105,7 +105,7 @@ def run(arguments: argparse.Namespace) -> int:
         is_quick=arguments.quick,
     )
     jobs = arguments.jobs or os.cpu_count() or 1
-    directory = arguments.results or (None if arguments.quick else RESULTS)
+    directory = arguments.results
     rows: list[Row] = []
     settings: dict[str, object] = {"scale": _scale_name(scale), "jobs": jobs}
     for name in arguments.experiment:

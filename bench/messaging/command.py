@@ -43,7 +43,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--results",
         type=Path,
         metavar="DIR",
-        help="write the page and the plot here (bench/results; with --quick nowhere)",
+        help="write the page and its plot here; the published ones are in bench/results",
     )
 
 
@@ -91,8 +91,6 @@ def run(arguments: argparse.Namespace) -> int:
         report.write(arguments.json, written)
         print(f"written to {arguments.json}")
     directory = arguments.results
-    if directory is None and not arguments.quick:
-        directory = Path(__file__).parents[1] / "results"
     if directory is not None:
         command = "python -m bench messaging" + (
             f" --peers {','.join(plan.peers)}" if plan.peers else ""

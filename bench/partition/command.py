@@ -82,7 +82,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--quick", action="store_true", help="one round, not to be quoted")
     parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
     parser.add_argument(
-        "--results", type=Path, metavar="DIR", help="write the page here (bench/results)"
+        "--results",
+        type=Path,
+        metavar="DIR",
+        help="write the page here; the published one is in bench/results",
     )
 
 
@@ -113,7 +116,7 @@ def _faults(text: str) -> tuple[str, ...]:
 def run(arguments: argparse.Namespace) -> int:
     """Run the cells, write and draw; 1 when a count does not add up."""
     rounds = 1 if arguments.quick else arguments.rounds or 20
-    directory = arguments.results or (None if arguments.quick else results.RESULTS)
+    directory = arguments.results
     settings: dict[str, object] = {
         "experiment": arguments.experiment,
         "downing": arguments.downing,

@@ -14,7 +14,6 @@ from bench import pages, report
 from bench.partition.rounds import Samples
 from bench.report import Row
 
-RESULTS = Path(__file__).parents[1] / "results"
 PAGE = "partition.md"
 INTRODUCTION = """\
 # Partitions, measured
