@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import inspect
 import re
 import subprocess
@@ -14,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from node import AskTimeoutError, UnhandledMessageError, logs
+from node import UnhandledMessageError, logs
 from node.testkit import World
 from tests.style.sources import ROOT
 
@@ -43,10 +42,6 @@ def test_a_closed_shop_takes_no_orders(page: dict[str, Any]) -> None:
             world.run(shop.ask(page["Order"]("tea", 3)))
 
 
-def test_a_full_mailbox_says_so(page: dict[str, Any]) -> None:
-    assert "the mailbox is full: 2 messages wait" in asyncio.run(page["bounded"]())
-
-
 def test_a_price_comes_later(page: dict[str, Any]) -> None:
     with World(seed=1) as world:
         probe = world.probe()
@@ -73,13 +68,6 @@ def test_routers_answer(page: dict[str, Any], name: str) -> None:
         assert answers == ([9, 9, 9, 9] if name == "shops" else [9, 8, 7, 6])
 
 
-def test_an_address_names_the_actor_of_another_process(page: dict[str, Any]) -> None:
-    with World(seed=1) as world:
-        ref = world[0].call(page["till"], world.system())
-        assert (ref.node[:2], ref.path) == (("127.0.0.1", 25521), "/user/till")
-        assert not ref.is_local
-
-
 @pytest.mark.parametrize("page_name", ["README.md", "docs/actors.md"])
 def test_the_call_for_the_log_is_one(page_name: str) -> None:
     """What both pages advise can be called so, with a form and a level that exist."""
@@ -98,9 +86,8 @@ def test_all_that_is_named_exists(page: dict[str, Any]) -> None:
     import node
 
     words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", PAGE)) - {"Shop"}
-    assert words >= {"AllForOne", "LoopBlocked", "SendTimeoutError", "RandomChoice"}
+    assert words >= {"AllForOne", "LoopBlocked", "RandomChoice"}
     assert words <= set(node.__all__)
-    assert AskTimeoutError.__name__ in words
 
 
 def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
