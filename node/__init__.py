@@ -1,7 +1,8 @@
-"""Actors that find each other across processes. Start with `ActorSystem`, `Actor` and `on`.
+"""Actors that run across processes. Start with `ActorSystem`, `Actor` and `on`.
 
-Everything public is importable from here; names are loaded when they are first used, so that the
-client commands of `python -m node` do not load a node.
+This package exports the actor and cluster API. Test tools are in `node.testkit`, logging setup in
+`node.logs` and process tuning in `node.tuning`; import those modules explicitly. Names load on
+first use, so that the client commands of `python -m node` start quickly.
 """
 
 from __future__ import annotations
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
     from node.events import ActorFailed, DeadLetter, LoopBlocked, Why
     from node.messages import Ask, message
     from node.ref import ActorRef
+    from node.remembered import EntityStore
     from node.routers import Broadcast, ConsistentHash, Pool, RandomChoice, RoundRobin, Router
     from node.settings import Settings
     from node.sharding import Entities
@@ -73,6 +75,7 @@ _HOMES = {
     "node.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
     "node.messages": ("Ask", "message"),
     "node.ref": ("ActorRef",),
+    "node.remembered": ("EntityStore",),
     "node.routers": ("Broadcast", "ConsistentHash", "Pool", "RandomChoice", "RoundRobin", "Router"),
     "node.settings": ("Settings",),
     "node.sharding": ("Entities",),
@@ -110,6 +113,7 @@ __all__ = [
     "DeadLetter",
     "Entities",
     "EntityRef",
+    "EntityStore",
     "EntityStoreFullError",
     "EntityStoreUnavailableError",
     "Escalate",

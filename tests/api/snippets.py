@@ -1,4 +1,4 @@
-"""The API as its users write it: these very lines are shown in the guide."""
+"""Small programs that use the API as an application would; `test_snippets.py` runs them."""
 
 from __future__ import annotations
 

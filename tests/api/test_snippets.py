@@ -1,4 +1,4 @@
-"""Snippets 1, 2, 3 (without its lease) and 5 of the API run as they are written."""
+"""The programs in `snippets.py` run as written."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class Unstartable(Actor):
 
 
 async def test_an_actor_locally() -> None:
-    """Snippet 1: no port, no sockets."""
+    """No port, no sockets."""
     async with ActorSystem() as system:
         hello = system.spawn(Hello, "world", name="hello")  # Hello("world"), built where it runs
         hello.tell(Greet())
@@ -68,7 +68,7 @@ async def test_three_ways_to_start_are_the_same() -> None:
 
 
 async def test_ask_typed() -> None:
-    """Snippet 2: mypy knows that this is an int."""
+    """mypy knows that this is an int."""
     async with ActorSystem() as system:
         counter = system.spawn(Counter, 40)
         n: int = await counter.ask(Add(2))
@@ -93,7 +93,7 @@ async def test_errors_of_an_ask() -> None:
 
 
 async def test_a_singleton() -> None:
-    """Snippet 3 at level none: from any node, buffered while there is no host."""
+    """At level none, any node can ask; messages are buffered while there is no host."""
     async with ActorSystem(port=0, found=True) as first:
         scheduler = first.cluster.singleton.start(type_name="job-scheduler", actor=JobScheduler)
         assert await scheduler.ask(Schedule("42")) == "queued 42"
@@ -127,7 +127,7 @@ async def test_a_proxy_reaches_a_singleton_that_its_node_never_hosts() -> None:
 
 
 def test_reminder_comes_after_an_hour() -> None:
-    """Snippet 5: in virtual time, without a plugin."""
+    """In virtual time, without a plugin."""
     with World(seed=1) as world:  # one node; World(seed=1, nodes="a b c") for a cluster
         probe = world.probe()
         reminder = world.spawn(Reminder, probe.ref)

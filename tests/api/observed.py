@@ -1,0 +1,106 @@
+"""Run members and collect the names that they expose: metrics, JSON keys and history events."""
+
+from __future__ import annotations
+
+import http.client
+import json
+
+from prometheus_client.parser import text_string_to_metric_families
+
+from bench.ports import free_port
+from bench.processes import Members
+from examples import carts, counter
+from node import Actor, Settings
+from node.testkit import World
+from tests.api.surface import json_keys
+
+
+def setup(system):
+    """The `--app` of the observed member: one singleton and one sharded type."""
+    counter.setup(system)
+    carts.setup(system)
+
+
+def request(member, route):
+    """The status and body of `route`, such as `GET /cluster`."""
+    connection = http.client.HTTPConnection(member.http, timeout=20)
+    try:
+        connection.request(*route.split())
+        response = connection.getresponse()
+        return response.status, response.read().decode()
+    finally:
+        connection.close()
+
+
+def observe_member(directory, routes):
+    """Request `routes` in order from a real member. The last route must make it leave."""
+    lease = ["--protection", "downing+lease", "--lease", f"sqlite://{directory}/leases.db"]
+    with Members(directory) as members:
+        member = members.start(
+            "a", port=free_port(), app=f"{__name__}:setup", http=True, arguments=lease
+        )
+        members.wait(
+            "the singleton and the shard coordinator start",
+            lambda: len(member.seen("started")) >= 2 and member.seen("term"),
+            60,
+        )
+        answers = {route: request(member, route) for route in routes}
+        exit_code = members.wait_end(member)
+    families = text_string_to_metric_families(answers["GET /metrics"][1])
+    return {
+        "exit_code": exit_code,
+        "statuses": {route: status for route, (status, _) in answers.items()},
+        "json_keys": {
+            route: sorted(json_keys(json.loads(body)))
+            for route, (_, body) in answers.items()
+            if route != "GET /metrics"
+        },
+        "metrics": {
+            family.name: {
+                "type": family.type,
+                "samples": sorted({" ".join([one.name, *one.labels]) for one in family.samples}),
+            }
+            for family in families
+            if family.name.startswith("tenure_")
+        },
+    }
+
+
+def observe_history(directory):
+    """The lines that three simulated members write during a start, a partition and a leave."""
+    path = directory / "history"
+    settings = Settings(protection="downing", history=str(path))
+    with World(seed=1, nodes="a b c", setup=setup, settings=settings) as world:
+        world.until_all_up().run_for(s=5)
+        cart = world.system("b").cluster.sharding.get("cart")
+        world.run(cart.ask(carts.AddItem("c-1", "book")), node="b")
+        world.partition("a | b c")
+        world.run_for(s=30)
+        world.leave("b")
+        world.run_for(s=30)
+    return [json.loads(line) for line in path.read_text().splitlines()]
+
+
+class _Exposed(Actor):
+    def __init__(self, contexts):
+        self.contexts = contexts
+
+    def pre_start(self):
+        self.contexts.append(self.context)
+
+
+def reachable_classes():
+    """Classes that programs use without importing them, keyed by the expression that yields one."""
+    contexts = []
+    with World(seed=1, nodes="a b") as world:
+        system = world.system("a")
+        world["a"].call(system.spawn, _Exposed, contexts)
+        world.run_for(s=5)
+        objects = {
+            "system.cluster": system.cluster,
+            "system.cluster.singleton": system.cluster.singleton,
+            "system.cluster.sharding": system.cluster.sharding,
+            "system.events": system.events,
+            "context.timers": contexts[0].timers,
+        }
+        return {expression: type(value) for expression, value in objects.items()}

@@ -1,0 +1,52 @@
+"""Extract the source of release 0.1 from the Git history and run programs against it."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+COMMIT = "14052e9a4952d8587701818145065c567a2b3f0a"
+PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")
+
+
+class ReleaseMissingError(Exception):
+    """The checkout does not contain the release commit."""
+
+
+def extract(directory: Path) -> Path:
+    """Write the release's packages, without its tests, into `directory` and return it."""
+    command = ["git", "archive", COMMIT, *PRODUCT, "bench", "examples"]
+    try:
+        archive = subprocess.run(command, cwd=ROOT, capture_output=True, check=True, timeout=60)
+    except (FileNotFoundError, subprocess.CalledProcessError) as error:
+        reason = getattr(error, "stderr", b"git is not installed").decode().strip()
+        raise ReleaseMissingError(
+            f"cannot read release commit {COMMIT} ({reason}): use a Git clone with the full "
+            "history, for example after `git fetch --unshallow`"
+        ) from error
+    subprocess.run(["tar", "-x", "-C", directory], input=archive.stdout, check=True, timeout=60)
+    return directory
+
+
+def environment(source: Path) -> dict[str, str]:
+    """Variables that make Python import the product from `source` and `tests` from this tree."""
+    return {"PYTHONSAFEPATH": "1", "PYTHONPATH": f"{source}{os.pathsep}{ROOT}"}
+
+
+def rerun_on_release(module: str, directory: Path) -> int:
+    """Run `python -m module SOURCE` against the release and return the exit code."""
+    source = extract(directory)
+    command = [sys.executable, "-m", module, str(source)]
+    return subprocess.run(command, env=os.environ | environment(source), check=False).returncode
+
+
+def loaded_sources() -> set[str]:
+    """The source trees from which this process has imported product modules."""
+    return {
+        str(Path(module.__file__).parents[name.count(".") + hasattr(module, "__path__")])
+        for name, module in list(sys.modules.items())
+        if name.partition(".")[0] in PRODUCT and getattr(module, "__file__", None)
+    }
