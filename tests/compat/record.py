@@ -1,0 +1,142 @@
+"""Write the files in `v0.1/` by running the release's code: `python -m tests.compat.record`.
+
+This needs `etcd` on PATH. The files are checked in and must not change, so the script refuses to
+overwrite them. To record a later release, give `release.COMMIT` and `DATA` new values.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import dataclasses
+import json
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import urllib.request
+from pathlib import Path
+
+from bench.etcd import EtcdCluster
+from bench.processes import Members
+from lease import LeaseRecord, from_url
+from node import cli
+from node.remembered import entity_store_of
+from tests.compat import release
+from tests.servers.fake_apiserver import FakeApiServer
+
+DATA = Path(__file__).with_name("v0.1")
+PORTS = (25611, 25612, 25613)
+ENTITIES = {
+    ("cart", 0): {"c-1", "c/2", "größe-购物车", "nul\0inside", "x" * 256},
+    ("cart", 10): {"c-1", "lone-surrogate-\ud800"},
+    ("cart/1", 0): {"other-type"},
+    ("cart", 2**31 - 1): {"last-shard"},
+}
+
+
+async def write_leases(url):
+    """Store a new, a renewed and a released lease. Return what the release reads back."""
+    store = from_url(url)
+    found = {}
+    for name, ttl_s, later_holder in (
+        ("acquired", 15.0, None),
+        ("tenure/singleton/Größe", 2.5, "10.0.0.1:25520#n1"),
+        ("released", 3600.0, ""),
+    ):
+        record = LeaseRecord(
+            name=name, holder="10.0.0.1:25520#n1", token=None, ttl_s=ttl_s, write_id="w1"
+        )
+        record = await store.write(record, if_version=None)
+        if later_holder is not None:
+            later = dataclasses.replace(record, holder=later_holder, write_id="w2")
+            await store.write(later, if_version=record.version)
+        found[name] = dataclasses.asdict(await store.read(name))
+    await store.close()
+    return found
+
+
+async def write_entities(url):
+    store = entity_store_of(url)
+    for (type_name, shard), ids in ENTITIES.items():
+        await store.update(type_name, shard, add=[*ids, "passivated"])
+        await store.update(type_name, shard, remove=["passivated"])
+    await store.close()
+
+
+def etcd_call(url, path, body):
+    """One request to the JSON gateway of the etcd at `url`."""
+    request = urllib.request.Request(f"{url}/v3/{path}", json.dumps(body).encode())
+    with urllib.request.urlopen(request, timeout=10) as response:
+        return json.load(response)
+
+
+async def write_stores(scratch):
+    expected = {"sqlite": await write_leases(f"sqlite://{DATA}/store.sqlite")}
+    await write_entities(f"sqlite://{DATA}/store.sqlite")
+    with EtcdCluster(scratch) as etcd:
+        expected["etcd"] = await write_leases(etcd.store_url)
+        await write_entities(etcd.store_url)
+        everything = {"key": "AA==", "range_end": "AA=="}
+        save("etcd.json", etcd_call(etcd.servers[0].url, "kv/range", everything)["kvs"])
+    server = await FakeApiServer(scratch).start()
+    expected["kubernetes"] = await write_leases(server.store_url)
+    save("kubernetes.json", server.objects)
+    await server.stop()
+    save("expected-leases.json", expected)
+
+
+def write_member_files(scratch):
+    """Run three members under a lease and kill them. Keep the first one's state and history."""
+    flags = ["--protection", "downing+lease", "--lease", f"sqlite://{DATA}/cluster-leases.sqlite"]
+    with Members(scratch) as members:
+        started = []
+        for name, port in zip("abc", PORTS, strict=True):
+            state = ["--state-dir", str(scratch / name)]
+            started.append(members.start(name, port=port, seeds=PORTS[:1], arguments=flags + state))
+            members.wait_all_up(started)
+        members.host_of("counter")
+        members.wait(
+            "the first member saves its peers",
+            lambda: any(str(PORTS[2]) in path.read_text() for path in scratch.glob("a/*.json")),
+        )
+        for member in started:
+            members.end(member, signal.SIGSTOP)  # so that no member sees another one die
+    shutil.copytree(scratch / "a", DATA / "state")
+    shutil.copy(started[0].history_path, DATA / "history.jsonl")
+    # The killed members left their last writes in the write-ahead log, which is kept too.
+    (DATA / "cluster-leases.sqlite-shm").unlink()
+
+
+def write_keys():
+    """Two test-only key directories that trust each other."""
+    for name, port in zip("ab", PORTS, strict=False):
+        directory = str(DATA / "keys" / name)
+        flags = ["--address", f"127.0.0.1:{port}", "--name", f"member {name}"]
+        assert cli.main(["keygen", directory, *flags]) == 0
+    for name, other in ("ab", "ba"):
+        with (DATA / "keys" / name / "trusted").open("a") as trusted:
+            trusted.write((DATA / "keys" / other / "public").read_text())
+
+
+def save(name, value):
+    (DATA / name).write_text(json.dumps(value, indent=1) + "\n")
+
+
+def record(source):
+    DATA.mkdir()
+    asked = [sys.executable, "-c", "import node; print(node.__file__)"]
+    assert subprocess.check_output(asked, text=True).startswith(source)
+    with tempfile.TemporaryDirectory() as scratch:
+        asyncio.run(write_stores(Path(scratch)))
+        write_member_files(Path(scratch))
+    write_keys()
+    assert release.loaded_sources() == {source}
+
+
+if __name__ == "__main__":
+    if len(sys.argv) > 1:
+        record(sys.argv[1])
+    else:
+        with tempfile.TemporaryDirectory() as temporary:
+            sys.exit(release.rerun_on_release("tests.compat.record", Path(temporary)))
