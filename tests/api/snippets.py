@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from examples.counter import Add as Add
+from examples.counter import Counter as Counter
 from node import Actor, ActorRef, Ask, message, on
 
 
@@ -29,25 +31,6 @@ class Hello(Actor):
     @on(Greeted)
     async def greeted(self, msg: Greeted) -> str:
         return self.said
-
-
-@message("counter.add")  # the wire name: stable, unique in the process
-class Add(Ask[int]):  # answered with an int
-    """Add to the total; the answer is the new one."""
-
-    amount: int
-
-
-class Counter(Actor):
-    """Keeps a total."""
-
-    def __init__(self, start: int = 0) -> None:
-        self.total = start
-
-    @on(Add)
-    def add(self, msg: Add) -> int:  # the return value answers an ask; async def may await
-        self.total += msg.amount
-        return self.total
 
 
 @message("jobs.schedule")  # stable wire name
