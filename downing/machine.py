@@ -655,6 +655,8 @@ class DowningMachine:
         if not self._lost:
             self._lose_since = math.inf
             self._leave_arbiter(now)
+        if self._lost or not self._arbiter_held:
+            self._release_at = math.inf
         if not self._pending:
             return
         assert self.strategy is not None
@@ -772,7 +774,6 @@ class DowningMachine:
         assert isinstance(self.strategy, LeaseMajority)
         if self._arbiter_held or self._arbiter_asked:
             return
-        self._release_at = math.inf
         if self._arbiter_at == math.inf:
             delay_s = self.strategy.minority_delay_s if self._proposal.delay == "minority" else 0.0
             self._arbiter_at = max(now, self._changed_at + self.settings.down_after_s + delay_s)

@@ -95,6 +95,7 @@ CLOSE_DELAY_S = 1.0
 BLOCKED_REPEAT_S = 60.0
 REMEMBER_LEFT_S = 600.0
 SETTLE_STEPS_MAX = 64
+TICK_PASSES_MAX = 4
 LEADS = (Status.UP, Status.LEAVING)
 VERDICT_VALID_S = 10.0
 VERDICT_ASKS = 3
@@ -208,13 +209,18 @@ class GossipMachine:
         return self._take_out()
 
     def tick(self, now: float) -> list[object]:
-        """Do what is due."""
-        if not self._ended:
-            self._seeker.tick(now)
-            if self._ground.cluster_id:
-                self._member_tick(now)
-            self._settle(now)
-        return self._take_out()
+        """Do what is due, including what that makes due at once."""
+        effects: list[object] = []
+        for _ in range(TICK_PASSES_MAX):
+            if not self._ended:
+                self._seeker.tick(now)
+                if self._ground.cluster_id:
+                    self._member_tick(now)
+                self._settle(now)
+            effects += self._take_out()
+            if self.deadline > now:
+                break
+        return effects
 
     @property
     def deadline(self) -> float:

@@ -596,6 +596,7 @@ class Prober:
                     wait_s = 0.0 if is_accuser else ground.rng.uniform(*BYSTANDER_WAIT_S)
                     begin = suspect.asked_at = now + wait_s
                 suspect.deadline = begin + LAST_QUESTIONS * timeout_s
+                suspect.asked_at = max(suspect.asked_at, now)
         self._suspects_due = min(
             (min(s.asked_at, s.deadline) for s in suspects.values()), default=math.inf
         )

@@ -38,6 +38,8 @@ from lease.wall_watch import WallWatch
 
 log = logging.getLogger(__name__)
 
+STUCK_RETRY_S = 0.01
+
 WATCH_RETRY_S = 1.0
 MAY_NOT_HOLD = "this node may not hold it now: it has no contact with enough members"
 
@@ -80,6 +82,7 @@ class LeaseKeeper:
         self._inbox: list[object] = []
         self._timer: asyncio.TimerHandle | None = None
         self._armed_for = math.inf
+        self._no_tick_before = -math.inf
         self._request: asyncio.Task[None] | None = None
         self._watch: asyncio.Task[None] | None = None
         self._ended: dict[asyncio.Task[None], None] = {}  # cancelled, in order, and not over yet
@@ -236,15 +239,25 @@ class LeaseKeeper:
         due, self._armed_for, self._timer = self._armed_for, math.inf, None
         self._feeding = True
         try:
-            self._perform(self.machine.tick(max(self._clock(), due)))
+            now = max(self._clock(), due)
+            self._perform(self.machine.tick(now))
+            if self.machine.deadline <= now:
+                self._deadline_stuck(now)
         finally:
             self._feeding = False
         if self._inbox:
             self._feed(self._inbox.pop(0))
         self._arm()
 
+    def _deadline_stuck(self, now: float) -> None:
+        """Slow the ticks down and report the bug once. The report fails a simulated run."""
+        if self._no_tick_before == -math.inf:
+            message = "a bug: LeaseMachine left a deadline in the past after tick()"
+            self._loop.call_exception_handler({"message": message})
+        self._no_tick_before = now + STUCK_RETRY_S
+
     def _arm(self) -> None:
-        deadline = self.machine.deadline
+        deadline = max(self.machine.deadline, self._no_tick_before)
         if self._closed or deadline == self._armed_for:
             return
         if self._timer is not None:

@@ -11,6 +11,7 @@ import random
 from collections import Counter, deque
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
+from typing import Protocol
 
 from downing.events import (
     ArbiterDenied,
@@ -92,6 +93,7 @@ from singleton.settings import SingletonSettings
 
 FLIGHT_RECORD_MAX = 256
 STEPS_MAX = 10_000
+TICK_PASSES_MAX = 8
 
 SINGLETON_MESSAGES = (HandOverAsk, HandOverAnswer, HandOverState, HostNotice, MoveAsk)
 OTHERS = (*SINGLETON_MESSAGES, *DOWNING_MESSAGES, *SHARDING_MESSAGES, Relay, Relayed)
@@ -157,6 +159,20 @@ class ProxyRequested:
     settings: SingletonSettings
 
 
+@dataclass(frozen=True, slots=True)
+class DeadlineStuck:
+    """Effect: report a bug. This machine is still due after `tick`, so its driver would spin."""
+
+    machine: str
+
+
+class _Timed(Protocol):
+    @property
+    def deadline(self) -> float: ...
+
+    def tick(self, now: float) -> list[object]: ...
+
+
 def _type_of(event: object) -> str:
     subject = event.message if isinstance(event, PeerMessage) else event
     name: str = getattr(subject, "type_name")  # noqa: B009 - every event that is routed so has it
@@ -201,21 +217,30 @@ class NodeCore:
         return self._work(event, now)
 
     def tick(self, now: float) -> list[object]:
-        """Tick whichever machine is due."""
-        if now >= self.gossip.deadline:
-            self._take(self.gossip.tick(now))
-        if now >= self.downing.deadline:
-            self._take(self.downing.tick(now))
-        for machine in self.singletons.values():
-            if now >= machine.deadline:
-                self._take(machine.tick(now))
-        for region in self.regions.values():
-            if now >= region.deadline:
-                self._take(region.tick(now))
-        for coordinator in self.coordinators.values():
-            if now >= coordinator.deadline:
-                self._take(coordinator.tick(now))
-        return self._work(None, now)
+        """Tick every machine that is due. Afterwards `deadline` is later than `now`, or the
+        effects contain a `DeadlineStuck`."""
+        effects: list[object] = []
+        # The effects of one machine can make another one due at once.
+        for _ in range(TICK_PASSES_MAX):
+            for machine in self._machines():
+                if now >= machine.deadline:
+                    self._take(machine.tick(now))
+                    if machine.deadline <= now:
+                        self._out.append(DeadlineStuck(type(machine).__name__))
+            effects += self._work(None, now)
+            if self.deadline > now:
+                return effects
+        due = [type(machine).__name__ for machine in self._machines() if machine.deadline <= now]
+        return [*effects, DeadlineStuck(", ".join(due))]
+
+    def _machines(self) -> tuple[_Timed, ...]:
+        return (
+            self.gossip,
+            self.downing,
+            *self.singletons.values(),
+            *self.regions.values(),
+            *self.coordinators.values(),
+        )
 
     @property
     def deadline(self) -> float:

@@ -36,7 +36,7 @@ from gossip.events import (
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from gossip.messages import JoinRequest
 from node import wire
-from node.core import NodeCore
+from node.core import DeadlineStuck, NodeCore
 from node.environment import Environment, Lane, LinkMemory, Transport
 from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
 from singleton.effects import (
@@ -54,6 +54,7 @@ DIALS_MAX = 256
 # After a pause no timer acts for so long; libzmq's threads have slept as well, and need some
 # milliseconds to hand over what the kernel holds.
 DRAIN_S = 0.05
+STUCK_RETRY_S = 0.01
 BUG_EXIT = 70
 
 
@@ -209,6 +210,7 @@ class Daemon:
             KeepLinks: lambda effect: transport.keep_links(effect.peers),
             Remember: lambda effect: environment.state.save(effect.addresses),
             TakeIdentity: self._take_identity,
+            DeadlineStuck: self._deadline_stuck,
             Exit: lambda effect: self._exited(effect),
             SetContact: lambda effect: set_contact(effect.until),
             AskArbiter: arbiter.ask,
@@ -385,6 +387,14 @@ class Daemon:
         )
         if not watched:
             self._loop.call_soon(self.feed, WatchRefused(peer))
+
+    def _deadline_stuck(self, effect: DeadlineStuck) -> None:
+        """Slow the ticks down and report the bug once. The report fails a simulated run."""
+        self._no_tick_before = self._clock() + STUCK_RETRY_S
+        self.counters["deadlines-stuck"] += 1
+        if self.counters["deadlines-stuck"] == 1:
+            message = f"a bug: {effect.machine} left a deadline in the past after tick()"
+            self._loop.call_exception_handler({"message": message})
 
     def _take_identity(self, effect: TakeIdentity) -> None:
         self._transport.open(effect.new_id, self)

@@ -138,6 +138,7 @@ class Driven:
         while self.machine.deadline <= until:
             self.now = max(self.now, self.machine.deadline)
             self._perform(self.machine.tick(self.now))
+            assert self.machine.deadline > self.now
             ticks += 1
             assert ticks < TICKS_MAX, "the resolver does not come to rest"
         self.now = until

@@ -1042,6 +1042,22 @@ def test_i97_the_lease_is_given_back_a_while_after_all_is_well() -> None:
     assert side.contact_s > 0
 
 
+@pytest.mark.parametrize("event", ["store outage", "second partition"])
+def test_a_pending_release_of_the_lease_leaves_no_deadline_in_the_past(event: str) -> None:
+    side = leased("a b c | d e")
+    side.handle(ArbiterGranted(side.of(AskArbiter)[-1].attempt, side.now + 1e6))
+    side.go(0.1)
+    side.see("a b c", agreed=True)
+    side.go(38.0)
+    if event == "store outage":
+        side.handle(ArbiterExtended(side.now - 1.0))
+    else:
+        side.see("a b | c")
+    side.go(4.0)
+    assert side.machine.deadline > side.now
+    assert len(side.of(ReleaseArbiter)) == (event == "store outage")
+
+
 def test_i97_a_hold_that_is_lost_is_no_authority() -> None:
     """I-97: it is validated while it is used."""
     side = leased("a b c | d e")
