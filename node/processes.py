@@ -14,7 +14,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import ctypes
 import logging
 import os
 import signal
@@ -23,6 +22,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from node.crash_guard import Guard, Reported, parse
+from node.libc import linux_function
 from node.settings import Settings
 
 logger = logging.getLogger(__name__)
@@ -246,5 +246,6 @@ def _kill_group(member: Member) -> None:
 
 def _become_subreaper() -> None:
     """Orphans of members come to us, so that their end is seen (Linux)."""
-    if sys.platform == "linux":
-        ctypes.CDLL(None, use_errno=True).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    prctl = linux_function("prctl")
+    if prctl is not None:
+        prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)

@@ -58,7 +58,7 @@ def bytes_received(tcp: TcpConnection) -> int | None:
             return None
         try:
             info = found.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, _INFO_BYTES)
-        except OSError:
+        except (AttributeError, OSError):  # some Python builds lack TCP_INFO
             return None
         if len(info) < _INFO_BYTES:
             return None

@@ -7,7 +7,8 @@ library never does so by itself: they hold for the whole process.
 from __future__ import annotations
 
 import gc
-import sys
+
+from node.libc import linux_function
 
 YOUNG_MAX = 10_000
 YOUNG_ROUNDS = 20
@@ -33,10 +34,7 @@ def tune_process() -> None:
     """
     gc.freeze()
     gc.set_threshold(YOUNG_MAX, YOUNG_ROUNDS, OLD_ROUNDS)
-    if sys.platform == "linux":
-        import ctypes
-
-        mallopt = getattr(ctypes.CDLL(None), "mallopt", None)
-        if mallopt is not None:  # musl has none
-            mallopt(_M_TRIM_THRESHOLD, KEPT_BYTES_MAX)
-            mallopt(_M_MMAP_THRESHOLD, MAPPED_BYTES_MIN)
+    mallopt = linux_function("mallopt")
+    if mallopt is not None:  # musl has none
+        mallopt(_M_TRIM_THRESHOLD, KEPT_BYTES_MAX)
+        mallopt(_M_MMAP_THRESHOLD, MAPPED_BYTES_MIN)

@@ -21,8 +21,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 from gossip.membership import NodeId
-from node.environment import Environment, HostFacts, StateStore
+from node.environment import Environment, HostFacts, ProcessWatch, StateStore
 from node.errors import SettingsError
+from node.process_poll import PollingWatch
 from node.zmq_transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 
 log = logging.getLogger(__name__)
@@ -83,10 +84,14 @@ class PidfdWatch:
     """`ProcessWatch` by pidfd: the descriptor becomes readable when the process has ended.
 
     That is so for a zombie as well: a process nobody has reaped does nothing any more.
+    `fallback` watches the processes for which no pidfd can be opened.
     """
 
-    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop, fallback: ProcessWatch | None = None
+    ) -> None:
         self._loop = loop
+        self._fallback = fallback
         self._descriptors: dict[NodeId, int] = {}
         self._ended: dict[NodeId, asyncio.Handle] = {}
 
@@ -94,8 +99,8 @@ class PidfdWatch:
         """Call `ended` once, from the loop, when the process is gone or is so already.
 
         A process that started at another instant than `start_ticks` is another one: ours is gone.
-        False, and `ended` is never called, when the kernel has no pidfd, no descriptor is left, or
-        the start of a living process cannot be read. A second watch of a peer replaces the first.
+        Returns False, and never calls `ended`, if neither a pidfd nor the fallback can watch the
+        process, or its start time cannot be read. A second watch of a peer replaces the first.
         """
         self.unwatch(peer)
         if sys.platform != "linux" or pid <= 0 or start_ticks <= 0:
@@ -105,9 +110,10 @@ class PidfdWatch:
         except ProcessLookupError:
             self._end_soon(peer, ended)
             return True
-        except OSError as error:
-            log.debug("cannot watch a process", extra={"pid": pid, "error": str(error)})
-            return False
+        except (AttributeError, OSError) as error:  # some Python builds lack the function
+            log.debug("cannot open a pidfd", extra={"pid": pid, "error": str(error)})
+            fallback = self._fallback
+            return fallback is not None and fallback.watch(peer, pid, start_ticks, ended)
         # Read after the descriptor was opened: from here on the pid cannot become another's.
         found_ticks = start_ticks_of(pid)
         if _is_readable(descriptor) or (found_ticks is not None and found_ticks != start_ticks):
@@ -123,6 +129,8 @@ class PidfdWatch:
 
     def unwatch(self, peer: NodeId) -> None:
         """Stop watching; unknown peers are ignored."""
+        if self._fallback is not None:
+            self._fallback.unwatch(peer)
         descriptor = self._descriptors.pop(peer, None)
         if descriptor is not None:
             self._loop.remove_reader(descriptor)
@@ -133,6 +141,8 @@ class PidfdWatch:
 
     def close(self) -> None:
         """Stop watching all."""
+        if self._fallback is not None:
+            self._fallback.close()
         for peer in [*self._descriptors, *self._ended]:
             self.unwatch(peer)
 
@@ -325,7 +335,7 @@ def real_environment(
         clock=boot_time_s,
         rng=random.Random(),
         transport=transport,
-        processes=PidfdWatch(loop),
+        processes=PidfdWatch(loop, PollingWatch(loop)),
         state=state,
         host=host_facts(),
     )
