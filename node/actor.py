@@ -209,6 +209,7 @@ class Timers:
 
     def cancel(self, key: Hashable) -> None:
         """Drop a timer, also one that is due and waits in the mailbox; unknown keys are ignored."""
+        self._cell.runtime.check_thread()
         tick = self._ticks.pop(key, None)
         if tick is not None and tick.handle is not None:
             tick.handle.cancel()
@@ -239,6 +240,7 @@ class Timers:
     def _start(
         self, key: Hashable, delay_s: float, interval_s: float | None, message: object
     ) -> None:
+        self._cell.runtime.check_thread()
         try:
             hash(key)  # to look it up in an empty dict would not ask for it
         except TypeError as error:
@@ -350,6 +352,7 @@ class Context:
         What comes meanwhile is held for the next one. State that is not stored elsewhere is lost.
         Any other actor stops for good. Raises nothing when it is stopping already.
         """
+        self._cell.runtime.check_thread()
         self._cell.passivate()
 
     def now(self) -> float:
@@ -387,10 +390,12 @@ class Context:
 
         Raises `TypeError` for the ref of a singleton or an entity, which never ends for good.
         """
+        self._cell.runtime.check_thread()
         self._cell.watch(ref)
 
     def unwatch(self, ref: ActorRef[Any]) -> None:
         """No `Terminated` for it any more, not even one that waits in the mailbox."""
+        self._cell.runtime.check_thread()
         self._cell.unwatch(ref)
 
     def reply(self, value: object) -> None:
@@ -398,6 +403,7 @@ class Context:
 
         Does nothing when the message was told, or is answered already.
         """
+        self._cell.runtime.check_thread()
         self._cell.reply(value)
 
     def become(self, behaviour: Callable[[Any], object]) -> None:
@@ -407,12 +413,14 @@ class Context:
         It is called with the message; what it returns answers an ask. See `unhandled` for what it
         does not want. Raises `TypeError` for what cannot be called.
         """
+        self._cell.runtime.check_thread()
         if not callable(behaviour):
             raise TypeError(f"{behaviour!r} cannot be called: become takes a function of a message")
         self._cell.become(behaviour)
 
     def unbecome(self) -> None:
         """Give messages to the handlers again."""
+        self._cell.runtime.check_thread()
         self._cell.become(None)
 
     def pipe_to_self(
@@ -433,25 +441,30 @@ class Context:
         takes no notice; `post_stop` runs afterwards, and its outcome is not told any more. Raises
         `RuntimeError` when this instance is ending, or has 10,000 of them.
         """
+        self._cell.runtime.check_thread()
         self._cell.pipe(awaitable, on_result, on_error)
 
     def unhandled(self) -> None:
         """Leave the message being handled to the dead letters; its ask fails with
         `UnhandledMessageError`."""
+        self._cell.runtime.check_thread()
         self._cell.unhandled()
 
     def fail(self, error: Exception) -> None:
         """Fail the ask being handled with `ActorFailedError`, and report `error` as a failure of
         this actor, which goes on whatever its supervision says."""
+        self._cell.runtime.check_thread()
         self._cell.fail_message(error)
 
     def forward(self, ref: ActorRef[Any], message: object | None = None) -> None:
         """Hand the message being handled (or another in its place) to `ref`, with its sender and
         its asker: whoever gets it answers."""
+        self._cell.runtime.check_thread()
         self._cell.forward((ref,), message)
 
     def forward_all(self, refs: Iterable[ActorRef[Any]], message: object | None = None) -> None:
         """As `forward`, to several actors of this process: the first answer or failure counts."""
+        self._cell.runtime.check_thread()
         self._cell.forward(refs, message)
 
     def stash(self) -> None:
@@ -459,8 +472,10 @@ class Context:
 
         Beyond `stash_max` it becomes a dead letter. A restart puts the stash back.
         """
+        self._cell.runtime.check_thread()
         self._cell.stash_current()
 
     def unstash_all(self) -> None:
         """Put the stashed messages back, in their order, before all that wait."""
+        self._cell.runtime.check_thread()
         self._cell.unstash_all()

@@ -93,6 +93,7 @@ class SingletonHost:
         self._runtime = runtime
         self._proxies = proxies
         self.events = runtime.events
+        self.check_thread = runtime.check_thread
         runtime.events.subscribe(ActorFailed, self._failed)
         self.failures: dict[str, tuple[int, str]] = {}  # of the present instance, until it starts
         self._ordered: dict[tuple[str, int], tuple[float, int]] = {}  # when, with what mailbox
@@ -239,6 +240,7 @@ class Singletons:
         name that is none, that is started with another actor, or that was leased here before and
         now has another lease or none; `TypeError` when `args` do not fit the actor's constructor.
         """
+        self._host.check_thread()
         _check_singleton(type_name)
         _check_actor(actor, args)
         given = self._settings.leases_singletons if lease is None else lease
@@ -353,6 +355,7 @@ class Singletons:
 
     def start_proxy(self, *, type_name: str, role: str | None = None) -> ActorRef[Any]:
         """The ref of a singleton that this node does not host. Raises `SettingsError`."""
+        self._host.check_thread()
         _check_singleton(type_name)
         settings = self._settings.singleton(role)
         proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
@@ -367,6 +370,7 @@ class Singletons:
         come back by itself. Raises `LookupError`, saying who could, when there is no such member
         that may host it, or it does not take over; and `TimeoutError`, saying what it waits for.
         """
+        self._host.check_thread()
         machine = self._core.singletons.get(type_name)
         if machine is None:
             raise LookupError(f"this node knows no singleton {type_name!r}: ask one that hosts it")
@@ -431,6 +435,7 @@ class Singletons:
     def stop(self, *, type_name: str) -> None:
         """Do not host this type here again, until `start` is called; a running instance stops and
         another node hosts. Unknown names are ignored."""
+        self._host.check_thread()
         if self._host.kinds.pop(type_name, None) is not None:
             self._host.feed(StopRequested(type_name))
 
@@ -525,6 +530,7 @@ class Cluster:
         itself returns at once: it ends. Raises `LookupError` when no such member is known, and
         `TimeoutError`, saying in words what it waits for, when it is not down in time.
         """
+        self._host.check_thread()
         view = self.view
         member = next((m for m in view.members if m.id.address == address), None) if view else None
         if member is None:
@@ -543,6 +549,7 @@ class Cluster:
     async def _wait(self, wanted: Callable[[MembershipView], bool], timeout_s: float) -> None:
         if self.view is not None and wanted(self.view):
             return
+        self._host.check_thread()
         waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._waiters.append((wanted, waiter))
         try:

@@ -9,6 +9,7 @@ Budget: two list look-ups and one in a dict more than a plain ref. `bench.shardi
 
 from __future__ import annotations
 
+from threading import get_ident
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from node.codec import name_to_travel
@@ -39,6 +40,8 @@ class EntityRef(ActorRef[M_contra]):
         self._away: ActorRef[Any] | None = None  # to the entity on the node where it was last
 
     def _aim(self) -> ActorRef[Any]:
+        if get_ident() != self._runtime._thread:
+            self._runtime.check_thread()
         region = self._region
         shard = region.here[self.shard_id]
         if shard is not None:

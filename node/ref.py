@@ -9,7 +9,7 @@ Use a ref only on the thread of its system's event loop.
 from __future__ import annotations
 
 import asyncio
-from asyncio import _get_running_loop
+from threading import get_ident
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from gossip.membership import NodeId
@@ -78,10 +78,12 @@ class ActorRef(Extension, Generic[M_contra]):
         What cannot be delivered becomes a `DeadLetter` event. Raises `MessageError` when a field
         of the message has the wrong type, or when a message that is no `@message` is sent to
         another node or to a singleton; `MailboxFullError` when the actor is one of this process,
-        its mailbox is full, and it was spawned with `when_full="fail"`; `WrongThreadError` or
-        `WrongProcessError` where it notices such a use; never for what a peer or the recipient
-        does.
+        its mailbox is full, and it was spawned with `when_full="fail"`; `WrongThreadError` on
+        another thread than the event loop's; `WrongProcessError` in a forked child. Never raises
+        for what a peer or the recipient does.
         """
+        if get_ident() != self._runtime._thread:
+            self._runtime.check_thread()
         cell = self._cell
         if cell is not None:
             CHECKS[type(message)](message)
@@ -113,6 +115,8 @@ class ActorRef(Extension, Generic[M_contra]):
         message is not sent then. Raises `MailboxFullError` when an actor would wait for room in
         its own mailbox, which it alone can make; else as `tell`.
         """
+        if get_ident() != self._runtime._thread:
+            self._runtime.check_thread()
         if timeout_s is not None and not 0.0 < timeout_s < TIMEOUT_MAX_S:
             raise ValueError(f"timeout_s={timeout_s} must be greater than 0: give seconds, or None")
         cell = self._cell
@@ -167,7 +171,7 @@ class ActorRef(Extension, Generic[M_contra]):
             )
         kind = type(message)
         runtime = self._runtime
-        if _get_running_loop() is not runtime.loop:
+        if get_ident() != runtime._thread:
             runtime.check_thread()
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         timers = runtime.ask_timers

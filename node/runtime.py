@@ -66,6 +66,7 @@ LEVELS_MAX = 32
 KILL_S = 1.0  # what a shutdown still waits for actors that it had to kill
 PUMP_S = 0.001  # how long actors may run before the loop's other work has its turn
 BLOCKED_AFTER_S = 0.1
+THREAD_CHECKS_UNCACHED = 16
 NOWHERE = NodeId("local", 0, 0)
 
 PathHandler = Callable[[NodeId | None, Delivery], None]
@@ -109,6 +110,7 @@ class Runtime:
         "_limiter",
         "_names",
         "_thread",
+        "_thread_checks",
         "_uids",
         "ask_timers",
         "blocked_after_s",
@@ -175,7 +177,8 @@ class Runtime:
         self.turns: deque[Callable[[], None]] = deque()  # of the cells that are ready, in order
         self.is_idle = True  # the pump neither runs nor is about to
         self._is_pumping = False
-        self._thread = 0  # of the loop, once it is known
+        self._thread = 0  # the loop's thread while it is cached; see `check_thread`
+        self._thread_checks = 0
         self._is_forked = False
         self._cells: dict[str, Cell] = {}
         self._constructors: dict[type, tuple[int, float, Callable[..., None] | None]] = {}
@@ -303,6 +306,7 @@ class Runtime:
         begin no step while `gate` is closed, `post_stop` excepted; `authority` in its place.
         `hand_over` is between a gated actor and the one before and after it. Raises as `spawn`.
         """
+        self.check_thread()
         self._check_room(path)
         cell = self._new_cell(path, cls, args, None, supervision, mailbox_max, when_full, stash_max)
         if authority is not None or gated:
@@ -325,6 +329,7 @@ class Runtime:
         stash_max: int | None,
     ) -> Cell:
         """Make a cell under `parent` (None: under /user); for `spawn` and `Context.spawn`."""
+        self.check_thread()
         if name is None:
             self._names += 1
             name = f"${self._names}"
@@ -435,6 +440,7 @@ class Runtime:
 
     async def stopped(self, ref: ActorRef[Any]) -> None:
         """Wait until a local actor has ended (`post_stop` is done); at once when it is gone."""
+        self.check_thread()
         cell = self.cell_at(ref.path, ref.uid) if ref.is_local else None
         if cell is not None:
             await self._ends([cell])
@@ -522,14 +528,21 @@ class Runtime:
 
     def check_thread(self) -> None:
         """Raises `WrongThreadError` when the loop runs on another thread than this, and
-        `WrongProcessError` in a forked child."""
+        `WrongProcessError` in a forked child. Hot paths inline the first comparison."""
+        if get_ident() == self._thread:
+            return
         if self._is_forked:
             raise WrongProcessError(_FORKED)
         if asyncio._get_running_loop() is self.loop:
-            self._thread = get_ident()
+            # That lookup is slow, so a burst of calls caches the thread id. The cache lasts for
+            # one iteration only, because a stopped loop may be run again on another thread.
+            self._thread_checks += 1
+            if self._thread_checks % THREAD_CHECKS_UNCACHED == 0:
+                self._thread = get_ident()
+                self.loop.call_soon(setattr, self, "_thread", 0)
         elif self.loop.is_running():
             raise WrongThreadError(
-                "refs work only on the thread of their system's event loop, and this is another: "
+                "an actor system and its refs work only on the thread of its event loop: "
                 "write loop.call_soon_threadsafe(ref.tell, message), or "
                 "asyncio.run_coroutine_threadsafe(ref.ask(message), loop).result()"
             )
@@ -795,6 +808,7 @@ class Runtime:
         returns, no actor acts any more; True when all had ended in time, else the log names those
         that had not. A second call does the same. Messages can still be sent and passed on.
         """
+        self.check_thread()
         self._is_closing = True
         reason = StopReason(StopCause.SHUTDOWN)
         deadline = self.loop.time() + timeout_s

@@ -144,6 +144,7 @@ class Sharding:
         and one that comes back has the shards it had). Raises `SettingsError` for values that
         cannot work, `TypeError` when the actor's constructor does not take these arguments.
         """
+        self._runtime.check_thread()
         _check_actor(actor, args, supervision)
         if remember is not None and entities_max is not None:
             raise SettingsError(
@@ -183,6 +184,7 @@ class Sharding:
         Daemon i is shard i. One that ends is built again after a backoff. For workers that pull
         their work, each a fixed part of it. Raises as `start`.
         """
+        self._runtime.check_thread()
         _check_actor(actor, args, supervision)
         settings = self._checked(
             type_name,
@@ -209,6 +211,7 @@ class Sharding:
         daemons: of those that `start_daemons` starts; `shard_count` is their number. On a node that
         hosts the type as well it is the same as `start` returned.
         """
+        self._runtime.check_thread()
         if type_name in self._started:
             return self.get(type_name)
         settings = self._checked(
@@ -233,6 +236,7 @@ class Sharding:
     def stop(self, *, type_name: str) -> None:
         """Host no entities of this type here any more: its shards move to other nodes. What is sent
         from here still arrives. Unknown names are ignored."""
+        self._runtime.check_thread()
         if self._started.pop(type_name, None) is not None:
             self._singletons.stop(type_name=COORDINATOR_PREFIX + type_name)
             self._regions.feed(EvacuateRequested(type_name))
@@ -241,6 +245,7 @@ class Sharding:
         """Ask the coordinator to spread the shards evenly now, one round of it; it does so by
         itself each second while nobody joins, leaves or is unreachable. Returns in words where the
         shards are now. Raises `LookupError`."""
+        self._runtime.check_thread()
         if type_name not in self._core.regions:
             raise LookupError(f"this node knows no sharded type {type_name!r}")
         refused = self._core.regions[type_name].refused_why

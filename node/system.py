@@ -468,6 +468,7 @@ class ActorSystem:
         """
         if self._leases is None:
             raise RuntimeError("the system is not open: use `async with ActorSystem(…)`")
+        self.runtime.check_thread()
         return self._leases.lease(name, ttl_s=ttl_s, store=store)
 
     @property
@@ -564,6 +565,8 @@ class ActorSystem:
         acknowledged, the sockets close. An actor must not wait for it, since it waits for the
         actor: let it begin by `asyncio.create_task(system.leave())`.
         """
+        if self._runtime is not None:
+            self._runtime.check_thread()
         await asyncio.shield(self._end(None))
 
     def _end(self, exit_: Exit | None) -> asyncio.Task[None]:
