@@ -1,6 +1,6 @@
 """Real etcd servers on loopback, one or three, for tests and benches; ended by pid.
 
-The program comes from the distribution's package `etcd-server`.
+`tests/servers/install.sh etcd` installs the program.
 """
 
 from __future__ import annotations
@@ -8,7 +8,6 @@ from __future__ import annotations
 import contextlib
 import json
 import os
-import shutil
 import signal
 import subprocess
 import time
@@ -17,6 +16,7 @@ import urllib.request
 from collections.abc import Sequence
 from pathlib import Path
 
+from bench import programs
 from bench.ports import free_ports
 
 READY_S = 30.0
@@ -165,8 +165,8 @@ class EtcdCluster:
 
 
 def program() -> str:
-    """Path of etcd. Raises RuntimeError, with the mend, when there is none."""
-    found = shutil.which("etcd")
+    """Return the path of etcd. Raises RuntimeError when it is not installed."""
+    found = programs.find("etcd")
     if found is None:
-        raise RuntimeError("there is no etcd: apt-get install etcd-server, or `make test-etcd`")
+        raise RuntimeError("etcd is not installed: run `tests/servers/install.sh etcd`")
     return found

@@ -1,14 +1,13 @@
 """A real Kubernetes API server on loopback, over a real etcd, for tests and benches; ended by pid.
 
-The program is built by `build_apiserver.sh`. There is no kubelet and no controller: Lease objects,
-roles and service accounts are all there is.
+`install.sh kube-apiserver` installs the program. No kubelet or controller runs: the tests use only
+Lease objects, roles and service accounts.
 """
 
 from __future__ import annotations
 
 import contextlib
 import json
-import os
 import signal
 import ssl
 import subprocess
@@ -20,23 +19,22 @@ from typing import Any
 
 import yaml
 
+from bench import programs
 from bench.etcd import EtcdCluster
 from bench.ports import free_port
 
 READY_S = 60.0
 ADMIN_TOKEN = "token-of-the-administrator"
 NAMESPACE = "tenure-test"
-BUILD = Path(__file__).with_name("build_apiserver.sh")
 MANIFEST = Path(__file__).parents[2] / "examples" / "kubernetes" / "lease-rbac.yaml"
 
 
 def program() -> str:
-    """Path of the API server; raises RuntimeError, with the mend, when it is not built."""
-    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    built = cache / "tenure" / "kube-apiserver" / "kube-apiserver"
-    if not built.is_file():
-        raise RuntimeError(f"there is no API server: run {BUILD}, or `make test-kubernetes`")
-    return str(built)
+    """Return the path of the API server. Raises RuntimeError when it is not installed."""
+    found = programs.find("kube-apiserver")
+    if found is None:
+        raise RuntimeError("kube-apiserver is not installed: run `make test-kubernetes`")
+    return found
 
 
 class ApiServer:
@@ -81,7 +79,7 @@ class ApiServer:
             "--advertise-address=127.0.0.1",
             "--endpoint-reconciler-type=none",
             "--disable-admission-plugins=ServiceAccount",
-            "--feature-gates=APIPriorityAndFairness=false",
+            "--enable-priority-and-fairness=false",
         ]
         self._launch()
 
