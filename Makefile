@@ -10,46 +10,55 @@ LEASE_JSON ?= lease.json
 FAILOVER_OUT ?= failover
 SHARDING_JSON ?= sharding.json
 PEERS ?=
+# `make bench-gossip RESULTS=bench/results` also rewrites the published page. Likewise for
+# bench-messaging, bench-partition and bench-lease.
+RESULTS ?=
+PAGE := $(if $(RESULTS),--results $(RESULTS))
 
-# Tests that depend on the event loop: they run a second time, on the stock one.
-LOOP_TESTS := tests/node tests/wire tests/faults
-# These start programs that choose their loop themselves, or are about something else.
-ANY_LOOP := tests/processes/test_bench.py tests/processes/test_demo.py \
-	tests/processes/test_processes.py tests/processes/test_many_singletons.py \
-	tests/node/test_leases_page.py
+# Many tests wait for a timeout or a process, so more workers than cores finish sooner.
+WORKERS ?= 6
+PYTEST := $(BIN)/python -m pytest
+PARALLEL := --numprocesses $(WORKERS) --dist worksteal
+STOCK_LOOP := TENURE_TEST_LOOP=asyncio
+INSTALL := tests/servers/install.sh
+VENV_313 := $(VENV)/python3.13
 
-# Tests in virtual time or of pure parts: these run on all cores.
-PURE_TESTS := tests/gossip tests/singleton tests/stories tests/downing tests/sharding
+# `make test-all` skips what needs root or a missing program. With REQUIRE_ALL=1 it fails instead.
+REQUIRE_ALL ?=
+IF_AVAILABLE := $(if $(REQUIRE_ALL),,--skip-unavailable) -rfEs
+WITH_SERVERS := --postgresql --namespaces $(IF_AVAILABLE)
+# etcd tests get fewer workers and whole modules, because each module starts its own servers.
+ETCD_TESTS := --etcd -m etcd --numprocesses 3 --dist loadscope
+KUBERNETES_TESTS := --kubernetes -m kubernetes
 
-# These keep all cores busy by themselves.
-BUSY_TESTS := tests/processes/test_many_singletons.py
-
-# Tests that wait most of their time, for a ttl or a process: many of these run at once.
-WAITING_TESTS := tests/lease tests/node/test_leases_page.py tests/processes
-WAITERS := 6
-
-# Two targets at once print one after the other, where make can (macOS has 3.81, which cannot).
-SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync=target)
+# Without cached bytecode every pytest worker compiles every test module again.
+unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup demo demo-sharding test test-uvloop test-stock-loop test-long test-etcd test-kubernetes check bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding clean
+.NOTPARALLEL:
+.PHONY: help setup demo demo-sharding check clean \
+	test test-all test-rest test-uvloop test-slow test-stock-loop test-python313 test-long \
+	test-etcd test-kubernetes compile-tests \
+	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding
 
 help:
-	@echo 'make setup      create .venv with everything in it'
-	@echo 'make demo       three processes, kill -9 of the host, a graceful leave; three levels side by side; 30 s'
-	@echo 'make demo-sharding  carts by id while a member joins, one leaves, one is killed; 10 s'
-	@echo 'make test       all tests with small counts, then once more on the stock event loop'
-	@echo 'make test-long  the large counts, on all cores'
-	@echo 'make test-etcd        what needs a real etcd; installs it from the distribution, as root'
-	@echo 'make test-kubernetes  what needs a real API server; builds it once, five minutes, as root'
-	@echo 'make check      lint, format, types, floors, style'
-	@echo 'make bench      python -m bench smoke, written to $$(JSON)'
-	@echo 'make bench-gossip     membership: experiments S1–S10 simulated, R1–R7 with processes'
-	@echo 'make bench-partition  members cut apart, paused, killed; as root, in network namespaces'
-	@echo 'make bench-lease      what a lease costs, takeovers, pauses, outages (SQLite)'
-	@echo 'make bench-failover   each level against each fault, ten rounds; failover.html in $$(FAILOVER_OUT)'
-	@echo 'make bench-sharding   what entities cost, rolling restarts, kills, a lost lease'
-	@echo 'make bench-messaging  tells, asks, bulk; PEERS=casty,xoscar measures those too'
+	@echo 'make setup            create .venv with all dependencies'
+	@echo 'make demo             kill and move a singleton, then compare the protection levels'
+	@echo 'make demo-sharding    sharded carts while members join, leave and crash'
+	@echo 'make check            lint, format, types, import layers and style tests'
+	@echo 'make test             the fast tests; needs no root and no server'
+	@echo 'make test-all         also slow tests, the stock event loop, servers and Python 3.13'
+	@echo 'make test-long        large seed and round counts'
+	@echo 'make test-etcd        install etcd if needed and run its tests'
+	@echo 'make test-kubernetes  install an API server if needed and run its tests'
+	@echo 'make test-python313   install Python 3.13 if needed and run the asyncio tests on it'
+	@echo 'make bench            start, join, failover and memory, written to $$(JSON)'
+	@echo 'make bench-gossip     membership, simulated and with processes'
+	@echo 'make bench-partition  partitions, pauses and crashes; uses network namespaces as root'
+	@echo 'make bench-lease      lease cost, takeovers, pauses and outages on SQLite'
+	@echo 'make bench-failover   each protection level against each fault, in $$(FAILOVER_OUT)'
+	@echo 'make bench-sharding   entity cost, rolling restarts, crashes and a lost lease'
+	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar measures those too'
 
 setup: $(STAMP)
 
@@ -69,37 +78,55 @@ demo: $(STAMP)
 demo-sharding: $(STAMP)
 	$(BIN)/python -m bench.demo_sharding
 
-test: $(STAMP)
-	$(BIN)/python -m pytest --numprocesses auto $(PURE_TESTS)
-	$(BIN)/python -m pytest --numprocesses $(WAITERS) $(WAITING_TESTS) $(addprefix --ignore=,$(BUSY_TESTS))
-	$(BIN)/python -m pytest $(BUSY_TESTS)
-	$(MAKE) --jobs 2 $(SYNC) test-uvloop test-stock-loop
-	TENURE_TEST_LOOP=asyncio $(BIN)/python -m pytest --numprocesses $(WAITERS) tests/processes \
-	  $(addprefix --ignore=,$(ANY_LOOP))
+# Compile the test modules once, before the workers would each do it at the same time.
+compile-tests: $(STAMP)
+	@$(PYTEST) --collect-only >$(VENV)/collected.txt || { tail -n 40 $(VENV)/collected.txt; exit 1; }
 
-# Each of these two keeps one core busy, so `test` runs them beside each other.
-test-uvloop: $(STAMP)
-	$(BIN)/python -m pytest $(addprefix --ignore=,$(PURE_TESTS) $(WAITING_TESTS))
+test: compile-tests
+	$(PYTEST) $(PARALLEL) -m 'not slow and not alone'
 
-test-stock-loop: $(STAMP)
-	TENURE_TEST_LOOP=asyncio $(BIN)/python -m pytest $(LOOP_TESTS) $(addprefix --ignore=,$(ANY_LOOP))
+test-all: test test-rest
 
-test-long: $(STAMP)
-	$(BIN)/python -m pytest --long --numprocesses auto $(PURE_TESTS)
-	$(BIN)/python -m pytest --long --numprocesses $(WAITERS) $(WAITING_TESTS) $(addprefix --ignore=,$(BUSY_TESTS))
-	$(BIN)/python -m pytest --long $(BUSY_TESTS)
-	$(BIN)/python -m pytest --long $(addprefix --ignore=,$(PURE_TESTS) $(WAITING_TESTS))
-	TENURE_TEST_LOOP=asyncio $(BIN)/python -m pytest --long $(LOOP_TESTS) tests/processes
+# Everything in test-all that `make test` does not run.
+test-rest: test-slow test-stock-loop
+	@if [ -n "$(REQUIRE_ALL)" ] || $(INSTALL) --find python3.13 >/dev/null; \
+	then $(MAKE) test-python313; \
+	else echo 'SKIPPED: Python 3.13 is not installed: run `make test-python313`'; fi
+	$(PYTEST) $(KUBERNETES_TESTS) $(IF_AVAILABLE)
+	$(PYTEST) $(ETCD_TESTS) $(IF_AVAILABLE)
+
+test-uvloop: test test-slow
+
+test-slow: compile-tests
+	$(PYTEST) $(PARALLEL) $(WITH_SERVERS) -m '(slow or postgresql or namespaces) and not alone'
+	$(PYTEST) $(WITH_SERVERS) -m alone
+
+test-stock-loop: compile-tests
+	$(STOCK_LOOP) $(PYTEST) $(PARALLEL) $(WITH_SERVERS) -m 'real_loop and not alone'
+	$(STOCK_LOOP) $(PYTEST) $(WITH_SERVERS) -m 'real_loop and alone'
+
+$(VENV_313)/.set-up: $(STAMP)
+	python="$$($(INSTALL) python3.13)" && "$$python" -m venv $(VENV_313)
+	$(VENV_313)/bin/python -m pip install --quiet --editable '.[dev]'
+	touch $@
+
+test-python313: $(VENV_313)/.set-up
+	$(VENV_313)/bin/python -m pytest $(WITH_SERVERS) -m asyncio_versions
+	$(STOCK_LOOP) $(VENV_313)/bin/python -m pytest $(WITH_SERVERS) \
+	  -m 'asyncio_versions and real_loop'
+
+test-long: compile-tests
+	$(PYTEST) --long $(PARALLEL) $(WITH_SERVERS) -m 'not alone'
+	$(PYTEST) --long $(WITH_SERVERS) -m alone
+	$(STOCK_LOOP) $(PYTEST) --long $(WITH_SERVERS) -m real_loop
 
 test-etcd: $(STAMP)
-	tests/servers/install_etcd.sh
-	$(BIN)/python -m pytest --etcd -m etcd --numprocesses 3 --dist loadscope tests/lease \
-	  tests/node/test_remembered.py
+	$(INSTALL) etcd
+	$(PYTEST) $(ETCD_TESTS)
 
 test-kubernetes: $(STAMP)
-	tests/servers/install_etcd.sh
-	tests/servers/build_apiserver.sh
-	$(BIN)/python -m pytest --kubernetes -m kubernetes tests/lease
+	$(INSTALL) etcd kube-apiserver
+	$(PYTEST) $(KUBERNETES_TESTS)
 
 check: $(STAMP)
 	$(BIN)/ruff check .
@@ -112,7 +139,7 @@ bench: $(STAMP)
 	$(BIN)/python -m bench smoke --json $(JSON)
 
 bench-lease: $(STAMP)
-	$(BIN)/python -m bench lease --store sqlite:leases.db --ttl-s 3 --rounds 100 --json $(LEASE_JSON)
+	$(BIN)/python -m bench lease --store sqlite:leases.db --ttl-s 3 --rounds 100 --json $(LEASE_JSON) $(PAGE)
 
 bench-failover: $(STAMP)
 	$(BIN)/python -m bench failover --rounds 10 --out $(FAILOVER_OUT)
@@ -121,15 +148,15 @@ bench-sharding: $(STAMP)
 	$(BIN)/python -m bench sharding --json $(SHARDING_JSON)
 
 bench-messaging: $(STAMP)
-	$(BIN)/python -m bench messaging $(if $(PEERS),--peers $(PEERS)) --json $(MESSAGING_JSON)
+	$(BIN)/python -m bench messaging $(if $(PEERS),--peers $(PEERS)) --json $(MESSAGING_JSON) $(PAGE)
 
 bench-gossip: $(STAMP)
-	$(BIN)/python -m bench gossip simulate --experiment all
-	$(BIN)/python -m bench gossip processes --experiment all --members 10,25,50
+	$(BIN)/python -m bench gossip simulate --experiment all $(PAGE)
+	$(BIN)/python -m bench gossip processes --experiment all --members 10,25,50 $(PAGE)
 
 bench-partition: $(STAMP)
-	$(BIN)/python -m bench partition --nodes 5 --rounds 20 --heal-sweep --json $(PARTITION_JSON)
-	$(BIN)/python -m bench partition --nodes 3,10,30,100 --experiment frames
+	$(BIN)/python -m bench partition --nodes 5 --rounds 20 --heal-sweep --json $(PARTITION_JSON) $(PAGE)
+	$(BIN)/python -m bench partition --nodes 3,10,30,100 --experiment frames $(PAGE)
 
 clean:
 	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache dist

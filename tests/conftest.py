@@ -1,8 +1,8 @@
-"""What all tests share: the event loop they run on, the large counts, hypothesis' settings.
+"""Options, markers and fixtures shared by all tests. CONTRIBUTING.md describes their use.
 
-`TENURE_TEST_LOOP=asyncio` runs every coroutine test on the stock loop, otherwise on uvloop.
-`--long` adds the tests marked `long` and raises the counts that are asked of `how_many`; `--etcd`
-and `--kubernetes` add those that need such a server.
+`TENURE_TEST_LOOP=asyncio` selects the stock event loop instead of uvloop. `--long` adds the tests
+marked `long` and raises the counts that `how_many` returns. Each name in `SERVERS` is a marker,
+and an option that adds the tests with that marker.
 """
 
 from __future__ import annotations
@@ -17,6 +17,9 @@ import pytest
 import uvloop
 from hypothesis import settings
 
+from tests import hang_guard
+from tests.real_loop import uses_real_loop
+
 LOOPS: dict[str, Callable[[], asyncio.AbstractEventLoop]] = {
     "uvloop": uvloop.new_event_loop,
     "asyncio": asyncio.SelectorEventLoop,
@@ -24,6 +27,8 @@ LOOPS: dict[str, Callable[[], asyncio.AbstractEventLoop]] = {
 
 
 SERVERS = ("etcd", "kubernetes", "postgresql", "namespaces")
+
+_running: list[pytest.Item] = []
 
 
 class HowMany(Protocol):
@@ -38,14 +43,30 @@ def loop_name() -> str:
     name = os.environ.get("TENURE_TEST_LOOP", "uvloop")
     if name not in LOOPS:
         raise pytest.UsageError(f"TENURE_TEST_LOOP={name!r} is none of {sorted(LOOPS)}")
+    if _running and not _running[-1].get_closest_marker("real_loop"):
+        pytest.fail(
+            "this test calls loop_name() in a way that tests/real_loop.py does not detect, so it "
+            "would never run on the stock event loop: mark it with @pytest.mark.real_loop"
+        )
     return name
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add `--long`, and one for each server that not every machine has."""
-    parser.addoption("--long", action="store_true", help="run the large counts an issue names")
+    """Add the options that select tests, and the time limit."""
+    parser.addoption("--long", action="store_true", help="use large seed and round counts")
     for server in SERVERS:
-        parser.addoption(f"--{server}", action="store_true", help=f"run what needs a real {server}")
+        parser.addoption(f"--{server}", action="store_true", help=f"add the tests marked {server}")
+    parser.addoption(
+        "--skip-unavailable",
+        action="store_true",
+        help="skip tests whose server or privilege is missing, instead of refusing to start",
+    )
+    parser.addoption(
+        "--hang-limit",
+        type=float,
+        metavar="SECONDS",
+        help=f"fail a test that takes longer (default {hang_guard.LIMIT_S:g}; 0 for no limit)",
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -56,15 +77,61 @@ def pytest_configure(config: pytest.Config) -> None:
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         # Started in the background of a script: the processes of tests would ignore it as well.
         signal.signal(signal.SIGINT, signal.default_int_handler)
+    limit_s = config.getoption("--hang-limit")
+    if limit_s is None:
+        limit_s = hang_guard.LONG_LIMIT_S if config.getoption("--long") else hang_guard.LIMIT_S
+    if limit_s > 0:
+        config.pluginmanager.register(hang_guard.HangGuard(limit_s))
+    if not config.getoption("--skip-unavailable"):
+        for name, reason in _unavailable(config).items():
+            raise pytest.UsageError(f"--{name}: {reason}")
 
 
+def _unavailable(config: pytest.Config) -> dict[str, str]:
+    """Map each requested server that this machine lacks to the reason."""
+    # Imported here because child processes of tests import this module for `LOOPS`.
+    from tests.servers.requirements import missing
+
+    requested = [name for name in SERVERS if config.getoption(f"--{name}")]
+    return {name: reason for name in requested if (reason := missing(name))}
+
+
+@pytest.hookimpl(tryfirst=True)  # before `-m` is applied
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Leave out what is marked `long`, or with a server, where this run does not ask for it."""
-    absent = [name for name in ("long", *SERVERS) if not config.getoption(f"--{name}")]
-    left_out = [item for item in items if any(item.get_closest_marker(name) for name in absent)]
+    """Add the `real_loop` marker, and deselect or skip the tests that this run cannot include."""
+    absent = {name for name in ("long", *SERVERS) if not config.getoption(f"--{name}")}
+    unavailable = _unavailable(config)
+    kept, left_out = [], []
+    for item in items:
+        markers = {marker.name for marker in item.iter_markers()}
+        (left_out if markers & absent else kept).append(item)
+        for name in sorted(markers & unavailable.keys()):
+            item.add_marker(pytest.mark.skip(reason=f"{name}: {unavailable[name]}"))
+        if uses_real_loop(item):
+            item.add_marker(pytest.mark.real_loop)
     if left_out:
         config.hook.pytest_deselected(items=left_out)
-        items[:] = [item for item in items if item not in left_out]
+        items[:] = kept
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item: pytest.Item):
+    """Let `loop_name` see which test is running."""
+    _running.append(item)
+    try:
+        return (yield)
+    finally:
+        _running.pop()
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_runtest_makereport():
+    """Escape lone surrogates in captured logs: pytest-xdist aborts the run on them."""
+    report = yield
+    report.sections = [
+        (title, text.encode(errors="backslashreplace").decode()) for title, text in report.sections
+    ]
+    return report
 
 
 def pytest_asyncio_loop_factories(

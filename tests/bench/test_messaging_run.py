@@ -34,6 +34,7 @@ def bench() -> tuple[Bench, list[rounds.Round]]:
     return run, run.run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("side", "row", "keys"),
     [
@@ -65,6 +66,7 @@ def test_real_processes_give_figures(
     assert all(value > 0 for key, value in figures.items() if key not in ("unanswered", "mb_per_s"))
 
 
+@pytest.mark.slow
 def test_the_object_the_page_and_the_plot(
     bench: tuple[Bench, list[rounds.Round]], tmp_path: Path
 ) -> None:
@@ -118,6 +120,7 @@ def test_a_wrong_call_ends_with_2(
     assert "usage" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_a_peer_that_cannot_be_installed_says_so_and_the_run_goes_on(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

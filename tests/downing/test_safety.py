@@ -20,6 +20,7 @@ from gossip.membership import NodeId
 from node.testkit.sabotage import sabotage
 from tests.conftest import HowMany
 from tests.downing.net import Breach, Net
+from tests.marks import slow
 
 KINDS = (
     "split", "split", "split", "mute", "heal", "pause", "nap", "order", "leave", "leader cut",
@@ -138,6 +139,7 @@ def first_breach(seeds: range) -> str:
     return ""
 
 
+@pytest.mark.slow
 def test_nobody_is_marked_down_who_may_still_act(how_many: HowMany) -> None:
     """I-88, I-89, review F1: by true time, at any clock rate within 1 %, whatever the detector
     says; and it is no empty word: in a good part of the runs somebody is marked down."""
@@ -199,7 +201,7 @@ FAULTS: dict[str, Callable[[], AbstractContextManager[None]]] = {
 }
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", [slow(name) if name == "no joint" else name for name in FAULTS])
 def test_a_planted_fault_is_found(fault: str) -> None:
     """What would not be found without one of the rules does not guard it."""
     with FAULTS[fault]():

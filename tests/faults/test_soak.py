@@ -1,6 +1,6 @@
 """Hours of virtual time with random traffic on a cluster: afterwards nothing is left of it.
 
-`make test` lets 10 minutes go by, `make test-long` six hours. What could leak is counted: objects
+`make test-all` simulates 10 minutes, `make test-long` six hours. Leaks are counted: objects
 of every class, and what the parts keep in their tables.
 """
 
@@ -218,6 +218,7 @@ def run_traffic(world: World, *, s: float) -> Traffic:
     return traffic
 
 
+@pytest.mark.slow
 def test_random_traffic_leaves_nothing_behind(how_many: HowMany) -> None:
     """The second round, as long as it may be, adds nothing to what the first one left."""
     s = float(how_many(short=600, long=6 * 3600))

@@ -13,7 +13,7 @@ TABLES = "".join(
 )
 
 
-@pytest.mark.etcd
+@pytest.mark.postgresql
 def test_an_older_token_is_refused_in_the_same_statement() -> None:
     with Postgresql() as server:
         server.ask(TABLES)

@@ -17,6 +17,7 @@ from lease.machine import LeaseMachine
 from lease.record import LeaseRecord
 from tests.conftest import HowMany
 from tests.lease.world import OverlapError, campaign
+from tests.marks import slow
 
 
 @given(st.randoms(use_true_random=False))
@@ -85,7 +86,7 @@ class TrustsTheCutOff(LeaseMachine):
 
 @pytest.mark.parametrize(
     "fault",
-    [CountsFromReceipt, KnowsItselfByNonce, BelievesADurationOfItsOwn, TrustsTheCutOff],
+    [slow(CountsFromReceipt), KnowsItselfByNonce, BelievesADurationOfItsOwn, TrustsTheCutOff],
 )
 def test_a_planted_fault_is_found(fault: type[LeaseMachine]) -> None:
     """The world has teeth: each fault shows within a thousand seeds."""

@@ -34,6 +34,7 @@ class TestMemoryStore(_MemoryContract):
     pass
 
 
+@pytest.mark.slow
 class TestMemoryStoreWithAClock(_MemoryContract):
     def new_store(self) -> MemoryStore:
         return MemoryStore(boot_time_s, time.time)

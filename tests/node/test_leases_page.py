@@ -58,6 +58,7 @@ _NAMES, _ = run_block(3)
 _CONTRACT: Any = run_block(4, _NAMES)[0]["TestListStore"]
 
 
+@pytest.mark.slow
 class TestTheStoreOfThePage(_CONTRACT):  # type: ignore[misc]
     """It keeps the contract, as the page says."""
 

@@ -6,6 +6,8 @@ import json
 import sys
 from pathlib import Path
 
+import pytest
+
 from bench.processes import spawn
 from bench.sharding.results import METRICS as METRICS_OF_SHARDING
 
@@ -22,6 +24,7 @@ METRICS = {
 }
 
 
+@pytest.mark.slow
 def test_a_quick_smoke_bench_adds_up(tmp_path: Path) -> None:
     """Exit code 0, each metric measured as often as asked, figures that can be true."""
     result, log = tmp_path / "smoke.json", tmp_path / "log"
@@ -45,6 +48,7 @@ LEASE_METRICS = {
 }
 
 
+@pytest.mark.slow
 def test_a_quick_bench_of_a_lease_adds_up(tmp_path: Path) -> None:
     """Each figure that the guide quotes; nothing is handled after a pause."""
     result, log = tmp_path / "lease.json", tmp_path / "log"
@@ -59,6 +63,7 @@ def test_a_quick_bench_of_a_lease_adds_up(tmp_path: Path) -> None:
     assert rows["takeover_after_expiry_s"]["min"] > -0.1
 
 
+@pytest.mark.slow
 def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
     """One fault at the two ends of protection: pages, picture, and nothing lost from the counts."""
     out, log = tmp_path / "out", tmp_path / "log"
@@ -84,6 +89,7 @@ def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
     assert "failover.svg" in (out / "failover.html").read_text()
 
 
+@pytest.mark.slow
 def test_failover_cuts_by_proxies_where_there_is_no_root(tmp_path: Path) -> None:
     """S4, S5, S7, S15: two act at level none, with a warning; never under a lease and its guard."""
     result, log = tmp_path / "failover.json", tmp_path / "log"
@@ -109,6 +115,7 @@ SHARDING_ZERO = {
 }
 
 
+@pytest.mark.slow
 def test_a_quick_bench_of_sharding_adds_up(tmp_path: Path) -> None:
     """Every figure, and what must never be: an ask lost without a crash, an entity alive twice."""
     out, log = tmp_path / "out", tmp_path / "log"

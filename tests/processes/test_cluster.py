@@ -8,6 +8,8 @@ from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
 
+import pytest
+
 from bench.ports import free_port, free_ports
 from bench.processes import Member, Members
 from tests.conftest import HowMany, loop_name
@@ -62,6 +64,7 @@ def test_the_oldest_member_hosts(members: Members) -> None:
     assert second.seen("started", singleton=COUNTER) == []
 
 
+@pytest.mark.slow
 def test_symmetric_starts_form_one_cluster_each(tmp_path: Path, how_many: HowMany) -> None:
     """I-82: five processes with one seed list, started at once, are one cluster, every time."""
     for attempt in range(how_many(short=3, long=20)):

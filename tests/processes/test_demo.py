@@ -7,6 +7,8 @@ import signal
 import sys
 from pathlib import Path
 
+import pytest
+
 from bench.gossip.namespaces import can_make_networks
 from bench.processes import ROOT, Members, spawn
 
@@ -24,6 +26,7 @@ def left_over(directory: Path) -> list[str]:
     return found
 
 
+@pytest.mark.slow
 def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     """Exit code 0, both figures, plain text without a terminal, files cleaned up."""
     log = tmp_path / "demo.log"
@@ -73,6 +76,7 @@ def test_make_demo_is_this_demo() -> None:
     assert "$(BIN)/python -m bench.demo\n" in (ROOT / "Makefile").read_text()
 
 
+@pytest.mark.slow
 def test_the_demo_of_sharding_loses_nothing_on_graceful_moves(tmp_path: Path) -> None:
     """Exit code 0 says so: a join, a leave, and after kill -9 all carts answer again."""
     log = tmp_path / "demo.log"

@@ -29,6 +29,7 @@ def ten(tmp_path: Path) -> Iterator[Cluster]:
         yield cluster
 
 
+@pytest.mark.slow
 def test_all_who_go_at_once_become_one_cluster(ten: Cluster) -> None:
     """I-82: every member sees all ten up, under one cluster id, and nobody gone on the way."""
     ten.go()
@@ -41,6 +42,7 @@ def test_all_who_go_at_once_become_one_cluster(ten: Cluster) -> None:
     assert ten.after(0, GONE) == []
 
 
+@pytest.mark.slow
 def test_kill_9_is_known_to_all_and_blamed_on_nobody_else(ten: Cluster) -> None:
     """All nine survivors hold the killed member gone; no other is ever held gone by anybody."""
     ten.go()
@@ -55,6 +57,7 @@ def test_kill_9_is_known_to_all_and_blamed_on_nobody_else(ten: Cluster) -> None:
     assert {fact.who for fact in ten.after(0, GONE)} == {victim.address}
 
 
+@pytest.mark.slow
 def test_a_stopped_member_is_suspected_and_comes_back(ten: Cluster) -> None:
     """Stopped until all suspect it, then continued: never held gone, and it accuses nobody."""
     ten.go()
@@ -76,6 +79,7 @@ def test_a_stopped_member_is_suspected_and_comes_back(ten: Cluster) -> None:
     assert ten.after(0, GONE) == []
 
 
+@pytest.mark.slow
 def test_the_bench_of_processes_adds_up(tmp_path: Path) -> None:
     """A smoke run of R1 with three members: exit code 0, each row measured as often as asked."""
     result, log = tmp_path / "r1.json", tmp_path / "log"

@@ -7,6 +7,8 @@ import signal
 import subprocess
 import sys
 
+import pytest
+
 from bench.ports import free_port, free_ports
 from bench.processes import ROOT, Member, Members, clean_environment
 from node.client import Connection, RefusedError
@@ -116,6 +118,7 @@ def test_status_and_leave_from_the_command_line(members: Members) -> None:
         wait_gone(members, member, leaver)
 
 
+@pytest.mark.slow
 def test_move_from_the_command_line(members: Members) -> None:
     """Asked of a member that does not host it; where it cannot go is said, and what could be."""
     three = members.start_three(http=True)
@@ -136,6 +139,7 @@ def test_move_from_the_command_line(members: Members) -> None:
     assert "knows no singleton 'nothing'" in nothing.stderr
 
 
+@pytest.mark.slow
 def test_shards_from_the_command_line(members: Members) -> None:
     """The map of all three, an order to rebalance, and what is no type."""
     three = members.start_three(http=True, app="examples.carts:setup")
@@ -160,6 +164,7 @@ def status(member: Member) -> str:
     return command("status", "--http", str(member.http)).stdout
 
 
+@pytest.mark.slow
 def test_down_from_the_command_line(members: Members) -> None:
     """The member that is downed stops in order and ends with 11; the command waits for it."""
     ports = free_ports(3)

@@ -44,6 +44,7 @@ def spans(members: Sequence[Member]) -> dict[str, list[tuple[float, float]]]:
     return {name: sorted(each) for name, each in found.items()}
 
 
+@pytest.mark.alone
 @pytest.mark.parametrize("leased", [False, True])
 def test_two_hundred_start_move_and_stop(members: Members, tmp_path: Path, leased: bool) -> None:
     flags = ("--protection", "downing+lease", "--lease", f"sqlite://{tmp_path}/leases.db")

@@ -15,7 +15,7 @@ from typing import Any, Protocol
 
 import pytest
 
-from bench.gossip.namespaces import Hosts, can_make_networks
+from bench.gossip.namespaces import Hosts
 from bench.gossip.processes_cluster import Started
 from bench.partition.proxies import OneWayProxies
 from bench.ports import free_ports
@@ -132,12 +132,13 @@ def _behind_proxies(directory: Path) -> Iterator[Three]:
 KINDS = {"namespaces": _on_hosts, "proxies": _behind_proxies}
 
 
-@pytest.fixture(params=[*(["namespaces"] if can_make_networks() else []), "proxies"])
+@pytest.fixture(params=[pytest.param("namespaces", marks=pytest.mark.namespaces), "proxies"])
 def three(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Three]:
     """Three members, in each network that can be made here."""
     yield from KINDS[request.param](tmp_path)
 
 
+@pytest.mark.slow
 def test_a_one_way_cut_is_shown_removes_nobody_and_heals(three: Three) -> None:
     """I-86: what A sends to B is lost; C reaches both. A member shows the link between them as
     failing, all three stay members that are up, and once it passes again nothing fails."""

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.gossip.namespaces import Hosts, can_make_networks
+from bench.gossip.namespaces import Hosts
 from bench.partition.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork
 from bench.partition.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.rounds import DOWNED
@@ -53,7 +53,7 @@ def _behind_proxies(directory: Path) -> Iterator[Cluster]:
 KINDS = {"namespaces": _on_hosts, "proxies": _behind_proxies}
 
 
-@pytest.fixture(params=[*(["namespaces"] if can_make_networks() else []), "proxies"])
+@pytest.fixture(params=[pytest.param("namespaces", marks=pytest.mark.namespaces), "proxies"])
 def three(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Cluster]:
     """Three members, in each network that can be made here."""
     yield from KINDS[request.param](tmp_path)
@@ -136,6 +136,7 @@ def test_a_crash_that_the_kernel_proves_is_taken_over_at_once(tmp_path: Path) ->
         assert [life.host for life in cluster.lives if not life.running] == [victim.host]
 
 
+@pytest.mark.slow
 def test_while_the_lease_store_is_down_nobody_acts_and_nobody_ends(tmp_path: Path) -> None:
     """Review F19: `kill -9` of the host under lease-majority while the store takes no write. The
     others neither act nor end; one acts as soon as the store is back."""
@@ -170,7 +171,7 @@ def test_while_the_lease_store_is_down_nobody_acts_and_nobody_ends(tmp_path: Pat
         assert cluster.steps.overlap_s(at_s) == 0.0
 
 
-@pytest.mark.skipif(not can_make_networks(), reason="only root can make network namespaces")
+@pytest.mark.namespaces
 def test_between_namespaces_no_crash_is_proven(tmp_path: Path) -> None:
     """`kill -9` of the host in a namespace of its own: nobody holds the crash proven and the others
     wait for `down_after_s`. One kernel runs them all: were its word taken here, what the bench

@@ -160,6 +160,7 @@ def test_a_crashed_host_does_not_cost_the_ttl(
     assert "gave the lease of a process that ended back" in three.log.read_text()
 
 
+@pytest.mark.slow
 def test_processes_that_a_member_has_started_end_before_its_lease_is_given_back(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -189,6 +190,7 @@ def test_told_to_end_all_leave_in_order(
             os.kill(pid, 0)
 
 
+@pytest.mark.slow
 def test_who_was_downed_by_an_operator_stays_down(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:

@@ -163,6 +163,7 @@ def unreachable(observer: Member, subject: Member) -> bool:
     return any(line.detail.startswith(subject.address) for line in observer.seen("unreachable"))
 
 
+@pytest.mark.slow
 def test_a_revoked_member_is_cut_off(members: Members) -> None:
     """Its line is removed on the others while all run: to them it is unreachable, and it is told
     that its key is not trusted; the others go on."""

@@ -133,6 +133,7 @@ def _memory_bytes(member: Member) -> int:
     return pages * resource.getpagesize()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 @pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
 def test_2000_silent_connections_stop_nobody(tmp_path: Path, keyed: bool) -> None:

@@ -64,7 +64,8 @@ class FakeApiServer:
         """Listen on an ephemeral port, with a certificate of its own."""
         key = self._folder / "fake.key"
         making = await asyncio.create_subprocess_exec(
-            *("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2"),
+            *("openssl", "req", "-x509", "-nodes", "-days", "2"),
+            *("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"),
             *("-subj", "/CN=fake", "-addext", "subjectAltName=IP:127.0.0.1"),
             *("-keyout", str(key), "-out", str(self.ca_file)),
             stderr=subprocess.DEVNULL,

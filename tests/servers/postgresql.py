@@ -59,8 +59,15 @@ class Postgresql:
         return done.stdout
 
 
-def _programs() -> Path:
+def find_programs() -> Path | None:
+    """Return the directory of the server programs. Debian keeps them off PATH."""
     found = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
-    if not found:
-        raise RuntimeError("there is no PostgreSQL: apt-get install postgresql, or make test-etcd")
-    return found[-1].parent
+    initdb = found[-1] if found else shutil.which("initdb")
+    return None if initdb is None else Path(initdb).resolve().parent
+
+
+def _programs() -> Path:
+    found = find_programs()
+    if found is None:
+        raise RuntimeError("PostgreSQL is not installed: run `tests/servers/install.sh postgresql`")
+    return found

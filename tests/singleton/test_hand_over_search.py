@@ -17,6 +17,7 @@ from singleton.election import has_role, hosted_type, peers_to_ask
 from singleton.machine import SingletonMachine, State, Trigger
 from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk
 from singleton.settings import SingletonSettings
+from tests.marks import slow
 from tests.singleton.search import Scene, search
 from tests.singleton.worlds import TYPE, member, view
 
@@ -83,9 +84,11 @@ LARGE_SCENES = {
     "3 nodes, 1 round": Scene(THREE, rounds_max=1, flips_max=2),
     "3 nodes, the host leaves": Scene(LEAVING, 2, 2, hosted_by="a", leavers="a"),
 }
+SLOW = ("3 nodes, the host and its successor leave", "2 nodes, roles differ, the younger hosts")
+CASES = [slow(scene) if name in SLOW else scene for name, scene in SCENES.items()]
 
 
-@pytest.mark.parametrize("scene", SCENES.values(), ids=SCENES.keys())
+@pytest.mark.parametrize("scene", CASES, ids=SCENES.keys())
 def test_never_two_instances(scene: Scene) -> None:
     """I-26, BC-001: in no reachable state do two instances exist."""
     found = search(scene)

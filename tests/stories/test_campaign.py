@@ -3,7 +3,7 @@
 Checked at every step: two instances only while the views differ. Checked in the end: one view
 within 30 s of the healing, one host, hardly a frame, and that no member that ran on was ever taken
 out by anybody, whatever cut, pause or loss it went through: at level none nothing but a proof does.
-`make test` runs 100 seeds, `make test-long` 2,000.
+`make test-all` runs 100 seeds, `make test-long` 2,000.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ from node.errors import TenureError
 from node.testkit import WorldError, check_one_view
 from node.testkit.network import UNACKED_S
 from tests.conftest import HowMany
+from tests.marks import slow_after_first
 from tests.stories.subject import Entry, Story
 from tests.stories.witness import Witness
 
@@ -211,7 +212,7 @@ def run_seed(seed: int) -> Counter[str]:
         return world.did
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
 def test_campaign(part: int, how_many: HowMany) -> None:
     """A part of the seeds, so that all cores can work."""
     did: Counter[str] = Counter()

@@ -671,6 +671,7 @@ def test_several_that_crash_at_once_are_one_decision() -> None:
         world.well()
 
 
+@pytest.mark.slow
 def test_thirty_members_ten_killed_at_once() -> None:
     """One decision, and the rest live."""
     with Downing(30) as world:

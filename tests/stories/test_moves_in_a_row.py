@@ -14,6 +14,7 @@ from node.mailbox import Delivery
 from node.proxy import HOPS_MAX, PREFIX
 from node.testkit import World
 from singleton.events import SingletonStateChanged
+from tests.marks import slow_after_first
 
 TYPE = "ledger"
 
@@ -69,7 +70,7 @@ class Moves(World):
 
 
 @pytest.mark.parametrize("pause_s", [(0.003, 0.02, 0.05, 0.1), (0.3,), (0.6,)])
-@pytest.mark.parametrize("first", range(0, 40, 10))
+@pytest.mark.parametrize("first", slow_after_first(range(0, 40, 10)))
 def test_order_is_kept_over_moves_that_follow_one_another(
     pause_s: tuple[float, ...], first: int
 ) -> None:

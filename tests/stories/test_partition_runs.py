@@ -1,6 +1,6 @@
 """Random splits, pauses, crashes, joins, moves and orders, many seeds, judged from outside.
 
-`make test` runs 100 seeds, `make test-long` 5,000, and 10,000 under a lease; `python -m node
+`make test-all` runs 100 seeds, `make test-long` 5,000, and 10,000 under a lease; `python -m node
 simulate` runs the same ones.
 """
 
@@ -12,11 +12,12 @@ from node.settings import Settings
 from node.testkit import simulate
 from node.testkit.sabotage import SABOTAGES
 from tests.conftest import HowMany
+from tests.marks import slow_after_first
 
 PARTS = 8
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
 def test_no_split_lets_two_act_and_all_is_one_in_the_end(part: int, how_many: HowMany) -> None:
     """A part of the seeds, so that all cores can work."""
     seeds = range(part, how_many(short=100, long=5_000), PARTS)
@@ -27,6 +28,7 @@ def test_no_split_lets_two_act_and_all_is_one_in_the_end(part: int, how_many: Ho
     assert len(runs) == len(seeds)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["keep-oldest", "static-quorum:quorum_size=3", "down-all"])
 def test_the_other_strategies_are_as_safe(strategy: str, how_many: HowMany) -> None:
     """Of five members each."""
@@ -35,7 +37,7 @@ def test_the_other_strategies_are_as_safe(strategy: str, how_many: HowMany) -> N
     assert [(run.seed, run.violations) for run in runs if run.violations] == []
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
 def test_under_a_lease_whose_store_has_troubles_two_never_act(part: int, how_many: HowMany) -> None:
     """S2, S7, S10: outages, ways cut for one, lost answers, writes that land much later. Tokens
     grow, and one acts in the end."""
@@ -62,6 +64,7 @@ FOUND_BY = {
 """The first seed that finds it. Another kind of run moves them all: then simulate tells the new."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", SABOTAGES)
 def test_each_planted_fault_is_found(fault: str, capsys: pytest.CaptureFixture[str]) -> None:
     """By the command as it stands in docs/downing.md; what needs a lease or entities gets them."""

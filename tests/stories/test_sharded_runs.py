@@ -1,7 +1,7 @@
 """Random faults against sharded entities, many seeds, judged from outside.
 
-`make test` runs 24 seeds, `make test-long` 5,000 at each level of downing; `python -m node simulate
---subject sharding` runs the same ones. Planted faults: `test_partition_runs.py`.
+`make test-all` runs 24 seeds, `make test-long` 5,000 at each level of downing; `python -m node
+simulate --subject sharding` runs the same ones. Planted faults: `test_partition_runs.py`.
 """
 
 from __future__ import annotations
@@ -12,12 +12,13 @@ from node.settings import Settings
 from node.testkit import simulate
 from node.testkit.sharded import GRACEFUL, ShardedWorld
 from tests.conftest import HowMany
+from tests.marks import slow_after_first
 
 PARTS = 4
 DOWNING = Settings(downing="keep-majority")
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
 def test_no_entity_acts_in_two_places_and_all_answer_in_the_end(
     part: int, how_many: HowMany
 ) -> None:
@@ -35,6 +36,7 @@ class Graceful(ShardedWorld):
     kinds = GRACEFUL
 
 
+@pytest.mark.slow
 def test_without_a_fault_each_message_is_handled_once_and_in_order(how_many: HowMany) -> None:
     bad = []
     for seed in range(how_many(short=8, long=1_000)):
@@ -44,7 +46,7 @@ def test_without_a_fault_each_message_is_handled_once_and_in_order(how_many: How
     assert bad == []
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
 def test_nor_where_the_coordinator_has_a_lease_whose_store_has_troubles(
     part: int, how_many: HowMany
 ) -> None:
@@ -55,6 +57,7 @@ def test_nor_where_the_coordinator_has_a_lease_whose_store_has_troubles(
     assert [(run.seed, run.kind, run.violations) for run in runs if run.violations] == []
 
 
+@pytest.mark.slow
 def test_at_level_none_all_is_one_again_in_the_end(how_many: HowMany) -> None:
     """Two may act as long as a split lasts: shown, not hidden."""
     seeds = range(how_many(short=8, long=1_000))
@@ -75,6 +78,7 @@ def test_a_run_is_a_function_of_its_seed() -> None:
     assert hashes[0] == hashes[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("flags", "code"),
     [

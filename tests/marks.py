@@ -1,0 +1,18 @@
+"""Mark the expensive cases of a parametrized test as `slow`, keeping the rest in `make test`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import pytest
+
+
+def slow(*values: object) -> object:
+    """One case that only `make test-all` runs."""
+    return pytest.param(*values, marks=pytest.mark.slow)
+
+
+def slow_after_first(cases: Iterable[object]) -> list[object]:
+    """Cases of one parameter, of which `make test` runs only the first."""
+    first, *others = cases
+    return [first, *map(slow, others)]
