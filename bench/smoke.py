@@ -1,4 +1,4 @@
-"""The skeleton's figures: start, join, failover after SIGKILL, hand-over, memory, simulated time.
+"""Measure start, join, failover after SIGKILL, hand-over, memory, simulated time.
 
 Decides what each metric measures. All instants are CLOCK_BOOTTIME, those of members as they wrote
 them into their histories; nothing is read by polling. Called by `python -m bench smoke`.

@@ -380,7 +380,7 @@ class LeaseStoreContract:
             assert not found.free
 
     async def test_many_at_once_have_one_winner(self) -> None:
-        """L12: whoever comes second is told who was first."""
+        """The second contender learns who holds the lease."""
         store = await self._store()
         answers = await asyncio.gather(
             *(store.write(self._wish(number), if_version=None) for number in range(20)),
@@ -395,14 +395,14 @@ class LeaseStoreContract:
     # -- whole leases
 
     async def test_two_at_once_have_one_holder(self) -> None:
-        """L12."""
+        """Of two simultaneous attempts, exactly one acquires the lease."""
         a, b = await self._contender("a"), await self._contender("b")
         answers = await asyncio.gather(a.lease.acquire(), b.lease.acquire(), return_exceptions=True)
         assert answers.count(True) == 1, answers
         assert [a.lease.check_alive(), b.lease.check_alive()].count(True) == 1
 
     async def test_held_it_is_renewed_and_proven(self) -> None:
-        """L3, L11: no second loop, the same token."""
+        """Acquiring a held lease keeps its token and starts no second renewal loop."""
         a = await self._contender("a")
         token = await a.hold()
         for _ in range(4):
@@ -413,7 +413,7 @@ class LeaseStoreContract:
         assert not a.lost
 
     async def test_both_sides_of_a_partition_try_to_renew(self) -> None:
-        """L12: the one that is cut off has stopped when the other one begins."""
+        """A holder that cannot reach the store stops before its successor starts."""
         for cut in ("down", "silent"):
             a, b = await self._contender("a"), await self._contender("b")
             first = await a.hold()
@@ -430,7 +430,7 @@ class LeaseStoreContract:
             await b.lease.release()
 
     async def test_after_a_crash_the_ttl_frees_it(self) -> None:
-        """L6, L12: not before the crashed one would have stopped, and then at once."""
+        """A successor waits until a crashed holder's lease expires, and no longer."""
         a, b = await self._contender("a"), await self._contender("b")
         first = await a.hold()
         b.lease.watch()
@@ -441,7 +441,7 @@ class LeaseStoreContract:
         assert boot_time_s() >= until
 
     async def test_released_it_is_free_at_once(self) -> None:
-        """L4, L8: and no loss is told."""
+        """A release is not reported as a loss."""
         a, b = await self._contender("a"), await self._contender("b")
         first = await a.hold()
         waiting = asyncio.create_task(b.hold())
@@ -478,7 +478,7 @@ class LeaseStoreContract:
         assert not a.lost
 
     async def test_a_lost_answer_of_a_release_is_read_back(self) -> None:
-        """L4: it returns, and somebody else can have it."""
+        """The release returns, and another contender can acquire the lease."""
         a, b = await self._contender("a"), await self._contender("b")
         await a.hold()
         a.connection.lost_answers = 1
@@ -510,7 +510,7 @@ class LeaseStoreContract:
         assert not a.lost
 
     async def test_a_long_outage_ends_it_once(self) -> None:
-        """L8, L9: and what was lost comes back only when it is asked for."""
+        """A lost lease is acquired again only on request."""
         a = await self._contender("a")
         first = await a.hold()
         a.connection.down = True
@@ -669,7 +669,7 @@ class LeaseStoreContract:
         return process
 
     async def test_a_stopped_process_does_nothing_when_it_goes_on(self) -> None:
-        """L12: real SIGSTOP for longer than the ttl, and SIGCONT."""
+        """The holder gets SIGSTOP for longer than the ttl, and then SIGCONT."""
         holder = await self._start("hold")
         assert await _line(holder) == "held"
         b = await self._contender("b")

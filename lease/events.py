@@ -17,7 +17,7 @@ class AcquireWanted:
     """Get the lease and keep it; stands until `ReleaseWanted`, a loss or the end.
 
     Answered after each try: `LeaseGranted`, `LeaseDenied`, `LeaseAwaited` or `LeaseUnknown`. While
-    it is held already: a round trip to the store that proves it, answered in the same way (L3).
+    it is held already: a round trip to the store that proves it, answered in the same way.
     """
 
     name: str

@@ -64,10 +64,10 @@ class Lease:
 
     async def acquire(self) -> bool:
         """Try once. True: held, and renewed from here on; asked by the holder itself a round trip
-        that proves it (L3). False: somebody else holds it, certainly.
+        that proves it. False: somebody else holds it, certainly.
 
         A record of which nobody knows whether its holder lives is watched until that is known, for
-        its ttl at most. Raises `LeaseUnavailableError` when nobody can tell who holds it (L1). A
+        its ttl at most. Raises `LeaseUnavailableError` when nobody can tell who holds it. A
         try that did not end in True, or was cancelled, leaves nothing behind: what a late write
         might still win is given back.
         """
@@ -76,7 +76,7 @@ class Lease:
         return await self._open().acquire()
 
     async def release(self) -> None:
-        """Give it up; returns once the store has confirmed (L4). Nothing to do when it is not held.
+        """Give it up; returns once the store has confirmed. Nothing to do when it is not held.
 
         Stop what acts under it first: it is not held from the first instant on. Raises
         `LeaseUnavailableError` when the store could not be told until the ttl was over.
@@ -98,7 +98,7 @@ class Lease:
     # -- whether it is held
 
     def check_alive(self) -> bool:
-        """May this process act now? Local, two looks at clocks: ask before each act (L7)."""
+        """May this process act now? Local, two looks at clocks: ask before each act."""
         return self._keeper is not None and self._keeper.check_alive()
 
     @property
@@ -125,9 +125,9 @@ class Lease:
 
     def on_lost(self, handler: Callable[[LeaseLost], object]) -> Callable[[], None]:
         """Call `handler` on the event loop once for each holding that ends without `release`:
-        somebody else has it, its time passed without a renewal, or its record makes no sense
-        (L8). Returns what ends the subscription. An error in one handler is logged and keeps none
-        of the others from running (L10).
+        somebody else has it, its time passed without a renewal, or its record makes no sense.
+        Returns what ends the subscription. An error in one handler is logged and keeps none
+        of the others from running.
         """
         self._handler_number += 1
         number = self._handler_number

@@ -1,7 +1,7 @@
 """The leases of one system: whose stores they are in, and what becomes of them in the end.
 
 Decides which store a name means, that one process opens each store once, and that what is still
-held when the system has ended is released (`spec` L5). Does not decide when a lease is wanted.
+held when the system has ended is released. Does not decide when a lease is wanted.
 Made by `node.system`; reached as `system.lease(…)`.
 """
 

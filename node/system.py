@@ -518,7 +518,7 @@ class ActorSystem:
         return counts
 
     def ready(self) -> tuple[bool, str]:
-        """Whether this node is a working member, and why not (I-145: leaving is not ready)."""
+        """Whether this node is a working member, and why. A leaving member is not ready."""
         if self._ending is not None:
             exit_ = self._exit
             if exit_ is not None and exit_.done() and not exit_.cancelled() and exit_.result().code:

@@ -21,7 +21,7 @@ def lines(path: Path) -> list[dict[str, object]]:
 
 
 def test_a_line_has_all_fields(tmp_path: Path) -> None:
-    """The form of design §9; what was not given is null."""
+    """Each line has all seven keys; values that were not given are null."""
     path = tmp_path / "history"
     history = History(str(path), node="127.0.0.1:25520", clock=lambda: 12.3456789)
     history.write("started", singleton="counter", instance_id="7", detail="taken over")

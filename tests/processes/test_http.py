@@ -46,7 +46,7 @@ def serving(members: Members, member: Member) -> Member:
 
 
 def test_every_member_shows_the_same_cluster(members: Members) -> None:
-    """One cluster id, three members, one host; uids are text in the form of design §9."""
+    """One cluster id, three members, one host; uids are hexadecimal strings."""
     three = members.start_three(http=True)
     members.wait_all_up(three)
     host = members.host_of("counter")

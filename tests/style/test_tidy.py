@@ -93,7 +93,7 @@ def test_functions_fit_a_screen() -> None:
 
 
 def test_machines_import_nothing_of_the_world() -> None:
-    """Style rule 1: no loop, socket, clock, log or process inside what decides."""
+    """State machines import no event loop, socket, clock, log or process module."""
     breaches = [
         f"{path}:{line} imports {name}"
         for path in files(*PURE)
@@ -104,7 +104,7 @@ def test_machines_import_nothing_of_the_world() -> None:
 
 
 def test_machines_use_only_the_type_of_random() -> None:
-    """Style rules 1 and 5: one `random.Random`, handed in; no `hash`, which differs per process."""
+    """State machines use only the `random.Random` they are given, and never `hash`."""
     breaches = [
         f"{path}:{line} {what}" for path in files(*PURE) for what, line in _unseeded(tree(path))
     ]
