@@ -68,9 +68,9 @@ def test_routers_answer(page: dict[str, Any], name: str) -> None:
         assert answers == ([9, 9, 9, 9] if name == "shops" else [9, 8, 7, 6])
 
 
-@pytest.mark.parametrize("page_name", ["README.md", "docs/actors.md"])
+@pytest.mark.parametrize("page_name", ["docs/actors.md"])
 def test_the_call_for_the_log_is_one(page_name: str) -> None:
-    """What both pages advise can be called so, with a form and a level that exist."""
+    """What the page advises can be called so, with a form and a level that exist."""
     text = (ROOT / page_name).read_text()
     form, level = re.findall(r"`node\.logs\.configure_logging\(\"(\w+)\", \"(\w+)\"\)`", text)[0]
     assert list(inspect.signature(logs.configure_logging).bind(form, level).arguments) == [

@@ -1,4 +1,4 @@
-"""The commands that the README tells a reader to type, typed."""
+"""The shell commands in the guides work as written."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from pathlib import Path
 
 from bench.ports import free_ports, ports_in_a_row
 from bench.processes import ROOT, Members, clean_environment
-from tests.style.test_readme import blocks
+from tests.style.pages import block, markers
 
+GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/operations.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552")
 
 
 def test_every_command_is_covered() -> None:
-    """Two blocks are demos (tests/processes/test_demo.py), the others are run below."""
-    first, second, sharding, third = blocks("sh")
-    assert first == "make demo\n"
-    assert sharding == "make demo-sharding\n"
-    assert third.startswith("python -m node --processes 3 ")
-    assert len(re.findall(r"python -m node --port", second)) == 3
+    """`test_demo.py` runs the demos, and the tests below run the other blocks."""
+    assert markers(GETTING_STARTED, "sh") == ["demo", "demo-sharding", "three-members"]
+    assert markers(OPERATIONS, "sh") == ["supervisor"]
+    assert block(GETTING_STARTED, "demo") == "make demo\n"
+    assert block(GETTING_STARTED, "demo-sharding") == "make demo-sharding\n"
 
 
 def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
@@ -32,11 +32,11 @@ def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
 
     Nothing waits here: every line must work right after the one before.
     """
-    _, block, *_ = blocks("sh")
+    commands = block(GETTING_STARTED, "three-members")
     for shown, free in zip(PORTS, free_ports(len(PORTS)), strict=True):
-        block = block.replace(shown, str(free))
-    block = block.replace("--state-dir state", f"--state-dir {tmp_path}")
-    venv, *lines = block.splitlines()
+        commands = commands.replace(shown, str(free))
+    commands = commands.replace("--state-dir state", f"--state-dir {tmp_path}")
+    venv, *lines = commands.splitlines()
     assert venv == ". .venv/bin/activate"
     http = [re.findall(r"--http (\S+)", line)[0] for line in lines[:3]]
     # What `activate` does, for the environment that runs this test.
@@ -65,9 +65,9 @@ def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
 
 def test_members_under_a_supervisor(tmp_path: Path) -> None:
     """On free ports; all are up, one command looks inside, one signal ends them in order."""
-    *_, block = blocks("sh")
+    shown = block(OPERATIONS, "supervisor")
     port, http = ports_in_a_row(3)[0], ports_in_a_row(3)[0]
-    command = block.replace("25520", str(port)).replace("8550", str(http)).split()
+    command = shown.replace("25520", str(port)).replace("8550", str(http)).split()
     assert command[0] == "python"
     process = subprocess.Popen(
         [sys.executable, *command[1:], "--state-dir", str(tmp_path)],

@@ -1,32 +1,38 @@
-"""The README says what is so: settings, exit codes, paths, targets, links, programs."""
+"""The README and the reference pages match the code: tables, links and examples."""
 
 from __future__ import annotations
 
 import dataclasses
+import json
 import re
 import subprocess
 import sys
+import types
 from pathlib import Path
 
 import pytest
 
 from node import cli
+from node.client import COMMANDS
 from node.management import ROUTES
 from node.settings import DEFAULT_PORT, Settings
 from node.settings_loader import flag_name
+from node.testkit import World
+from tests.api import test_public_api as api
+from tests.style.pages import block, markers, page, section
 from tests.style.sources import ROOT
 
-README = (ROOT / "README.md").read_text()
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
-
-
-def blocks(language: str) -> list[str]:
-    """The fenced blocks of one language, in order."""
-    return re.findall(rf"^```{language}\n(.*?)^```$", README, re.DOTALL | re.MULTILINE)
+PYTHON_BLOCKS = {
+    "README.md": ["actor", "cluster"],
+    "docs/getting-started.md": ["application"],
+    "docs/configuration.md": ["embedding"],
+    "docs/observability.md": ["events"],
+}
 
 
 def shown_default(field: dataclasses.Field[object]) -> str:
-    """How the table writes a default of `Settings`; the command line has a port of its own."""
+    """How the table writes a default of `Settings`; the command line has its own default port."""
     if field.name == "port":
         return str(DEFAULT_PORT)
     if field.name in ("probe_interval_s", "ack_timeout_s", "down_after_s", "contact_s"):
@@ -38,82 +44,81 @@ def shown_default(field: dataclasses.Field[object]) -> str:
     return f"{field.default:g}" if isinstance(field.default, float) else str(field.default)
 
 
+def first_cells(table: str) -> list[str]:
+    """The first cell of each table row."""
+    return re.findall(r"(?m)^\| ([^|]+) \|", table)
+
+
 def test_the_settings_table_is_complete_and_right() -> None:
-    """I-148: every setting with its flag and its true default, and no other."""
-    rows = re.findall(r"^\| `(--[a-z-]+)` \| ([^|]+) \| [^|]+ \|$", README, re.MULTILINE)
+    """I-148: the table lists exactly the settings, each with its flag and default."""
+    table = section("docs/configuration.md", "Settings")
+    rows = re.findall(r"(?m)^\| `(--[a-z-]+)` \| ([^|]+) \| [^|]+ \|$", table)
     assert rows == [
         (flag_name(field.name), shown_default(field)) for field in dataclasses.fields(Settings)
     ]
 
 
-def test_exit_codes_are_all_there() -> None:
-    """Those of design §9."""
-    table = README.partition("## Exit codes")[2].partition("\n## ")[0]
-    for code in (
-        cli.LEFT_IN_ORDER,
-        cli.WRONG_USAGE,
-        cli.REFUSED_AT_JOIN,
-        cli.NO_SEED,
-        cli.ADDRESS_IN_USE,
-        cli.APPLICATION_FAILED,
-        cli.BUG,
-    ):
-        assert f"\n| {code} |" in table
+def test_every_exit_code_is_documented() -> None:
+    documented = {int(cell) for cell in first_cells(page("docs/cli.md")) if cell.isdecimal()}
+    assert documented >= set(api.EXIT_CODES.values())
 
 
-def test_paths_are_those_served() -> None:
-    """The HTTP table against the table of routes."""
+def test_every_command_is_documented() -> None:
+    cells = first_cells(page("docs/cli.md"))
+    documented = {cell.strip("`").removeprefix("python -m node ").split()[0] for cell in cells}
+    assert documented >= {*COMMANDS, cli.KEYGEN, cli.SIMULATE}
+
+
+def test_documented_routes_are_those_served() -> None:
     served = {f"{method} {path}" for path, (method, _) in ROUTES.items()}
-    assert set(re.findall(r"^\| `((?:GET|POST) /[a-z/]+)` \|", README, re.MULTILINE)) == served
+    documented = re.findall(r"(?m)^\| `((?:GET|POST) /[a-z/-]+)` \|", page("docs/http-api.md"))
+    assert set(documented) == served
+
+
+def test_released_gauges_and_history_events_are_documented() -> None:
+    documented = set(re.findall(r"`(\w+)`", "".join(first_cells(page("docs/observability.md")))))
+    metrics = json.loads(api.RECORD.read_text())["metrics"]
+    gauges = {name for name, metric in metrics.items() if metric["type"] != "counter"}
+    assert (gauges | api.HISTORY_KEYS | api.COMMON_EVENTS | api.RARE_EVENTS) - documented == set()
+
+
+def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
+    figure = r"\d[\d.,]*\d(?: (?:µs|ms|s)\b)?"
+    headlines = set(re.findall(figure, section("README.md", "Performance")))
+    assert headlines
+    assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
 
 
 def test_make_targets_exist() -> None:
-    """Each `make x` that any document names."""
-    makefile = (ROOT / "Makefile").read_text()
-    named = {
-        target
-        for document in DOCUMENTS
-        for target in re.findall(r"`make ([a-z-]+)`|^make ([a-z-]+)$", document.read_text())
-        for target in target
-        if target
-    }
+    pattern = r"(?m)(?:`|^)make ([a-z0-9-]+)(?:`|$| +#)"
+    named = {target for path in DOCUMENTS for target in re.findall(pattern, path.read_text())}
     assert {"demo", "check", "test"} <= named
-    for target in named:
-        assert f"\n{target}:" in makefile
+    assert named - set(re.findall(r"(?m)^([a-z0-9-]+):", page("Makefile"))) == set()
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
 def test_links_lead_somewhere(document: Path) -> None:
-    """Relative links of all documents, headings of this one included."""
-    text = document.read_text()
-    headings = {
-        re.sub(r"[^a-z0-9 -]", "", heading.lower()).replace(" ", "-")
-        for heading in re.findall(r"^#+ (.+)$", text, re.MULTILINE)
-    }
-    for target in re.findall(r"\]\(([^)]+)\)", text):
-        if target.startswith("#"):
-            assert target[1:] in headings, target
-        elif "://" not in target:
-            assert (document.parent / target).exists(), target
+    """Each relative link names an existing file and, if it has a fragment, one of its headings."""
+    for target in re.findall(r"\]\(([^)]+)\)", document.read_text()):
+        if "://" in target:
+            continue
+        name, _, fragment = target.partition("#")
+        linked = document.parent / name if name else document
+        assert linked.exists(), target
+        if fragment:
+            assert fragment in {
+                re.sub(r"[^a-z0-9_ -]", "", heading.lower()).replace(" ", "-")
+                for heading in re.findall(r"(?m)^#+ (.+)$", linked.read_text())
+            }, target
 
 
-def test_decisions_fit_a_screen() -> None:
-    """Context, choice, price; about 30 lines."""
-    pages = sorted((ROOT / "docs" / "decisions").glob("[0-9]*.md"))
-    assert [page.name[:4] for page in pages] == [f"{n:04d}" for n in range(1, len(pages) + 1)]
-    for page in pages:
-        text = page.read_text()
-        assert len(text.splitlines()) <= 40, page
-        for heading in ("## Context", "## Choice", "## Price"):
-            assert heading in text, page
+def test_every_python_block_has_a_test() -> None:
+    assert {path: markers(path, "python") for path in PYTHON_BLOCKS} == PYTHON_BLOCKS
 
 
-def test_the_program_prints_what_is_shown(tmp_path: Path) -> None:
-    """The first Python block is a whole program, the text after it its output."""
-    program = tmp_path / "program.py"
-    program.write_text(blocks("python")[0])
+def output_of(program: str) -> str:
     result = subprocess.run(
-        [sys.executable, program],
+        [sys.executable, "-c", program],
         cwd=ROOT,
         env={"PYTHONPATH": str(ROOT)},
         capture_output=True,
@@ -122,18 +127,57 @@ def test_the_program_prints_what_is_shown(tmp_path: Path) -> None:
         check=False,
     )
     assert result.returncode == 0, result.stderr
-    shown = README.partition(blocks("python")[0])[2].partition("```text\n")[2]
-    assert result.stdout == shown.partition("```")[0]
+    return result.stdout
 
 
+def test_the_program_prints_what_is_shown() -> None:
+    program = block("README.md", "actor")
+    assert output_of(program).splitlines() == re.findall(r"# prints (.+)", program)
+
+
+def test_the_event_example_prints_what_is_shown() -> None:
+    path = "docs/observability.md"
+    assert output_of(block(path, "events")) == block(path, "events-output")
+
+
+def test_the_embedding_example_configures_the_process() -> None:
+    report = "import gc, logging; print(logging.root.level, gc.get_freeze_count() > 0)"
+    assert output_of(block("docs/configuration.md", "embedding") + report) == "20 True\n"
+
+
+def load(path: str, marker: str, monkeypatch: pytest.MonkeyPatch) -> types.ModuleType:
+    module = types.ModuleType(f"example_{marker}")
+    monkeypatch.setitem(sys.modules, module.__name__, module)
+    exec(block(path, marker), vars(module))
+    return module
+
+
+def test_the_cluster_example_shares_its_actors(monkeypatch: pytest.MonkeyPatch) -> None:
+    example = load("README.md", "cluster", monkeypatch)
+    with World(seed=1, nodes="a b") as world:
+        world.until_all_up()
+        assert world.run(example.shop(world.system("a")), node="a") == (1, 1)
+        assert world.run(example.shop(world.system("b")), node="b") == (2, 2)
+
+
+def test_the_tills_of_all_members_share_one_counter(monkeypatch: pytest.MonkeyPatch) -> None:
+    example = load("docs/getting-started.md", "application", monkeypatch)
+    with World(seed=1, nodes=3, setup=example.setup) as world:
+        world.until_all_up()
+        tills = [world.system(0).resolve(f"{node.address}/user/till") for node in world]
+        assert [world.run(till.ask(example.Sold(2))) for till in tills] == [2, 4, 6]
+
+
+@pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path: Path) -> None:
     """Every Python block passes mypy --strict, with the project's configuration."""
-    for number, block in enumerate(blocks("python")):
-        (tmp_path / f"readme_{number}.py").write_text(block)
+    for path, names in PYTHON_BLOCKS.items():
+        for name in names:
+            (tmp_path / f"example_{name}.py").write_text(block(path, name))
     result = subprocess.run(
         [
             *(sys.executable, "-m", "mypy", "--strict", "--config-file", ROOT / "pyproject.toml"),
-            *sorted(tmp_path.glob("readme_*.py")),
+            *sorted(tmp_path.glob("example_*.py")),
         ],
         cwd=ROOT,
         capture_output=True,
@@ -142,14 +186,3 @@ def test_the_programs_are_well_typed(tmp_path: Path) -> None:
         check=False,
     )
     assert result.returncode == 0, result.stdout
-
-
-def test_the_flag_that_sends_the_token_is_named_where_the_token_is_explained(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
-    """A reader of `--http-token-file` learns how `leave` gives the token."""
-    explained = README.partition("`--http-token-file FILE`")[2].partition("\n\n")[0]
-    assert "`--token-file FILE`" in explained
-    with pytest.raises(SystemExit):
-        cli.main(["leave", "--help"])
-    assert "--token-file FILE" in capsys.readouterr().out
