@@ -81,7 +81,7 @@ class Asking:
 
 
 def test_a_grant_is_valid_from_the_instant_its_ping_was_sent() -> None:
-    """Review F1: however late its answer comes."""
+    """However late its answer comes."""
     for answered_at in (0.001, 0.4, 2.4):
         node = Asking()
         node.round(0.0)
@@ -90,7 +90,7 @@ def test_a_grant_is_valid_from_the_instant_its_ping_was_sent() -> None:
 
 
 def test_an_answer_after_its_time_is_worth_nothing() -> None:
-    """D5: it lay in a buffer while this process slept."""
+    """It lay in a buffer while this process slept."""
     node = Asking()
     node.round(0.0)
     node.answer("b c d e", 9.0)
@@ -119,7 +119,7 @@ def test_too_few_grants_are_none() -> None:
 
 @pytest.mark.parametrize("grant", [Grant.UNREACHABLE, Grant.PROMISED, Grant.GONE])
 def test_only_a_given_grant_counts(grant: Grant) -> None:
-    """D4: whoever holds us for unreachable or down gives us nothing."""
+    """Whoever holds us for unreachable or down gives us nothing."""
     node = Asking()
     node.round(0.0)
     node.answer("b c d e", 0.01, grant)
@@ -150,13 +150,13 @@ def test_an_answer_that_nobody_asked_for_is_ignored() -> None:
 
 
 def test_all_are_asked_joining_ones_too_but_none_that_is_down() -> None:
-    """H7: a promotion enlarges the count by members that were asked before."""
+    """A promotion enlarges the count by members that were asked before."""
     node = Asking("a b c- d! e? fx")
     assert sorted(node.round(0.0)) == ["b", "c", "d", "e"]
 
 
 def test_a_change_of_the_view_is_asked_about_at_once() -> None:
-    """H7: not a round later; but not without end."""
+    """Not a round later; but not without end."""
     node = Asking("a b c")
     node.round(0.0)
     node.see("a b c d", 0.2)
@@ -178,7 +178,7 @@ def test_five_rounds_fit_into_the_time_of_a_grant() -> None:
 
 
 def test_who_does_not_answer_is_asked_through_up_to_three_that_do() -> None:
-    """H4: a host cut from all but one goes on."""
+    """A host cut from all but one goes on."""
     node = Asking("a b c d e f")
     node.round(0.0)
     node.answer("b c d e", 0.01)
@@ -258,7 +258,7 @@ def test_alone_it_needs_nobody() -> None:
 
 
 def test_members_that_went_stay_in_the_base_and_have_no_voice() -> None:
-    """D6, D8: until all have agreed on the view without them."""
+    """Until all have agreed on the view without them."""
     node = Asking()
     node.see("a b c dx ex", 1.0)
     node.contact.tick(1.0)
@@ -295,7 +295,7 @@ def test_the_grants_of_those_that_went_do_not_carry_the_view() -> None:
 
 
 def test_l1_a_base_of_others_is_adopted_from_a_ping_and_from_an_answer() -> None:
-    """L1: what one has seen agreed holds for all who hold these members."""
+    """What one has seen agreed holds for all who hold these members."""
     for by_ping in (True, False):
         node = Asking("a b c")
         node.see("a b c d e", 0.1)

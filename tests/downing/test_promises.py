@@ -151,7 +151,7 @@ def test_whoever_joins_the_side_has_to_promise_and_who_goes_need_not() -> None:
 
 
 def test_silent_ones_are_asked_again_then_through_others() -> None:
-    """H4: a decider that reaches some only through others."""
+    """A decider that reaches some only through others."""
     asked = Asked()
     asked.ask(B, C, D, helpers=(B, C))
     asked.promise(B, 10.0, 0.0)

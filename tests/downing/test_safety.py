@@ -114,7 +114,7 @@ class Schedule:
         self.steps.append((at_s, "leave", self.dice.choice(self.names), ""))
 
     def _leader_cut(self, at_s: float) -> None:
-        """A cut falls on an action of the leader (D7)."""
+        """A cut falls on an action of the leader."""
         self.steps.append((at_s, "leave", self.dice.choice(self.names[1:]), ""))
         cut_at_s = at_s + self.dice.uniform(0.1, 0.4)
         self._cut(cut_at_s, self.names[0], self.names[1:], 0.5)
@@ -141,7 +141,7 @@ def first_breach(seeds: range) -> str:
 
 @pytest.mark.slow
 def test_nobody_is_marked_down_who_may_still_act(how_many: HowMany) -> None:
-    """I-88, I-89, review F1: by true time, at any clock rate within 1 %, whatever the detector
+    """I-88, I-89: by true time, at any clock rate within 1 %, whatever the detector
     says; and it is no empty word: in a good part of the runs somebody is marked down."""
     count = how_many(short=200, long=10_000)
     marked = 0

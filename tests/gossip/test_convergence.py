@@ -42,7 +42,7 @@ def test_a_quiet_cluster_converges_everywhere() -> None:
 
 
 def test_no_false_convergence_on_a_clean_split() -> None:
-    """Review F6 (a): reachability is in a digest of its own, so a side never passes for whole."""
+    """Reachability is in a digest of its own, so a side never passes for whole."""
     cluster = formed("a b c")
     cluster.cut("a", "b c")
     cluster.run(30)
@@ -57,7 +57,7 @@ def test_no_false_convergence_on_a_clean_split() -> None:
 
 
 def test_no_false_convergence_after_add_and_remove() -> None:
-    """Review F6 (b): c reported the old value; the members are the old ones again, and yet its
+    """c reported the old value; the members are the old ones again, and yet its
     report is no evidence, for it has not seen the removal."""
     cluster = formed("a b c")
     a = cluster.nodes["a"]
@@ -75,7 +75,7 @@ def test_no_false_convergence_after_add_and_remove() -> None:
 
 
 def test_a_report_from_before_a_pause_is_no_evidence() -> None:
-    """Review F6 (c): the leader slept; it must hear everybody again before it acts."""
+    """The leader slept; it must hear everybody again before it acts."""
     cluster = formed("a b c")
     assert view_of(cluster, "a").converged
     cluster.feed("a", Paused(60.0))
@@ -137,7 +137,7 @@ def test_a_member_that_is_cut_off_blocks_joiners_until_they_are_weakly_up() -> N
 
 
 def test_who_blocks_convergence_is_said_soon_and_then_each_minute() -> None:
-    """Review F24: nothing stands still without a word."""
+    """Nothing stands still without a word."""
     cluster = formed("a b c")
     cluster.cut("c", "a b")
     cluster.run(200)
@@ -206,7 +206,7 @@ def test_a_leaver_that_vanishes_is_removed_without_proof_being_needed() -> None:
 
 
 def test_one_deaf_members_records_are_answered_by_their_subjects() -> None:
-    """Model H5: a record is void once its subject shows a higher incarnation."""
+    """A record is void once its subject shows a higher incarnation."""
     cluster = formed("a b c d e")
     deaf = cluster.nodes["e"].id
     for name in "abcd":
@@ -223,7 +223,7 @@ def test_one_deaf_members_records_are_answered_by_their_subjects() -> None:
 
 
 def test_records_of_a_member_that_is_down_do_not_count() -> None:
-    """BC-069: a note of the dead accuses nobody."""
+    """A note of the dead accuses nobody."""
     cluster = formed("a b c")
     c, b = cluster.nodes["c"].id, cluster.nodes["b"].id
     cluster.cut("b", "a c")

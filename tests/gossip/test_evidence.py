@@ -1,4 +1,4 @@
-"""Link evidence and proof of a crash (review F8, I-86, I-87)."""
+"""Link evidence and proof of a crash (I-86, I-87)."""
 
 from __future__ import annotations
 
@@ -138,7 +138,7 @@ def test_a_process_of_our_kernel_is_watched_when_it_joins(same_kernel: bool) -> 
 def test_without_a_pidfd_both_ports_must_refuse_twice_apart(
     refusals: int, gap_s: float, proven: bool
 ) -> None:
-    """Review F8 (c): same boot id, same network namespace."""
+    """Same boot id, same network namespace."""
     cluster = formed("a b c", same_kernel=True)
     a, b = cluster.nodes["a"], cluster.nodes["b"].id
     cluster.crash("b", sockets_close=False)

@@ -175,7 +175,6 @@ def test_a_tombstone_is_never_walked_over() -> None:
 
 
 def test_adding_and_removing_never_returns_to_an_old_digest() -> None:
-    """Review F6 (b)."""
     table = table_of([Member(IDS[0], status=Status.UP)])
     before = table.members_digest
     table.put_member(Member(IDS[1]))

@@ -138,7 +138,6 @@ def of_kind(facts: list[object], kind: type) -> list[Any]:
 
 
 def test_acquired_renewed_and_released(sim: Sim) -> None:
-    """L1, L3, L4, L11."""
     assert sim.acquire("a") is True
     assert sim.alive("a")
     sim.world.run_for(s=102)
@@ -173,7 +172,7 @@ def test_acquired_while_it_is_being_released(sim: Sim) -> None:
 
 
 def test_another_one_is_told_that_it_is_held(sim: Sim) -> None:
-    """L1: once that is certain; it is not wanted afterwards."""
+    """Once that is certain; it is not wanted afterwards."""
     sim.acquire("a")
     began_at = sim.world.now
     assert sim.acquire("b") is False
@@ -184,7 +183,7 @@ def test_another_one_is_told_that_it_is_held(sim: Sim) -> None:
 
 
 def test_after_a_crash_the_ttl_frees_it(sim: Sim) -> None:
-    """L6: a record of which nobody knows is watched for its ttl, then taken."""
+    """A record of which nobody knows is watched for its ttl, then taken."""
     sim.acquire("a")
     token = sim.keepers["a"].token
     sim.world.crash("a")
@@ -215,7 +214,7 @@ def test_a_release_wakes_who_waits(sim: Sim) -> None:
 
 
 def test_it_is_lost_once_and_to_all_who_listen(sim: Sim) -> None:
-    """I-24, L9: by the deadline; only another acquire brings it back, with another token."""
+    """I-24: by the deadline; only another acquire brings it back, with another token."""
     sim.acquire("a")
     token = sim.keepers["a"].token
     sim.store.down = True
@@ -231,7 +230,7 @@ def test_it_is_lost_once_and_to_all_who_listen(sim: Sim) -> None:
 
 
 def test_a_store_that_is_down_is_unknown_and_nothing_is_wanted_after(sim: Sim) -> None:
-    """L1: raised; I-3: what a late write wins is given back."""
+    """Raised; I-3: what a late write wins is given back."""
     sim.store.down = True
     with pytest.raises(LeaseUnavailableError, match="the store is down"):
         sim.acquire("a")

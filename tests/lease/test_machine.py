@@ -193,7 +193,7 @@ def test_the_store_cannot_prolong_a_record_beyond_its_ttl() -> None:
 
 
 def test_lost_races_are_retried_and_then_denied() -> None:
-    """L2: another contender is quicker each time, and gives it back at once."""
+    """Another contender is quicker each time, and gives it back at once."""
     desk = Desk(acquire_retries=2)
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -558,7 +558,7 @@ def test_a_renewal_under_way_at_the_loss_does_not_bring_it_back() -> None:
 
 
 def test_asked_again_by_its_holder_it_makes_a_round_trip() -> None:
-    """I-21, L3: no second renewal beside the first, and the answer is no memory."""
+    """I-21: no second renewal beside the first, and the answer is no memory."""
     desk = Desk().hold()
     assert desk.want(1.0) == []
     assert desk.write().record.token == 7

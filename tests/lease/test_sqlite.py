@@ -106,7 +106,7 @@ def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
 
 
 async def test_a_stopped_holder_acts_no_more_when_it_goes_on(tmp_path: Path) -> None:
-    """L12, I-8: SIGSTOP for longer than the ttl. It takes no step before it knows."""
+    """I-8: SIGSTOP for longer than the ttl. It takes no step before it knows."""
     file = tmp_path / "leases.db"
     steps = tmp_path / "steps"
     holder = racer("hold", file, steps)

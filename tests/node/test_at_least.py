@@ -116,7 +116,7 @@ async def test_one_that_waits_and_is_cancelled_leaves_nothing_behind() -> None:
 
 
 async def test_a_lease_is_proven_by_its_store() -> None:
-    """L3: and what nobody can prove is not begun."""
+    """What nobody can prove is not begun."""
     store = MemoryStore()
     lease = Lease(store, LeaseSettings(name="x", owner="me", ttl_s=15.0))
     assert await lease.acquire()

@@ -58,7 +58,7 @@ async def test_the_record_of_the_dead_is_freed_and_the_next_one_has_a_greater_to
 
 
 async def test_a_write_of_the_dead_that_lands_late_is_freed_as_well(tmp_path: Path) -> None:
-    """F20: it was on its way when the process ended."""
+    """It was on its way when the process ended."""
     store = SqliteStore(tmp_path / "leases.db")
     dead = lease_of(store)
     told = Reported(f"sqlite://{tmp_path}/leases.db", "x", dead.holder, TTL_S)

@@ -60,7 +60,7 @@ def test_what_cannot_work_stops_the_start(settings: dict[str, Any], says: str) -
 
 
 async def test_it_is_held_shown_and_released_in_the_end(tmp_path: Path) -> None:
-    """L5: owner and ttl are the system's; after the end the next one has it at once."""
+    """Owner and ttl are the system's; after the end the next one has it at once."""
     url = f"sqlite://{tmp_path}/leases.db"
     async with ActorSystem(lease=url, lease_ttl_s=6.0) as system:
         lease = system.lease("jobs")

@@ -1,6 +1,6 @@
 """Messages to a singleton: held, forwarded, and in order.
 
-Guards I-53 to I-58, I-60, F26, BC-010 and S12 (as far as the proxy goes).
+Guards I-53 to I-58, I-60 (as far as the proxy goes).
 """
 
 from __future__ import annotations
@@ -130,7 +130,7 @@ def trio() -> Trio:
 
 
 def test_messages_wait_for_the_first_host_and_keep_their_order(trio: Trio) -> None:
-    """S12, I-53: also those that were sent to a host that is only elected."""
+    """I-53: also those that were sent to a host that is only elected."""
     trio.route(B, A, C)
     trio.greet(A, "a1", "a2")
     trio.greet(B, "b1")
@@ -148,7 +148,7 @@ def test_messages_wait_for_the_first_host_and_keep_their_order(trio: Trio) -> No
 
 
 def test_an_ask_is_answered_straight_to_the_asker(trio: Trio) -> None:
-    """BC-010, I-57: a forwards to b; the answer does not come back through a."""
+    """I-57: a forwards to b; the answer does not come back through a."""
     trio.start(B)
     trio.route(B, A, B)
     trio.route(A, C)
@@ -180,7 +180,7 @@ def test_a_late_answer_is_dropped_where_it_was_asked(trio: Trio) -> None:
 def test_a_full_buffer_drops_the_newest_and_warns_once_per_episode(
     trio: Trio, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """I-55, I-58, S12."""
+    """I-55, I-58."""
     proxy = trio.proxies[A].get(TYPE, buffer_size=3)
 
     def warnings() -> int:
@@ -214,7 +214,7 @@ def test_an_ask_that_finds_the_buffer_full_fails_at_once(trio: Trio) -> None:
 
 
 def test_views_that_differ_do_not_make_a_message_circle(trio: Trio) -> None:
-    """F26: it is held after the last hop, and goes one on each `RETRY_S`, or by a new route."""
+    """It is held after the last hop, and goes one on each `RETRY_S`, or by a new route."""
     trio.route(B, A)
     trio.route(A, B)
     trio.greet(A, "once")
@@ -253,7 +253,7 @@ def test_a_message_at_its_last_hop_does_not_block_others(trio: Trio) -> None:
 
 
 def test_what_could_not_be_sent_waits_for_the_next_host(trio: Trio) -> None:
-    """S12: the host died, and nobody has said so yet."""
+    """The host died, and nobody has said so yet."""
     trio.start(A)
     trio.route(A)
     trio.cut |= {(C, A)}
@@ -327,14 +327,14 @@ def planned_move(trio: Trio, *, slow_s: float) -> None:
 
 
 def test_order_is_kept_over_a_planned_move(trio: Trio) -> None:
-    """F26: what went over the former host arrives before what goes straight to the new one."""
+    """What went over the former host arrives before what goes straight to the new one."""
     planned_move(trio, slow_s=0.3)
     assert trio.log == ["c1", "c2", "c3", "c4", "c5"]
     assert trio.letters == []
 
 
 def test_nobody_waits_for_a_drain_that_takes_too_long(trio: Trio) -> None:
-    """F26: at most a second, then order is given up."""
+    """At most a second, then order is given up."""
     planned_move(trio, slow_s=1.5 * DRAIN_TIMEOUT_S)
     assert trio.log == ["c1", "c4", "c5", "c2", "c3"]
 
@@ -420,7 +420,7 @@ def test_two_moves_in_a_row_keep_the_order_too(trio: Trio) -> None:
 
 
 def test_what_is_passed_on_keeps_its_order_when_the_next_host_changes(trio: Trio) -> None:
-    """F26: c notices nothing, so it is for a to wait."""
+    """c notices nothing, so it is for a to wait."""
     trio.route(A, C)
     trio.route(B, A)
     trio.greet(C, "c1")
@@ -506,7 +506,7 @@ def test_an_instance_that_ended_by_itself_loses_nothing_that_comes_later(trio: T
 
 
 def test_what_reached_the_mailbox_is_handled_before_the_stop(trio: Trio) -> None:
-    """BC-005, I-27."""
+    """I-27."""
     trio.start(A)
     trio.route(A, A)
     trio.greet(A, *map(str, range(100)))
@@ -610,7 +610,7 @@ def lose(trio: Trio, node: NodeId, cause: StopCause = StopCause.LEASE_LOST) -> N
 
 
 def test_what_an_instance_has_not_handled_goes_to_the_next_one_in_its_order(trio: Trio) -> None:
-    """S9: before what came later; and asks are answered from there."""
+    """Before what came later; and asks are answered from there."""
     trio.start(A)
     trio.route(A)
     trio.nodes[A].gate.extend(0.0)

@@ -1,6 +1,6 @@
 """Sharded entities, in small worlds: routes, holding, order over moves, passivation, daemons.
 
-Guards I-109, I-112, I-116, I-118 to I-124, I-127, F16, F17 and S13.
+Guards I-109, I-112, I-116, I-118 to I-124, I-127.
 """
 
 from __future__ import annotations
@@ -354,7 +354,7 @@ def test_a_ref_of_an_entity_outlives_the_node_that_sent_it() -> None:
 
 
 def test_of_two_that_have_a_shard_the_loser_ends_in_the_middle_of_its_work() -> None:
-    """F17, S4: at level none both sides of a cut have it; after the heal one stops at once."""
+    """At level none both sides of a cut have it; after the heal one stops at once."""
     with Carts("a b c", hand_off_timeout_s=60.0) as world:
         world.spread()
         cart_id = id_at(world, "c")
@@ -375,7 +375,7 @@ def test_of_two_that_have_a_shard_the_loser_ends_in_the_middle_of_its_work() -> 
 def test_what_is_held_is_bounded_with_one_warning_and_dead_letters(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    """I-118, S12: and what fits arrives in order, once there is a home."""
+    """I-118: and what fits arrives in order, once there is a home."""
     with Carts("a b", absent="a", buffer_size=3) as world:
         world.system("b")
         with caplog.at_level(logging.WARNING, logger="node.regions"):
@@ -427,7 +427,7 @@ def in_order(world: Carts, name: str) -> list[int]:
 
 
 def test_order_is_kept_over_a_move_by_a_leave() -> None:
-    """F26, I-114: none is lost, none comes twice, per sender in order."""
+    """I-114: none is lost, none comes twice, per sender in order."""
     with Carts() as world:
         world.spread()
         cart_id = id_at(world, "b")
@@ -445,7 +445,7 @@ def test_order_is_kept_over_a_move_by_a_leave() -> None:
 
 
 def test_order_is_kept_while_shards_move_to_a_node_that_joins() -> None:
-    """F26: by rebalance."""
+    """By rebalance."""
     with Carts(absent="c") as world:
         world.until_all_up()
         for cart_id in map(an_id, range(COUNT)):
@@ -1101,7 +1101,7 @@ def test_a_leaver_waits_for_the_homes_of_what_it_has_still_to_send() -> None:
 
 
 def test_a_node_that_ends_waits_for_no_entity_that_nobody_hosts() -> None:
-    """S16: an actor that asks one would hold up the end until its timeout."""
+    """An actor that asks one would hold up the end until its timeout."""
     with Carts("a", role="carts") as world:
         world.until_all_up()
         asked = world.on["a"]["c1"].ask(Count(), 60.0)

@@ -1,6 +1,6 @@
 """A type that is started again, otherwise, or while its node leaves.
 
-Guards I-104, I-116, I-127, S7, S13 and S16.
+Guards I-104, I-116, I-127.
 """
 
 from __future__ import annotations
@@ -168,7 +168,7 @@ STARTS: dict[str, Callable[[ActorSystem, Carts], object]] = {
 
 @pytest.mark.parametrize("which", STARTS)
 def test_a_start_while_the_node_leaves_does_not_hold_it_up(which: str) -> None:
-    """S16: nothing starts on a leaver any more."""
+    """Nothing starts on a leaver any more."""
     with Carts("a b") as world:
         world.spread()
         world.tell("b", id_at(world, "b"), Rest(1.0))
@@ -185,7 +185,7 @@ def test_a_start_while_the_node_leaves_does_not_hold_it_up(which: str) -> None:
 def test_a_singleton_that_was_leased_here_is_not_started_with_another_lease(
     is_another: bool,
 ) -> None:
-    """S7: what the first start gave is what its instances here act under, and may be held yet."""
+    """What the first start gave is what its instances here act under, and may be held yet."""
     with Leased(1) as world:
         world.ready()
         system = world.system("a")
@@ -210,7 +210,7 @@ def test_a_singleton_that_was_leased_here_is_not_started_with_another_lease(
 
 
 def test_a_sharded_type_that_was_leased_here_is_not_started_without() -> None:
-    """S13: its coordinator would wait for a lease that nobody asks for."""
+    """Its coordinator would wait for a lease that nobody asks for."""
     with Carts("a") as world:
         world.spread()
         system = world.system("a")

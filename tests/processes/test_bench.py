@@ -91,7 +91,7 @@ def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_failover_cuts_by_proxies_where_there_is_no_root(tmp_path: Path) -> None:
-    """S4, S5, S7, S15: two act at level none, with a warning; never under a lease and its guard."""
+    """Two act at level none, with a warning; never under a lease and its guard."""
     result, log = tmp_path / "failover.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "failover", "--quick", "--network", "proxies"]
     command += ["--levels", "none,lease+guard", "--faults", "partition", "--json", str(result)]

@@ -55,7 +55,7 @@ def test_kill_9_moves_the_singleton_and_a_leave_moves_it_faster(members: Members
 
 
 def test_the_oldest_member_hosts(members: Members) -> None:
-    """S1: the host is chosen from membership alone, by age."""
+    """The host is chosen from membership alone, by age."""
     first = members.start("a", port=free_port())
     members.wait_all_up([first])
     second = members.start("b", port=free_port(), seeds=[first.port])

@@ -30,7 +30,7 @@ def test_what_reached_the_mailbox_is_handled(members: Members) -> None:
 
 
 def test_a_leave_moves_a_flooded_singleton_without_loss(members: Members) -> None:
-    """I-53, S12: each number told to a singleton that moves is handled once, in order."""
+    """I-53: each number told to a singleton that moves is handled once, in order."""
     ports = free_ports(2)
     host = members.start("a", port=ports[0], app="tests.processes.apps:sink_singleton")
     members.wait_all_up([host])

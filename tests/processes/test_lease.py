@@ -1,6 +1,6 @@
 """A singleton under a lease, with real members and a real store: crash, outage, pause, leave.
 
-Guards S7, S8, S10, S11 and L5. When it ran is what the members' histories say.
+When it ran is what the members' histories say.
 """
 
 from __future__ import annotations
@@ -69,7 +69,7 @@ def words(member: Member) -> str:
 
 
 def test_a_killed_host_is_respected_for_its_ttl(members: Members, tmp_path: Path) -> None:
-    """S11: proven dead at once, and replaced when the lease is over."""
+    """Proven dead at once, and replaced when the lease is over."""
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)
     (lease,) = ask(host, "/leases")
@@ -91,7 +91,7 @@ def test_a_killed_host_is_respected_for_its_ttl(members: Members, tmp_path: Path
 
 
 def test_a_leave_releases_it(members: Members, tmp_path: Path) -> None:
-    """S7, L5: long before the ttl."""
+    """Long before the ttl."""
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)
     at_s = boottime_s()
@@ -107,7 +107,7 @@ def test_a_leave_releases_it(members: Members, tmp_path: Path) -> None:
 def test_a_store_outage_stops_it_everywhere_until_the_store_is_back(
     members: Members, tmp_path: Path
 ) -> None:
-    """S10: before its deadline, and back by itself."""
+    """Before its deadline, and back by itself."""
     three = start(members, tmp_path)
     members.host_of(SINGLETON)
     with closing(sqlite3.connect(tmp_path / "leases.db", isolation_level=None)) as lock:

@@ -138,7 +138,7 @@ def test_a_crash_that_the_kernel_proves_is_taken_over_at_once(tmp_path: Path) ->
 
 @pytest.mark.slow
 def test_while_the_lease_store_is_down_nobody_acts_and_nobody_ends(tmp_path: Path) -> None:
-    """Review F19: `kill -9` of the host under lease-majority while the store takes no write. The
+    """`kill -9` of the host under lease-majority while the store takes no write. The
     others neither act nor end; one acts as soon as the store is back."""
     store = tmp_path / "leases.db"
     network = LoopbackNetwork(free_ports(COUNT))

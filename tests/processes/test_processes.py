@@ -1,6 +1,6 @@
 """`python -m node --processes N`: members watched over, and the leases of one that crashed.
 
-Guards S11 and F20. Members are found by the children of their supervisor, and end with it.
+Members are found by the children of their supervisor, and end with it.
 """
 
 from __future__ import annotations
@@ -164,7 +164,7 @@ def test_a_crashed_host_does_not_cost_the_ttl(
 def test_processes_that_a_member_has_started_end_before_its_lease_is_given_back(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
-    """F20: they may act for it still."""
+    """They may act for it still."""
     three = supervised(3, *leased(tmp_path), app="with_helper")
     host = three.until_up()
     helper = int(

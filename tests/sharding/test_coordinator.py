@@ -1,6 +1,6 @@
 """Every rule of the coordinator: terms, rebuild, claims, allocation, moves, rebalance.
 
-Guards S13, I-104, I-105, I-107 to I-114, I-116 to I-118, I-120, I-128, I-129, F16 and F17.
+Guards I-104, I-105, I-107 to I-114, I-116 to I-118, I-120, I-128, I-129.
 """
 
 from __future__ import annotations
@@ -102,7 +102,7 @@ class Permission:
 
 @pytest.mark.parametrize(("floor", "number"), [(0, 1), (6, 7), (41, 42)])
 def test_a_term_is_greater_than_its_floor(floor: int, number: int) -> None:
-    """F7: the fencing token of its lease, or the term that the region here has accepted."""
+    """The fencing token of its lease, or the term that the region here has accepted."""
     office = Office(floor=floor)
     assert office.term == Term(number, A)
     assert sorted(office.asked()) == [A, B, C]
@@ -167,7 +167,7 @@ def test_what_is_not_for_a_coordinator_changes_nothing() -> None:
 
 
 def test_nothing_is_allocated_before_all_have_reported() -> None:
-    """F17: and what is known goes on meanwhile."""
+    """What is known goes on meanwhile."""
     office = Office()
     office.report("a", Claims(FORMER, (0,)))
     wants(office, "a", 0, 5)
@@ -182,7 +182,7 @@ def test_nothing_is_allocated_before_all_have_reported() -> None:
 
 
 def test_the_silent_are_asked_again_and_again() -> None:
-    """F17, I-128: at both levels of downing for as long as they are members."""
+    """I-128: at both levels of downing for as long as they are members."""
     office = Office(retry_s=0.5)
     office.report("a")
     office.report("b")
@@ -192,7 +192,7 @@ def test_the_silent_are_asked_again_and_again() -> None:
 
 
 def test_what_is_wanted_before_its_owner_has_reported_stays_with_its_owner() -> None:
-    """F17, I-108: a asks for shard 3 while the rebuild waits for b, who has it."""
+    """I-108: a asks for shard 3 while the rebuild waits for b, who has it."""
     office = Office()
     office.report("a")
     office.report("c")
@@ -233,7 +233,7 @@ def test_a_silent_one_that_is_gone_with_proof_is_not_waited_for(
 @pytest.mark.parametrize("cause", [Cause.DOWNED, Cause.ORDERED])
 @pytest.mark.parametrize("is_listed", [True, False])
 def test_downing_settles_only_where_there_is_downing(cause: Cause, is_listed: bool) -> None:
-    """F16: at both levels of it its contact has ended; at level none it may run for long."""
+    """At both levels of it its contact has ended; at level none it may run for long."""
     members = [member("a"), member("b")]
     if is_listed:
         members.append(member("c", status=Status.DOWN, cause=cause))
@@ -247,7 +247,7 @@ def test_downing_settles_only_where_there_is_downing(cause: Cause, is_listed: bo
 
 
 def test_one_gone_without_proof_is_waited_for_and_then_named() -> None:
-    """S5, F9: a new process at its address proves nothing of it."""
+    """A new process at its address proves nothing of it."""
     office = Office(hand_over_timeout_s=5.0)
     running(office, "c")
     wants(office, "a", 7)
@@ -273,7 +273,7 @@ def test_one_gone_without_proof_is_settled_when_the_proof_comes() -> None:
 
 @pytest.mark.parametrize("when", ["before it leads", "while it is suspended"])
 def test_one_that_went_without_proof_before_the_term_is_waited_for_too(when: str) -> None:
-    """F17: whoever led then knew what it had; nobody does now."""
+    """Whoever led then knew what it had; nobody does now."""
     allowed = Permission()
     office = Office(may_act=allowed, lead=False, hand_over_timeout_s=5.0)
     if when != "before it leads":
@@ -298,7 +298,6 @@ def test_one_that_went_without_proof_before_the_term_is_waited_for_too(when: str
 
 
 def test_at_level_none_silence_ends_the_wait_with_a_warning() -> None:
-    """S5, F17."""
     office = Office(**NO_DOWNING)
     office.report("a")
     wants(office, "a", 0)
@@ -389,7 +388,7 @@ def test_one_that_is_back_in_reach_begins_a_new_term() -> None:
 
 @pytest.mark.parametrize("first", ["b", "c"])
 def test_of_two_claims_the_later_term_wins_and_the_other_stops_first(first: str) -> None:
-    """F17, I-108: by the term of the allocation, whoever's report comes first."""
+    """I-108: by the term of the allocation, whoever's report comes first."""
     office = Office(floor=6)
     claims = {"b": Claims(Term(4, C), (0,)), "c": Claims(Term(3, C), (0,))}
     told: list[object] = []
@@ -445,7 +444,7 @@ def test_a_winner_that_ends_before_its_loser_leaves_the_shard_with_it(how: str) 
 
 
 def test_a_claim_that_stops_is_confirmed_before_the_shard_is_given_away() -> None:
-    """F17: its hand-off was an older term's; it goes on to its end."""
+    """Its hand-off was an older term's; it goes on to its end."""
     office = Office()
     office.report("a")
     office.report("b", Claims(FORMER, (0,), stopping=True))
@@ -561,7 +560,7 @@ def test_a_refused_region_gets_no_home_and_nothing_is_started_for_it() -> None:
 
 
 def test_may_act_is_asked_before_each_allocation() -> None:
-    """S13, L7: it ends in the middle of a batch, and nothing of the batch is said."""
+    """It ends in the middle of a batch, and nothing of the batch is said."""
     allowed = Permission()
     office = Office(may_act=allowed)
     office.all_report()
@@ -574,7 +573,7 @@ def test_may_act_is_asked_before_each_allocation() -> None:
 
 
 def test_one_that_may_not_act_says_nothing_and_hears_nothing() -> None:
-    """S13, I-128, I-129: no timer of its own goes on, and what regions say is asked for anew."""
+    """I-128, I-129: no timer of its own goes on, and what regions say is asked for anew."""
     allowed = Permission()
     office = Office(may_act=allowed, authority_poll_s=0.2, eager=True)
     running(office, "b", "c")
@@ -607,7 +606,7 @@ def test_a_view_is_no_permission_either() -> None:
 
 
 def test_when_it_may_again_it_begins_a_new_term() -> None:
-    """S13: outstanding allocations are void, regions are asked."""
+    """Outstanding allocations are void, regions are asked."""
     allowed = Permission()
     office = Office(may_act=allowed)
     office.all_report()
@@ -767,7 +766,7 @@ def test_a_move_holds_stops_and_then_starts() -> None:
 
 
 def test_each_step_of_a_move_is_said_again() -> None:
-    """F17: nothing is sent only once."""
+    """Nothing is sent only once."""
     office = Office(retry_s=0.5, begin_timeout_s=60.0)
     running(office, "b")
     wants(office, "b", leaving=True)

@@ -1,7 +1,7 @@
 """Coordinators that change and regions that come and go, over a network that loses, repeats and
 delays: no shard is ever open twice, and in the end each has a home that all know.
 
-Guards I-108, I-110, I-112, I-113, I-114, I-120 and F17.
+Guards I-108, I-110, I-112, I-113, I-114, I-120.
 """
 
 from __future__ import annotations

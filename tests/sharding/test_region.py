@@ -1,6 +1,6 @@
 """Every rule of a region: whom it obeys, what it has, where messages go, and how it ends.
 
-Guards I-104, I-107, I-109, I-110, I-112 to I-114, I-116, I-117, I-119, I-120, F16 and F17.
+Guards I-104, I-107, I-109, I-110, I-112 to I-114, I-116, I-117, I-119, I-120.
 """
 
 from __future__ import annotations
@@ -85,7 +85,7 @@ def stopped(effects: list[object]) -> list[tuple[NodeId, tuple[int, ...]]]:
 
 
 def test_a_report_says_all_that_is_here_by_the_term_of_its_allocation() -> None:
-    """F17: and whether it is stopping."""
+    """Whether it is stopping."""
     site = Site()
     site.host(1, 2)
     site.hand_off(2)
@@ -135,7 +135,7 @@ def test_of_equal_numbers_the_greater_node_wins() -> None:
 
 @pytest.mark.parametrize("kind", [HostShards, HandOff, BeginHandOff])
 def test_an_order_under_a_term_it_has_not_reported_to_is_refused(kind: Any) -> None:
-    """F17: it was given without knowing what is here."""
+    """It was given without knowing what is here."""
     site = Site(term=5)
     site.host(0)
     site.hear("a", kind(TYPE, Term(6, A), (0, 1)))
@@ -366,7 +366,7 @@ def test_what_is_for_a_home_that_is_gone_is_asked_for_anew() -> None:
 
 
 def test_begin_holds_and_is_confirmed_once_all_that_was_sent_has_arrived() -> None:
-    """F17: whatever is on its way to the former home is there before its entities stop."""
+    """Whatever is on its way to the former home is there before its entities stop."""
     site = Site()
     homes(site, C, 1, 2)
     begin(site, 1)
@@ -429,7 +429,7 @@ def test_the_news_of_a_move_that_is_lost_is_asked_for() -> None:
 
 
 def test_a_new_term_ends_a_hand_off_of_an_older_one() -> None:
-    """F17, I-111: nobody holds for a move that nobody makes any more."""
+    """I-111: nobody holds for a move that nobody makes any more."""
     site = Site()
     homes(site, C, 1)
     begin(site, 1)

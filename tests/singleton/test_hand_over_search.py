@@ -90,7 +90,7 @@ CASES = [slow(scene) if name in SLOW else scene for name, scene in SCENES.items(
 
 @pytest.mark.parametrize("scene", CASES, ids=SCENES.keys())
 def test_never_two_instances(scene: Scene) -> None:
-    """I-26, BC-001: in no reachable state do two instances exist."""
+    """I-26: in no reachable state do two instances exist."""
     found = search(scene)
     assert found.violation == ()
     assert found.state_count > 1000, "the scene reaches next to nothing"
@@ -105,7 +105,7 @@ def test_never_two_instances_in_larger_scenes(scene: Scene) -> None:
 
 
 class CandidateAnswers(SingletonMachine):
-    """F4: a candidate tells the truth about the past instead of giving a promise."""
+    """A candidate tells the truth about the past instead of giving a promise."""
 
     def _answer_ask(self, asker: Member, ask: HandOverAsk, now: float) -> None:
         if self.state is State.ASKING:

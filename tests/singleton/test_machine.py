@@ -1,6 +1,6 @@
 """Every transition of the manager, every event that changes nothing, and what it says meanwhile.
 
-Guards I-27, I-30 to I-33, I-39, I-41 to I-43, I-45, I-46 and S5.
+Guards I-27, I-30 to I-33, I-39, I-41 to I-43, I-45, I-46.
 """
 
 from __future__ import annotations
@@ -389,7 +389,7 @@ def test_a_member_that_comes_up_meanwhile_is_asked_too() -> None:
 
 
 def test_only_silence_runs_into_the_timeout() -> None:
-    """S5: busy, refusing and stopping peers are waited for; silent ones are named."""
+    """Busy, refusing and stopping peers are waited for; silent ones are named."""
     for kind in (AnswerKind.BUSY, AnswerKind.REFUSED):
         made, _ = machine("b", view("b", unreachable="a"))
         made.handle(answer_from("c", NONE), 0.0)
@@ -402,7 +402,7 @@ def test_only_silence_runs_into_the_timeout() -> None:
 
 
 def test_silence_is_named_and_the_deadline_is_exact() -> None:
-    """S5, I-36."""
+    """I-36."""
     made, _ = machine("b", view("b", "a b c d", unreachable="a d"))
     made.handle(answer_from("c", NONE), 0.1)
     now = 0.0
@@ -416,7 +416,7 @@ def test_silence_is_named_and_the_deadline_is_exact() -> None:
 
 
 def test_stopping_renews_the_wait_and_only_silence_ends_it() -> None:
-    """S4, I-26: who says that it is stopping still acts."""
+    """I-26: who says that it is stopping still acts."""
     made, _ = machine("b", view("b", unreachable="a"))
     made.handle(answer_from("c", NONE), 0.0)
     for tenth in range(5, 605, 5):
@@ -445,7 +445,7 @@ def test_a_member_down_with_proof_is_not_asked_either() -> None:
 
 @pytest.mark.parametrize("cause", [Cause.DOWNED, Cause.ORDERED, Cause.SUPERSEDED, Cause.NONE])
 def test_who_went_without_proof_is_asked_until_it_answers(cause: Cause) -> None:
-    """I-40, F5."""
+    """I-40."""
     made, _ = machine("b", view("b"))
     effects = made.handle(view("b", "b c", gone={A: cause}), 1.0)
     assert asks(effects) == {A: 1, C: 1}
@@ -516,7 +516,7 @@ def test_answers(state: State, from_older: AnswerKind, from_younger: AnswerKind)
 
 
 def test_an_older_candidate_is_answered_after_our_round_is_void() -> None:
-    """F4: the promise. The same question again voids nothing more."""
+    """The promise. The same question again voids nothing more."""
     made = in_state(S.ASKING)
     made.handle(answer_from("a", NONE), 0.0)
     effects = made.handle(ask_from("a"), 0.0)
@@ -572,7 +572,7 @@ def test_a_question_of_one_that_is_down_is_not_answered() -> None:
 
 
 def test_an_early_question_is_answered_as_soon_as_the_view_follows() -> None:
-    """BC-003: the successor was ahead of our view; nobody waits for a repetition."""
+    """The successor was ahead of our view; nobody waits for a repetition."""
     made, _ = machine("a", view("a", "a b"))
     assert answers(made.handle(ask_from("c"), 0.0)) == {}
     joining = [member("a"), member("b"), member("c", status=Status.JOINING, up_number=0)]
@@ -832,7 +832,7 @@ def of(kind: type, effects: list[object]) -> list[object]:
 
 
 def test_the_lease_is_asked_for_after_the_members_and_before_the_start() -> None:
-    """S2: hand-over before acquire, and no instance without the lease."""
+    """Hand-over before acquire, and no instance without the lease."""
     made = in_state(S.ASKING, LEASED)
     made.handle(answer_from("a", NONE), 0.0)
     effects = made.handle(answer_from("c", NONE), 0.0)
@@ -870,7 +870,7 @@ def test_a_candidate_that_is_not_needed_any_more_drops_the_lease() -> None:
 
 
 def test_a_lost_lease_stops_the_instance_and_is_asked_for_when_it_has_stopped() -> None:
-    """S8, I-29: after the retry interval, and after everybody was asked again."""
+    """I-29: after the retry interval, and after everybody was asked again."""
     made = in_state(S.RUNNING, LEASED)
     effects = made.handle(LOST, 1.0)
     (stop,) = of(StopInstance, effects)
@@ -888,7 +888,7 @@ def test_a_lost_lease_stops_the_instance_and_is_asked_for_when_it_has_stopped() 
 
 
 def test_the_lease_is_released_after_the_instance_and_before_the_answer() -> None:
-    """S7, I-28: whoever asks is told when the store has confirmed."""
+    """I-28: whoever asks is told when the store has confirmed."""
     made = in_state(S.RUNNING, LEASED)
     made.handle(ALL_WELL, 1.0)
     assert of(DropLease, made.handle(notice_from("a", NoticeKind.HOLDS), 1.0)) == []

@@ -139,7 +139,7 @@ def test_a_lost_notice_of_a_member_that_hosts_again_is_not_for_ever() -> None:
 
 
 def test_two_instances_only_with_a_warning_and_one_in_the_end(how_many: HowMany) -> None:
-    """S4, S5: random schedules; some of them must overlap, or nothing was tested."""
+    """Random schedules; some of them must overlap, or nothing was tested."""
     count = how_many(short=150, long=5_000)
     overlaps = sum(check(seed) for seed in range(count))
     assert overlaps >= count // 50

@@ -33,12 +33,12 @@ def leave(troupe: Troupe, name: str) -> None:
     troupe.tell(name, LeaveStarted())
 
 
-# F4: two candidates
+# Two candidates
 
 
 @pytest.mark.parametrize("reversed_start", [False, True])
 def test_two_candidates_that_ask_each_other(reversed_start: bool) -> None:
-    """F4: both believe they are elected, neither runs anything, each asks the other."""
+    """Both believe they are elected, neither runs anything, each asks the other."""
     troupe = Troupe("a b", members=[member("a"), member("b")])
     order = [("a", "a b", ""), ("b", "a b", "a")]
     for name, members, unreachable in reversed(order) if reversed_start else order:
@@ -50,7 +50,7 @@ def test_two_candidates_that_ask_each_other(reversed_start: bool) -> None:
 
 
 def test_start_called_on_all_nodes_before_their_records_show_it() -> None:
-    """F4: each sees only itself host the type, so each believes itself elected."""
+    """Each sees only itself host the type, so each believes itself elected."""
     troupe = Troupe("a b c")
     for name in "abc":
         others = [altered(each, types=()) for each in "abc" if each != name]
@@ -64,7 +64,7 @@ def test_start_called_on_all_nodes_before_their_records_show_it() -> None:
 
 
 def test_a_candidate_that_was_promised_to_keeps_its_promise() -> None:
-    """F4: c answers the older b after voiding its round, and starts nothing on the old answers."""
+    """c answers the older b after voiding its round, and starts nothing on the old answers."""
     troupe = Troupe("a b c", delay_s=0.1)
     troupe.show("c", unreachable="a b")
     troupe.run_for(0.15)
@@ -75,11 +75,11 @@ def test_a_candidate_that_was_promised_to_keeps_its_promise() -> None:
     assert len(troupe.tenures) == 1
 
 
-# F5: downed, but reachable
+# Downed, but reachable
 
 
 def test_a_downed_host_that_still_runs_is_waited_for() -> None:
-    """F5: `node down a` at b, before a has heard of it: a refuses, then stops, then says so."""
+    """`node down a` at b, before a has heard of it: a refuses, then stops, then says so."""
     troupe = with_a_hosting(stop_s=2.0)
     troupe.show("b c", changed=[altered("a", status=Status.DOWN, cause=Cause.DOWNED)])
     troupe.run_for(0.3)
@@ -98,7 +98,7 @@ def test_a_downed_host_that_still_runs_is_waited_for() -> None:
 
 
 def test_a_downed_host_that_never_answers_is_hosted_over_with_a_warning() -> None:
-    """F5, S5: an operator's word is no proof."""
+    """An operator's word is no proof."""
     troupe = with_a_hosting()
     troupe.cut("a", "b c")
     troupe.show("b c", "b c", gone={"a": Cause.DOWNED})
@@ -113,7 +113,7 @@ def test_a_downed_host_that_never_answers_is_hosted_over_with_a_warning() -> Non
 
 
 def test_a_graceful_move_takes_the_stop_and_about_a_round_trip() -> None:
-    """BC-003: nobody's view says yet that a leaves, and no repetition is needed."""
+    """Nobody's view says yet that a leaves, and no repetition is needed."""
     troupe = with_a_hosting(stop_s=0.4)
     leave(troupe, "a")
     troupe.run_for(1.0)
@@ -135,7 +135,7 @@ def test_a_graceful_move_of_an_instance_that_stops_at_once() -> None:
 
 
 def test_a_lost_word_of_the_leaver_costs_a_gossip_round_not_the_timeout() -> None:
-    """BC-003, I-39."""
+    """I-39."""
     troupe = with_a_hosting(stop_s=0.4)
     troupe.cut("a", "b c")
     leave(troupe, "a")
@@ -149,7 +149,7 @@ def test_a_lost_word_of_the_leaver_costs_a_gossip_round_not_the_timeout() -> Non
 
 @pytest.mark.parametrize("order", ["a b c", "c b a", "b a c", "b c a"])
 def test_several_oldest_leave_at_once(order: str) -> None:
-    """F25, BC-001: nobody answers for another's instance; the fourth hosts when a has stopped."""
+    """Nobody answers for another's instance; the fourth hosts when a has stopped."""
     troupe = with_a_hosting("a b c d", stop_s=5.0)
     for delay, name in enumerate(order.split()):
         troupe.at(0.02 * delay, leave, troupe, name)
@@ -168,7 +168,7 @@ def test_several_oldest_leave_at_once(order: str) -> None:
 
 
 def test_the_successor_leaves_before_it_has_started() -> None:
-    """F25: b was told first, and goes too."""
+    """b was told first, and goes too."""
     troupe = with_a_hosting(stop_s=1.0)
     leave(troupe, "a")
     troupe.run_for(0.5)
@@ -252,7 +252,7 @@ def test_a_proven_crash_moves_it_at_once() -> None:
 
 
 def test_an_unproven_crash_runs_the_timeout_and_is_named() -> None:
-    """S5, I-36: even alone in its view a node waits for whom it knows (I-37, BC-006)."""
+    """I-36: even alone in its view a node waits for whom it knows (I-37)."""
     troupe = with_a_hosting("a b")
     troupe.crash("a")
     troupe.show("b", unreachable="a")
@@ -368,7 +368,7 @@ def test_one_sided_loss_moves_nothing() -> None:
 
 
 def test_flapping_links_end_in_one_host() -> None:
-    """BC-013: each wait is bound to a process and ends by itself."""
+    """Each wait is bound to a process and ends by itself."""
     troupe = with_a_hosting("a b c", stop_s=0.05)
     for flap in range(20):
         troupe.at(0.7 * flap, troupe.show, "b c", unreachable="a" if flap % 2 else "")
@@ -387,7 +387,7 @@ def test_flapping_links_end_in_one_host() -> None:
 
 
 def test_a_member_that_comes_up_moves_nothing() -> None:
-    """BC-005, BC-009, I-34: whatever its address, a newcomer is the youngest."""
+    """I-34: whatever its address, a newcomer is the youngest."""
     x: dict[str, Any] = {"roles": ("x",), "types": (hosted_type(TYPE, "x"),)}
     settings = SingletonSettings(role="x", terms="x")
     first, host, late = member("a", 1, types=()), member("c", 2, **x), member("b", 3, **x)
@@ -406,7 +406,7 @@ def test_a_member_that_comes_up_moves_nothing() -> None:
 
 
 def test_the_oldest_starts_the_type_late() -> None:
-    """F7, I-34: the older newcomer asks, is refused, and sends its messages to the host."""
+    """I-34: the older newcomer asks, is refused, and sends its messages to the host."""
     troupe = Troupe("a b c")
     troupe.show("a b c", changed=[altered("a", types=())])
     troupe.run_for(1.0)
@@ -434,7 +434,7 @@ def test_an_instance_that_dies_stays_where_it_was() -> None:
 
 
 def test_a_restarted_process_is_another_member() -> None:
-    """BC-013: what the old process was asked, promised or said does not concern the new one."""
+    """What the old process was asked, promised or said does not concern the new one."""
     troupe = with_a_hosting("a b")
     troupe.crash("a")
     newcomer = member("A", 11)

@@ -157,7 +157,7 @@ class Shop(World):
 @pytest.mark.parametrize("level", ["none", "downing"])
 @pytest.mark.parametrize("how", ["move", "stop"])
 def test_nobody_starts_beside_one_that_works_off_a_long_mailbox(level: str, how: str) -> None:
-    """S4, S6, I-26: who answers that it is stopping is not silent, however long that takes."""
+    """I-26: who answers that it is stopping is not silent, however long that takes."""
     with Shop(level) as shop:
         shop.move("b")
         shop.run_for(s=1.0)
@@ -186,7 +186,6 @@ def test_a_leaver_passes_on_what_it_has_no_time_for(is_moving: bool) -> None:
 
 
 def test_a_leaver_works_on_until_the_proxies_have_room_for_the_rest() -> None:
-    """S12."""
     with Shop(job_s=0.0025) as shop:
         shop.pile_up(5500)
         assert shop.leave("a").exit_code == 0
@@ -235,7 +234,7 @@ def test_a_leaver_waits_one_stop_timeout_for_a_host_and_no_longer() -> None:
 
 
 def test_one_that_still_works_off_its_mailbox_ends_when_it_hears_of_its_successor() -> None:
-    """S4, S14: two act no longer than 3 s after the heal, and its state goes to nobody."""
+    """Two act no longer than 3 s after the heal, and its state goes to nobody."""
     with Shop() as shop:
         shop.move("b")
         shop.run_for(s=1.0)
@@ -253,7 +252,6 @@ def test_one_that_still_works_off_its_mailbox_ends_when_it_hears_of_its_successo
 
 @pytest.mark.parametrize("do_both_stop", [False, True])
 def test_the_younger_of_two_ends_after_the_heal_though_it_was_stopping(do_both_stop: bool) -> None:
-    """S14."""
     with Shop() as shop:
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -267,7 +265,6 @@ def test_the_younger_of_two_ends_after_the_heal_though_it_was_stopping(do_both_s
 
 
 def test_a_stash_does_not_keep_the_loser_at_work() -> None:
-    """S14."""
     with Shop() as shop:
         for node in shop:
             start = node.system.cluster.singleton.start
@@ -281,7 +278,7 @@ def test_a_stash_does_not_keep_the_loser_at_work() -> None:
 
 
 def test_the_loser_passes_all_it_has_to_the_winner_whatever_the_buffer_holds() -> None:
-    """S12: all but the job that is cancelled."""
+    """All but the job that is cancelled."""
     with Shop() as shop:
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -332,7 +329,6 @@ def test_a_shard_does_not_wait_for_each_message_of_a_child_that_hangs() -> None:
 
 
 def test_one_slow_message_does_not_make_a_leaver_give_up() -> None:
-    """S12."""
     with Shop(job_s=0.02) as shop:
         shop.clean_up_s = 0.1
         shop.pile_up(5500)
@@ -368,7 +364,6 @@ def test_a_slow_leaver_keeps_its_time_for_the_stop() -> None:
 @pytest.mark.parametrize("sender", ["b", "c"])
 @pytest.mark.parametrize("is_last_word", [False, True])
 def test_who_leaves_during_a_move_delivers_what_it_told(sender: str, is_last_word: bool) -> None:
-    """S12."""
     with Shop() as shop:
         shop.pile_up(4)
         move = shop.move("b")
@@ -385,7 +380,6 @@ def test_who_leaves_during_a_move_delivers_what_it_told(sender: str, is_last_wor
 
 @pytest.mark.parametrize("delay_s", [0.001, 0.02, 0.04])
 def test_a_host_that_leaves_right_after_a_move_passes_on_what_comes_late(delay_s: float) -> None:
-    """S12."""
     with Shop(job_s=0.0) as shop:
         shop.pile_up(1)
         shop.shape(delay_s=(delay_s, delay_s))
@@ -413,7 +407,7 @@ def test_a_move_whose_target_leaves_keeps_the_state_and_says_so() -> None:
 @pytest.mark.parametrize("lead_s", [-0.1, 0.0, 0.01])
 @pytest.mark.parametrize("does_leave", [False, True])
 def test_nobody_waits_for_a_target_that_stopped_the_type(lead_s: float, does_leave: bool) -> None:
-    """S12, S14: the promise is void, whether the stop is heard of before the move or after."""
+    """The promise is void, whether the stop is heard of before the move or after."""
     with Shop() as shop:
         shop.pile_up(1)
         shop.shape(delay_s=(0.004, 0.04))
@@ -431,7 +425,7 @@ def test_nobody_waits_for_a_target_that_stopped_the_type(lead_s: float, does_lea
 @pytest.mark.parametrize("level", ["none", "downing"])
 @pytest.mark.parametrize("does_join", [False, True])
 def test_nothing_goes_to_a_leaver_while_its_successor_waits(level: str, does_join: bool) -> None:
-    """S12: b waits for the answer of c, for longer than a passes on what comes."""
+    """b waits for the answer of c, for longer than a passes on what comes."""
     with Shop(level, job_s=0.0) as shop:
         if does_join:
             shop.leave("d")
@@ -460,7 +454,7 @@ def test_a_move_that_is_ordered_before_the_next_host_has_begun_is_carried_out() 
 
 
 def test_the_state_of_one_that_hosted_beside_another_goes_to_nobody() -> None:
-    """S14: the other one went on, so it is stale."""
+    """The other one went on, so it is stale."""
     with Shop() as shop:
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -487,7 +481,7 @@ def test_a_ref_that_was_sent_does_not_depend_on_who_sent_it() -> None:
 
 @pytest.mark.parametrize(("each", "dead"), [(1000, 0), (1500, 2000)])
 def test_the_next_host_holds_as_much_as_the_proxies_of_all_would(each: int, dead: int) -> None:
-    """S12: they send to it while it waits for the leaver; the bound is per member, not for all."""
+    """They send to it while it waits for the leaver; the bound is per member, not for all."""
     with Shop(job_s=3.0) as shop:
         shop.pile_up(1)
         shop.job_s = 0.0

@@ -1,6 +1,6 @@
 """What comes before the end of a lease, and what becomes of the messages: in virtual time.
 
-Guards S8, S9, S10 and S12. A sale is counted where it is done, by whom, and whether the instance
+A sale is counted where it is done, by whom, and whether the instance
 held its authority then.
 """
 
@@ -160,7 +160,7 @@ def test_at_risk_it_handles_what_it_has_under_its_lease_and_takes_in_nothing() -
 
 
 def test_what_a_lost_lease_leaves_in_the_mailbox_is_handled_by_the_next_instance() -> None:
-    """S9: in its order, before what came later; only what was begun is lost, and is told so."""
+    """In its order, before what came later; only what was begun is lost, and is told so."""
     with Shop() as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -183,7 +183,7 @@ def test_what_a_lost_lease_leaves_in_the_mailbox_is_handled_by_the_next_instance
 
 @pytest.mark.parametrize("lost_to", ["the same", "another"])
 def test_order_per_sender_outlasts_a_lost_lease(lost_to: str) -> None:
-    """S12: also where there is no host for long, and where the next one is elsewhere."""
+    """Also where there is no host for long, and where the next one is elsewhere."""
     with Shop(4, strategy="keep-majority") as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -209,7 +209,7 @@ def test_order_per_sender_outlasts_a_lost_lease(lost_to: str) -> None:
 
 
 def test_what_is_asked_from_elsewhere_is_answered_by_the_next_instance() -> None:
-    """S12: the answer comes from another node than the one that had taken the question in."""
+    """The answer comes from another node than the one that had taken the question in."""
     with Shop(strategy="keep-majority") as shop:
         host = shop.ready()
         asker = shop.other(host)
@@ -344,7 +344,7 @@ def test_a_member_with_another_ttl_does_not_host_and_says_so() -> None:
 
 
 def test_a_crash_before_the_first_renewal_costs_only_what_is_left() -> None:
-    """S11: where a store does not tell a record's age, the next host must have seen it come."""
+    """Where a store does not tell a record's age, the next host must have seen it come."""
     with Shop(4, one_host=True) as shop:
         shop.run_until(lambda: bool(shop.tills))
         host = shop.tills[0]

@@ -1,6 +1,6 @@
 """Singletons under a lease, in virtual time: what moves them, and that two never act.
 
-Guards S2, S5, S7, S8, S10 and S11. What acted is what the subject itself wrote.
+What acted is what the subject itself wrote.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ def grows(tokens: list[int]) -> bool:
 
 
 def test_hosted_and_handed_over_in_order() -> None:
-    """S7: the lease is released when the instance has terminated, and the next one has it."""
+    """The lease is released when the instance has terminated, and the next one has it."""
     with Leased() as world:
         host = world.ready()
         begun = world.now
@@ -89,7 +89,7 @@ def test_hosted_and_handed_over_in_order() -> None:
 
 
 def test_both_halves_of_a_partition_believe_to_be_host_and_one_acts() -> None:
-    """S2: at level none; both sides reach the store."""
+    """At level none; both sides reach the store."""
     with Leased(4) as world:
         host = world.ready()
         sides = ["a b", "c d"]
@@ -112,7 +112,7 @@ def test_both_halves_of_a_partition_believe_to_be_host_and_one_acts() -> None:
 
 @pytest.mark.parametrize("strategy", ["none", "keep-majority"])
 def test_after_a_silent_crash_what_is_left_of_the_ttl_is_waited_for(strategy: str) -> None:
-    """S11: and not less; with a strategy the decision comes first."""
+    """Not less; with a strategy the decision comes first."""
     with Leased(3, strategy) as world:
         host = world.ready()
         world.run_for(s=4.0)
@@ -137,7 +137,7 @@ def test_a_proven_crash_waits_for_the_ttl_too() -> None:
 
 
 def test_a_store_outage_stops_it_everywhere_and_it_returns_by_itself() -> None:
-    """S8, S10: before its deadline; and not before the store is back."""
+    """Before its deadline; and not before the store is back."""
     with Leased() as world:
         host = world.ready()
         world.run_for(s=3.0)
@@ -189,7 +189,7 @@ def test_a_host_that_slept_longer_than_its_ttl_begins_nothing(strategy: str) -> 
 
 
 def test_the_lease_taken_away_by_an_operator_moves_or_restarts_it() -> None:
-    """L8: somebody writes a free record; the instance stops at its next renewal."""
+    """Somebody writes a free record; the instance stops at its next renewal."""
     with Leased() as world:
         world.ready()
         world.run_for(s=1.0)
@@ -208,7 +208,7 @@ def test_the_lease_taken_away_by_an_operator_moves_or_restarts_it() -> None:
 
 
 def test_messages_wait_while_the_lease_is_waited_for() -> None:
-    """S12: and are answered by the next instance."""
+    """Are answered by the next instance."""
     with Leased() as world:
         host = world.ready()
         world.run_for(s=2.0)

@@ -86,7 +86,7 @@ def test_restart_on_the_same_address_before_the_old_one_is_gone() -> None:
 
 
 def test_a_restarted_seed_alone_behind_a_partition_founds_nothing() -> None:
-    """Model D1: the worst of all, two clusters and two hosts for ever."""
+    """The worst of all, two clusters and two hosts for ever."""
     with Story(nodes=3, seeds="a") as world:
         world.ready()
         world.cut("a")
@@ -99,7 +99,7 @@ def test_a_restarted_seed_alone_behind_a_partition_founds_nothing() -> None:
 
 
 def test_all_seeds_restarted_on_one_side_found_nothing_either() -> None:
-    """Model H1: every seed is looking, but the remembered members do not answer."""
+    """Every seed is looking, but the remembered members do not answer."""
     with Story(nodes=5, seeds="a b") as world:
         world.ready()
         world.partition("a b | c d e")

@@ -1,4 +1,4 @@
-"""A singleton moved by order, at each level, in virtual time (S7, S12, I-28, I-53)."""
+"""A singleton moved by order, at each level, in virtual time (I-28, I-53)."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def test_who_may_not_host_is_refused_in_words() -> None:
 
 @pytest.mark.parametrize("level", LEVELS)
 def test_no_message_is_lost_or_overtaken_by_moves(level: str) -> None:
-    """S12: the same sender, in order, over ten moves."""
+    """The same sender, in order, over ten moves."""
     with Moving(level) as world:
         host = world.ready()
         world.run_for(s=2.0)

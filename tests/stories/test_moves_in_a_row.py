@@ -94,7 +94,7 @@ def tired() -> Delivery:
 
 
 def test_a_leaver_waits_for_what_rests_at_it_though_the_host_is_known() -> None:
-    """S7, S16: what comes while it hands over."""
+    """What comes while it hands over."""
     with Moves(1) as world:
         world.until_all_up()
         world.run_for(s=2.0)
@@ -118,7 +118,7 @@ def test_a_leaver_waits_for_what_rests_at_it_though_the_host_is_known() -> None:
 
 
 def test_a_leaver_that_hosts_nothing_waits_for_what_rests_at_it_too() -> None:
-    """S16: it may have been on the way of others."""
+    """It may have been on the way of others."""
     with Moves(1) as world:
         world.until_all_up()
         world.run_for(s=2.0)

@@ -1,6 +1,6 @@
 """Shards on the move while their entities are busy, ask one another, or nothing is as it should be.
 
-Guards I-109, I-112, I-116, I-118, I-127, S13 and S16.
+Guards I-109, I-112, I-116, I-118, I-127.
 """
 
 from __future__ import annotations
@@ -264,7 +264,7 @@ def test_an_entity_is_not_watched() -> None:
 
 
 def test_no_singleton_has_the_name_of_a_coordinator() -> None:
-    """S13: it would be in its place."""
+    """It would be in its place."""
     with Carts("a") as world:
         world.spread()
         singleton = world.system("a").cluster.singleton
@@ -295,7 +295,7 @@ class Away(MemoryEntityStore):
 def test_a_leave_that_cannot_write_who_lives_is_no_leave_and_says_so(
     how: str, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """S16: whoever waits for its end is not told that all is well."""
+    """Whoever waits for its end is not told that all is well."""
     store = Away()
     with Meters("a b", store) as world:
         world.ready(6)

@@ -39,7 +39,7 @@ def test_the_other_strategies_are_as_safe(strategy: str, how_many: HowMany) -> N
 
 @pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
 def test_under_a_lease_whose_store_has_troubles_two_never_act(part: int, how_many: HowMany) -> None:
-    """S2, S7, S10: outages, ways cut for one, lost answers, writes that land much later. Tokens
+    """Outages, ways cut for one, lost answers, writes that land much later. Tokens
     grow, and one acts in the end."""
     seeds = range(part, how_many(short=40, long=10_000), PARTS)
     settings = Settings(downing="keep-majority")

@@ -169,7 +169,6 @@ class Office(World):
 def test_one_instance_handles_each_message_once_and_in_order(
     is_sharded: bool, how_many: HowMany
 ) -> None:
-    """S4, S12."""
     for seed in range(how_many(short=6, long=1_000)):
         with Office(seed, is_sharded=is_sharded) as office:
             assert office.play() == [], office.changes

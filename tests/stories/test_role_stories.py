@@ -1,7 +1,7 @@
 """Members that start one type with different roles: by mistake, or in a rolling change.
 
 What a member names as role decides neither whether another one may host nor whether it is asked.
-Guards S3, S13, I-35 and I-43.
+Guards I-35, I-43.
 """
 
 from __future__ import annotations

@@ -35,7 +35,7 @@ def test_a_killed_host_on_our_own_machine_is_replaced_at_once() -> None:
 
 
 def test_a_killed_host_elsewhere_is_waited_for_and_then_replaced_with_a_warning() -> None:
-    """S5, I-37: nobody proves it, so hosting begins only after the hand-over timeout."""
+    """I-37: nobody proves it, so hosting begins only after the hand-over timeout."""
     with Story() as world:
         host = world.ready()
         warnings: list[UniquenessNotProven] = []
@@ -66,7 +66,7 @@ def test_the_host_sleeps_for_three_seconds() -> None:
 
 
 def test_a_cut_ends_in_two_hosts_and_the_younger_stands_down_after_the_heal() -> None:
-    """S4: shown, not hidden; and within 3 s of the heal."""
+    """Shown, not hidden; and within 3 s of the heal."""
     with Story() as world:
         host = world.ready()
         others = world.younger(host)
@@ -83,7 +83,7 @@ def test_a_cut_ends_in_two_hosts_and_the_younger_stands_down_after_the_heal() ->
 
 
 def test_work_under_way_does_not_make_two_act_for_longer() -> None:
-    """S4: who learns that an older one hosts ends what it is at, and gives back what waits."""
+    """Who learns that an older one hosts ends what it is at, and gives back what waits."""
     with Story() as world:
         host = world.ready()
         world.cut(host)
@@ -125,7 +125,7 @@ def test_two_hosts_that_only_others_connect_go_on_until_they_can_talk() -> None:
 
 
 def test_messages_wait_while_there_is_no_host_and_keep_their_order() -> None:
-    """S12, I-53, I-56: the hold lasts as long as the wait for the silent host."""
+    """I-53, I-56: the hold lasts as long as the wait for the silent host."""
     with Story() as world:
         host = world.ready()
         other = world.younger(host)[1]
@@ -141,7 +141,7 @@ def test_messages_wait_while_there_is_no_host_and_keep_their_order() -> None:
 
 
 def test_several_oldest_leave_at_once() -> None:
-    """BC-001, review F25: the next instance starts only after the old one has stopped."""
+    """The next instance starts only after the old one has stopped."""
     with Story(nodes=5) as world:
         host = world.ready()
         leavers = [host, *world.younger(host)[:2]]
@@ -236,7 +236,7 @@ def test_killing_every_host_in_turn(seed: int) -> None:
 
 @pytest.mark.parametrize("seed", range(4))
 def test_two_hosts_are_one_soon_after_a_heal_also_when_it_is_not_trusted_yet(seed: int) -> None:
-    """S4: a member that comes and goes is held back for up to 20 s (docs/gossip.md); that it hosts
+    """A member that comes and goes is held back for up to 20 s (docs/gossip.md); that it hosts
     it says itself, and is heard."""
     with Story(seed, 3, watch=False) as world:
         host = world.ready()
