@@ -64,6 +64,7 @@ from node.mailbox import (
 )
 from node.pipe import Pipe
 from node.ref import ActorRef
+from node.schema import CHECKS
 from node.supervision import (
     PASSIVATED,
     AllForOne,
@@ -736,10 +737,20 @@ class Cell:
         came = current.hops if isinstance(current, Delivery) else 0
         asker, self._asker = self._asker, None
         content = self._message() if message is None else message
+        original = current.original if isinstance(current, Delivery) else None
+        if original is not None and content is not self._message():
+            original = None
         for ref in refs:
             # Another way, with hops of its own: what has many is taken for lost and waits.
             hops = came if ref.path == self.path else 0
-            self.runtime.send(ref, Delivery(content, sender, asker, ref.path, ref.uid, hops))
+            delivery = Delivery(content, sender, asker, ref.path, ref.uid, hops, original)
+            try:
+                if message is not None and ref._cell is None:
+                    CHECKS[type(message)](message)
+                self.runtime.send(ref, delivery)
+            except MessageError:
+                self._asker = asker  # nothing was sent, so this actor still owes the reply
+                raise
 
     def stash_current(self) -> None:
         """Put the message being handled aside."""

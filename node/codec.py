@@ -17,6 +17,13 @@ before on the same connection (`node.names`):
 - `[19, number, path, uid]`, `[20, number, tag]`, `[21, number, ref]`: definitions of a target, a
   tag and a sender; a number may be defined anew.
 
+Version 3 adds shapes (`node.shapes`), so that the receiver can match fields by name:
+
+- `[22, number, chunk, is_last]` defines a shape, once per connection (`node.shape_tables`);
+- the definition of a tag, and a short answer other than an int, str, bytes, bool or None, end with
+  the number of a shape;
+- so does a message or answer in general form, or with the shape itself if the table is full.
+
 A large message (`node.streams`) has the general form; extension 2 stands in it for its n-th part.
 
 Budget: `bench messaging`, rows remote_*; one reused packer and unpacker per node; a told message of
@@ -27,6 +34,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable
+from itertools import chain
 from typing import Any, NamedTuple
 
 import msgpack
@@ -36,14 +44,19 @@ from node.errors import MessageError
 from node.messages import message_class, wire_name
 from node.ref import ActorRef
 from node.schema import Large, schema_of
+from node.shapes import Shape
+from node.streams import PARTS_MAX
 
 REF_CODE = 1
 PART_CODE = 2
 PATH_MAX = 1_024
+REF_BYTES_MAX = 2 * PATH_MAX
 HEADS_BYTES_MAX = 4_096  # what a frame may hold beside an envelope
 ENVELOPE_BYTES_MAX = 8 * 1024 * 1024 - HEADS_BYTES_MAX
 ITEMS_MAX = 1_048_576  # per list or map: a list header alone makes the reader allocate its length
 HOPS_MAX = 255
+# Members that speak version 2 decode no larger envelope, whatever their `frame_bytes_max`.
+V2_ENVELOPE_BYTES_MAX = 4 * ENVELOPE_BYTES_MAX
 
 
 class Kind(enum.IntEnum):
@@ -59,7 +72,7 @@ class Kind(enum.IntEnum):
 
 
 SHORT_TELL, SHORT_ASK, SHORT_REPLY = 16, 17, 18
-DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER = 19, 20, 21
+DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER, DEFINE_SHAPE = 19, 20, 21, 22
 
 
 class Envelope(NamedTuple):
@@ -93,11 +106,13 @@ class Codec:
         make_ref: _RefMaker,
         *,
         envelope_bytes_max: int = ENVELOPE_BYTES_MAX,
-        frame_bytes_max: int = 4 * ENVELOPE_BYTES_MAX,
+        frame_bytes_max: int | None = None,
     ) -> None:
         self._make_ref = make_ref
         self.envelope_bytes_max = envelope_bytes_max
-        self._frame_bytes_max = frame_bytes_max
+        self._frame_bytes_max = frame_bytes_max or max(
+            V2_ENVELOPE_BYTES_MAX, envelope_bytes_max + 2 * HEADS_BYTES_MAX
+        )
         self._packer = msgpack.Packer(default=self._pack_special, use_bin_type=True)
         self.pack: Callable[[object], bytes] = self._packer.pack
         self.taken: list[bytes] = []  # large values that `pack` left out
@@ -110,15 +125,25 @@ class Codec:
         taken, self.taken = self.taken, []
         return taken
 
-    def encode(self, envelope: Envelope) -> bytes:
-        """The bytes of an envelope in the general form. Raises `MessageError` when it cannot be
-        encoded or is larger than `envelope_bytes_max`, its parts included."""
+    def encode(self, envelope: Envelope, shape: int | bytes | None = None) -> bytes:
+        """Serialize an envelope in the general form, followed by `shape` if there is one.
+
+        Raises `MessageError`, naming the limit, for an envelope that a receiver would reject.
+        """
+        if len(envelope.path) > PATH_MAX:
+            check_path(envelope.path)
         try:
-            payload = self.pack(envelope)
+            payload = self.pack(envelope if shape is None else (*envelope, shape))
         except (TypeError, ValueError, OverflowError) as error:
             self.taken = []
             raise unpackable(envelope.tag or "answer", error) from error
-        self.check_size(envelope.tag or "answer", payload)
+        size = len(payload)
+        if self.taken or size > self.envelope_bytes_max:
+            self.check_size(envelope.tag or "answer", payload)
+        # Every item takes at least one byte, so a smaller payload cannot exceed the limit.
+        if size > ITEMS_MAX and _longest(envelope.body) > ITEMS_MAX:
+            self.taken = []
+            raise _too_many_items(envelope)
         return payload
 
     def check_size(self, tag: str, payload: bytes) -> None:
@@ -130,7 +155,7 @@ class Codec:
             self.taken = []
             raise MessageError(
                 f"{tag}: {size} bytes encoded, at most {self.envelope_bytes_max} may travel; send "
-                f"it in parts"
+                f"it in parts, or raise frame_bytes_max on all members"
             )
 
     def decode(
@@ -217,7 +242,7 @@ class Codec:
         if code == PART_CODE:
             index = int.from_bytes(data[:4], "big")
             return self._parts[index] if index < len(self._parts) else unknown
-        if code != REF_CODE or len(data) > 2 * PATH_MAX:
+        if code != REF_CODE or len(data) > REF_BYTES_MAX:
             return unknown
         try:
             fields = msgpack.unpackb(data, raw=False)
@@ -240,8 +265,15 @@ class Codec:
         if isinstance(value, ActorRef):
             node = value.node
             fields = [node.host, node.port, node.uid, value.path, value.uid]
-            return msgpack.ExtType(REF_CODE, msgpack.packb(fields))
+            data = msgpack.packb(fields)
+            if len(data) > PATH_MAX:
+                check_path(value.path)
+                if len(data) > REF_BYTES_MAX:
+                    raise ValueError(f"a ref takes {len(data)} bytes; the limit is {REF_BYTES_MAX}")
+            return msgpack.ExtType(REF_CODE, data)
         if isinstance(value, Large):
+            if len(self.taken) >= PARTS_MAX:
+                return value.data  # a receiver takes no more parts, so it stays in the envelope
             self.taken.append(value.data)
             return msgpack.ExtType(PART_CODE, (len(self.taken) - 1).to_bytes(4, "big"))
         raise TypeError(f"{type(value).__name__} is no plain value")
@@ -250,6 +282,30 @@ class Codec:
 def unpackable(tag: str, error: Exception) -> MessageError:
     """What a sender is told of a message that msgpack refuses."""
     return MessageError(f"{tag}: cannot be encoded ({error})")
+
+
+def _longest(value: object) -> int:
+    """The length of the longest list or map in a packed value, searched level by level."""
+    longest = 0
+    level: list[Any] = [value]
+    while True:
+        containers = {cls for cls in set(map(type, level)) if issubclass(cls, list | dict)}
+        if not containers:
+            return longest
+        level = [item for item in level if type(item) in containers]
+        longest = max(longest, max(map(len, level)))
+        level = list(chain.from_iterable(x.values() if isinstance(x, dict) else x for x in level))
+
+
+def _too_many_items(envelope: Envelope) -> MessageError:
+    lengths = [_longest(value) for value in envelope.body]
+    where, cls = envelope.tag or "answer", message_class(envelope.tag)
+    if cls is not None and len(fields := schema_of(cls).fields) == len(lengths):
+        where += f", field {fields[lengths.index(max(lengths))][0].name}"
+    return MessageError(
+        f"{where}: a collection has {max(lengths)} items, and the limit is {ITEMS_MAX}; split it, "
+        f"or send it as bytes"
+    )
 
 
 def message_parts(message: object, *, large: bool = False) -> tuple[str, list[Any]]:
@@ -272,17 +328,27 @@ def name_to_travel(cls: type) -> str:
     return name
 
 
-def message_from(tag: str, body: list[Any]) -> object:
-    """The message with this wire name. Raises `MessageError`: unknown name, wrong fields."""
+def message_from(tag: str, body: object, shape: Shape | None = None) -> object:
+    """Build the message with this wire name: by field name if the sender's `shape` is known,
+    otherwise by position. Raises `MessageError` for an unknown name or incompatible fields."""
     cls = message_class(tag)
     if cls is None:
         raise MessageError(f"no message type {tag!r} is known here; import its module on this node")
-    return schema_of(cls).unpack(body)
+    return schema_of(cls).unpack(body) if shape is None else shape.read(body, cls)
 
 
 def is_path(path: str) -> bool:
     """What an actor's path may look like."""
     return path.startswith("/") and len(path) <= PATH_MAX
+
+
+def check_path(path: str) -> None:
+    """Raise `MessageError` for a path that a receiver would reject."""
+    if not is_path(path) or not (path.isascii() or path == path.encode(errors="replace").decode()):
+        raise MessageError(
+            f"invalid actor path {path[:80]!r} ({len(path)} characters): expected valid Unicode "
+            f"that starts with / and has at most {PATH_MAX} characters"
+        )
 
 
 def envelope_of(raw: object) -> Envelope | None:

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 from gossip.events import DialOutcome as DialOutcome
 from gossip.membership import NodeId
 from node.names import Names
+from node.shape_tables import ReceivedShapes
 from node.streams import Piece, Streams
 
 if TYPE_CHECKING:
@@ -37,12 +38,13 @@ class LinkMemory:
     have none, `names` tells what was defined. In `cells` there are sharded entities too.
     """
 
-    __slots__ = ("cells", "names", "streams", "unpackers")
+    __slots__ = ("cells", "names", "shapes", "streams", "unpackers")
 
     def __init__(self, message_bytes_max: int) -> None:
         self.names: dict[int, object] = {}
         self.cells: dict[int, Any] = {}
         self.unpackers: dict[int, Callable[[Any], object]] = {}
+        self.shapes = ReceivedShapes()
         self.streams = Streams(message_bytes_max)
 
 

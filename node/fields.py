@@ -13,7 +13,7 @@ Budget: a list of atoms is checked at the speed of `map(type, …)`; other items
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, NoReturn
 
 import msgpack
@@ -64,6 +64,9 @@ class FieldKind:
     `pack_large` is `pack` with large bytes wrapped; None = there can be none. `inline_pack` and
     `inline_large` are the same as expressions: `{v}` stands first and binds `x`, `{f}` is the
     function.
+
+    `form`, `parts` (the kinds of items, keys or union members) and `values` (of a literal) give
+    the structure of the type to `node.shapes`.
     """
 
     name: str
@@ -78,6 +81,9 @@ class FieldKind:
     inline_large: str | None = None
     exact: type | None = None
     tag: str | None = None
+    form: str = field(kw_only=True)
+    parts: tuple[FieldKind, ...] = ()
+    values: tuple[Any, ...] = ()
 
     def packing(self, *, large: bool) -> Convert | None:
         """`pack_large` where it is asked for and there is one, else `pack`."""
@@ -119,7 +125,8 @@ def atom(cls: type, where: str) -> FieldKind:
         check(value, depth)
         return value
 
-    made = FieldKind(cls.__name__, (cls,), (cls,), check, unpack, inline=condition, exact=cls)
+    name = cls.__name__
+    made = FieldKind(name, (cls,), (cls,), check, unpack, inline=condition, exact=cls, form=name)
     if cls is not bytes:
         return made
     return replace(
@@ -143,7 +150,9 @@ def float_kind(where: str) -> FieldKind:
         wrong(where, "float", value)
 
     condition = "type({v}) is float"
-    return FieldKind("float", (float,), (float,), check, unpack, inline=condition, exact=float)
+    return FieldKind(
+        "float", (float,), (float,), check, unpack, inline=condition, exact=float, form="float"
+    )
 
 
 def none_kind(where: str) -> FieldKind:
@@ -154,7 +163,9 @@ def none_kind(where: str) -> FieldKind:
             wrong(where, "None", value)
 
     none = type(None)
-    return FieldKind("None", (none,), (none,), check, check, inline="{v} is None", exact=none)
+    return FieldKind(
+        "None", (none,), (none,), check, check, inline="{v} is None", exact=none, form="none"
+    )
 
 
 def extension_kind(cls: type, where: str) -> FieldKind:
@@ -169,7 +180,7 @@ def extension_kind(cls: type, where: str) -> FieldKind:
         return value
 
     return FieldKind(
-        cls.__name__, (cls,), (cls,), check, unpack, inline="isinstance({v}, Extension)"
+        cls.__name__, (cls,), (cls,), check, unpack, inline="isinstance({v}, Extension)", form="ref"
     )
 
 
@@ -224,6 +235,7 @@ def any_kind(where: str) -> FieldKind:
         unpack,
         pack_large=_wrap_large,
         inline_large="x if type({v}) in SMALL else {f}(x, d)",
+        form="any",
     )
 
 
@@ -354,6 +366,8 @@ def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> Field
         _pack_all(item.pack),
         pack_large=None if item.pack_large is None else _pack_all(item.pack_large),
         tag=f"[{cls.__name__}]",
+        form=cls.__name__,
+        parts=(item,),
     )
 
 
@@ -399,6 +413,8 @@ def fixed_tuple_kind(items: list[FieldKind], where: str) -> FieldKind:
         packing(large=False),
         pack_large=packing(large=True) if has_large else None,
         tag="[tuple]",
+        form="fixed",
+        parts=tuple(items),
     )
 
 
@@ -469,6 +485,8 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
         None if plain and item.pack is None else packing(large=False),
         pack_large=None if item.pack_large is None else packing(large=True),
         tag="[dict]",
+        form="map" if plain else "pairs",
+        parts=(key, item),
     )
 
 
@@ -518,6 +536,7 @@ def class_kind(
         pack_fields,
         pack_large=pack_large_fields,
         tag=tag,
+        form="class",
     )
 
 
@@ -541,8 +560,10 @@ def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
             if other is not kind:
                 _look_the_same(where, other, kind)
         by_type.update(dict.fromkeys(kind.types, kind))
-    if float in by_type:
-        by_type.setdefault(int, by_type[float])
+    if float in by_type and int not in by_type:
+        # An int must be packed as a float where it would otherwise be read as an enum member.
+        pack_int = (lambda value, _: float(value)) if int in by_wire else None
+        by_type[int] = replace(by_type[float], pack=pack_int)
     if float in by_wire:
         by_wire.setdefault(int, by_wire[float])
     names = " | ".join(kind.name for kind in kinds)
@@ -587,6 +608,8 @@ def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
         inline_large=f"x if type({{v}}) is not bytes or len(x) < {LARGE_BYTES_MIN} else Large(x)"
         if only_bytes
         else None,
+        form="union",
+        parts=tuple(kinds),
     )
 
 
@@ -651,4 +674,6 @@ def _tagged(kinds: list[FieldKind], where: str) -> FieldKind:
         unpack,
         packing(large=False),
         pack_large=packing(large=True) if any(kind.pack_large for kind in kinds) else None,
+        form="tagged",
+        parts=tuple(kinds),
     )

@@ -38,9 +38,12 @@ class Delivery:
     `uid` 0 means whoever is there. `asker` is whoever waits for an answer, or None. `hops` counts
     the nodes that forwarded it. It can be held, answered (`answer`, `fail`), put into a mailbox or
     forwarded to another node unchanged.
+
+    `original` is set if the message was converted from another version of its class. It holds the
+    writer's shape and packed fields, which are forwarded instead so that no field is lost.
     """
 
-    __slots__ = ("asker", "hops", "message", "path", "sender", "uid")
+    __slots__ = ("asker", "hops", "message", "original", "path", "sender", "uid")
 
     def __init__(
         self,
@@ -50,6 +53,7 @@ class Delivery:
         path: str,
         uid: int = 0,
         hops: int = 0,
+        original: tuple[bytes, list[Any]] | None = None,
     ) -> None:
         self.message = message
         self.sender = sender
@@ -57,6 +61,7 @@ class Delivery:
         self.path = path
         self.uid = uid
         self.hops = hops
+        self.original = original
 
     def __repr__(self) -> str:
         kind = "told" if self.asker is None else "asked"

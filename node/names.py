@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from node.shape_tables import SentShapes
+
 NAMES_MAX = 4096  # numbers of one connection, on both sides
 _ROOM = 4  # one message defines at most so many
 
@@ -22,11 +24,13 @@ class Tag(NamedTuple):
 
 class Names:
     """Numbers given on one connection. `fresh` are the definitions that the peer has still to get:
-    they go in front of the next message, whichever it is."""
+    they go in front of the next message, whichever it is. `shapes` is None if the peer's protocol
+    version has no shapes; it is carried over when a full table is replaced."""
 
-    __slots__ = ("_count", "fresh", "senders", "tags", "targets")
+    __slots__ = ("_count", "fresh", "senders", "shapes", "tags", "targets")
 
-    def __init__(self) -> None:
+    def __init__(self, shapes: SentShapes | None = None) -> None:
+        self.shapes = shapes
         self.senders: dict[tuple[str, int], int] = {}
         self.targets: dict[tuple[str, int], int] = {}
         self.tags: dict[type, Tag] = {}

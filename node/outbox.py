@@ -20,6 +20,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from node.names import Names
+from node.shape_tables import SentShapes
 from node.streams import OPEN_MAX, Buffer, Piece, only_piece, pieces
 
 # A frame is filled up to here; a single larger payload is a frame of its own.
@@ -199,7 +200,8 @@ class DataOutbox:
         pending_bytes_max: int,
     ) -> None:
         self.version = version
-        self.names: Names | None = Names() if version >= 2 else None
+        shapes = SentShapes() if version >= 3 else None
+        self.names: Names | None = Names(shapes) if version >= 2 else None
         self._sealed_cost = 0  # of all that waits, but for the frame that is being filled
         self.is_streaming = False  # a large message waits or is on its way
         self.is_ended = False

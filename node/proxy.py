@@ -111,6 +111,8 @@ class SingletonProxies:
         proxy = self._proxies.get(delivery.path[len(PREFIX) :])
         if proxy is None:
             self._runtime.deliver_here(delivery)
+        elif node is None:
+            proxy.send(delivery)
         else:
             proxy.deliver(node, delivery)
 
@@ -234,6 +236,19 @@ class SingletonProxy:
         if self._is_here:
             return ""
         return f"{host.address} hosts it, and cannot be reached now"
+
+    def send(self, delivery: Delivery) -> None:
+        """Take a new message from this process. Unless the singleton runs here, raises
+        `MessageError` if the message cannot be serialized, also if it has to be buffered first."""
+        if not self._is_here:
+            host = self._host
+            if host is not None and not (delivery.hops or self._drains or self._retry):
+                self._sent_hops.add(0)
+                delivery.hops = 1
+                self._runtime.remote.send(host, delivery)
+                return
+            self._runtime.remote.check(delivery)
+        self.deliver(None, delivery)
 
     def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
         """Take one message; `node` is where it came from, None for here. Never raises."""

@@ -206,7 +206,10 @@ class Regions:
         elif "/" in rest:
             self._runtime.deliver_here(delivery)  # below an entity
         else:
-            region.deliver(unescaped(rest), node, delivery)
+            entity_id = unescaped(rest)
+            if node is None and region.may_be_elsewhere(entity_id):
+                self._runtime.remote.check(delivery)  # fail at the sender, before buffering
+            region.deliver(entity_id, node, delivery)
 
     def _at_the_region(self, delivery: Delivery) -> None:
         if type(delivery.message) is DrainMark and delivery.asker is not None:
@@ -430,6 +433,13 @@ class Region:
             if node is not None:
                 self.forwarded_count += 1
             self._runtime.forward(delivery, home)
+
+    def may_be_elsewhere(self, entity_id: str) -> bool:
+        """Whether the id is valid and its shard is not hosted here."""
+        try:
+            return self.here[self.shard_of(entity_id)] is None
+        except ValueError:
+            return False
 
     def entity_at(self, entity_id: str) -> Entity | None:
         """The entity, if it is here and not closed."""

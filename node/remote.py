@@ -24,14 +24,19 @@ from node.actor import Terminated
 from node.ask import Asker, LocalAsk, RemoteAsk
 from node.codec import (
     DEFINE_SENDER,
+    DEFINE_SHAPE,
     DEFINE_TAG,
     DEFINE_TARGET,
+    HEADS_BYTES_MAX,
+    HOPS_MAX,
     SHORT_ASK,
     SHORT_REPLY,
     SHORT_TELL,
+    V2_ENVELOPE_BYTES_MAX,
     Codec,
     Envelope,
     Kind,
+    check_path,
     envelope_of,
     is_path,
     message_from,
@@ -64,6 +69,8 @@ from node.schema import (
     answer_schema,
     schema_of,
 )
+from node.shape_tables import SHAPES_MAX
+from node.shapes import SHAPES, Shape
 from node.streams import PIECE_BYTES_MAX, StreamError, only_piece
 from node.supervision import StopCause, StopReason
 
@@ -82,7 +89,8 @@ NEXT_S = 0.05
 TEMP = "/temp"  # where answers go: to no actor, but to the ask with this corr
 
 # What is not known here means dead.
-_FAILED, _UNHANDLED, _DEAD, _MAILBOX_FULL, _AUTHORITY_LOST = 1, 2, 3, 4, 5
+_FAILED, _UNHANDLED, _DEAD, _MAILBOX_FULL, _AUTHORITY_LOST, _INVALID = 1, 2, 3, 4, 5, 6
+_DEFINITIONS = (DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER, DEFINE_SHAPE)
 _TOLD, _ASKED, _ANSWERED = object(), object(), object()  # what kind of thing a queued tuple is
 _TAG_LENGTH_MAX = 128
 _Target = tuple[str, int]
@@ -100,17 +108,22 @@ class _KnownTarget:
 
 
 class _KnownTag:
-    """A type tag that a peer has defined; without `unpack` it is unknown here."""
+    """A type tag that a peer has defined, and the shape of the peer's class if it sent one.
 
-    __slots__ = ("cls", "name", "unpack")
+    `unpack` reads by position. It is None if the class is unknown here or has another shape.
+    """
 
-    def __init__(self, name: str) -> None:
+    __slots__ = ("cls", "name", "shape", "unpack")
+
+    def __init__(self, name: str, shape: Shape | None) -> None:
         self.name = name
+        self.shape = shape
         self.cls = message_class(name)
         self.unpack: Callable[[Any], object] | None = None
         if self.cls is not None:
             try:
-                self.unpack = schema_of(self.cls).unpack
+                if shape is None or shape.data == SHAPES[self.cls]:
+                    self.unpack = schema_of(self.cls).unpack
             except MessageError:
                 self.cls = None
 
@@ -145,6 +158,7 @@ class Remote:
         self._ends_retry: asyncio.TimerHandle | None = None
         # node → who there watches which of our cells
         self._watchers: dict[NodeId, dict[tuple[Cell, ActorRef[Any], int], None]] = {}
+        self._warned_types: set[type] = set()
         self._is_closed = False
 
     # Out
@@ -155,20 +169,22 @@ class Remote:
         if link is None or not link.takes_short:
             link = self._short_way(ref)
             if link is None:
-                CHECKS[type(message)](message)
-                self.send(ref.node, Delivery(message, sender, None, ref.path, ref.uid))
+                self._send_general(ref, message, sender, None)
                 return
         names, codec = link.names, self._codec
         assert names is not None
         tag = names.tags.get(type(message))
         if ref.names is not names or tag is None:
             names, tag = self._define(link, ref, type(message))
+            if tag is None:
+                self._send_general(ref, message, sender, None)
+                return
         body = tag.pack(message)
         try:
             if sender is None:
                 payload = codec.pack((SHORT_TELL, ref.target, tag.number, body))
             else:
-                by = self._sender_number(names, sender)
+                by = self._sender_number(link, names, sender)
                 payload = codec.pack((SHORT_TELL, ref.target, tag.number, body, by))
         except (TypeError, ValueError, OverflowError) as error:
             codec.take_parts()
@@ -189,7 +205,8 @@ class Remote:
                 link.send_piece(piece, (_TOLD, ref, message, sender))
                 return
             name = name_to_travel(type(message))
-            whole = codec.encode(Envelope(Kind.TELL, ref.path, ref.uid, sender, 0, name, body, 0))
+            envelope = Envelope(Kind.TELL, ref.path, ref.uid, sender, 0, name, body, 0)
+            whole = self._encode(link, envelope, SHAPES[type(message)])
             item = (_TOLD, ref, message, sender)
             link.send_large(whole, codec.take_parts(), item, ref.path)
             return
@@ -203,14 +220,16 @@ class Remote:
         if link is None or not link.takes_short or len(asks) >= ASKS_MAX:
             link = self._short_way(ref)
             if link is None or len(asks) >= ASKS_MAX:
-                CHECKS[type(message)](message)
-                self.send(ref.node, Delivery(message, None, ask, ref.path, ref.uid))
+                self._send_general(ref, message, None, ask)
                 return
         names, codec = link.names, self._codec
         assert names is not None
         tag = names.tags.get(type(message))
         if ref.names is not names or tag is None:
             names, tag = self._define(link, ref, type(message))
+            if tag is None:
+                self._send_general(ref, message, None, ask)
+                return
         self._corr = corr = self._corr + 1
         try:
             payload = codec.pack((SHORT_ASK, ref.target, tag.number, tag.pack(message), corr))
@@ -231,6 +250,12 @@ class Remote:
         if count >= ASKS_TOGETHER and count * 4 >= len(asks):
             link.hurry()
 
+    def _send_general(
+        self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None, ask: Asker | None
+    ) -> None:
+        CHECKS[type(message)](message)
+        self.send(ref.node, Delivery(message, sender, ask, ref.path, ref.uid))
+
     def _short_way(self, ref: ActorRef[Any]) -> DataLink | None:
         """The link that takes short forms for this ref, remembered in it; None: none does now."""
         link = ref.link = self._link(ref.node)
@@ -250,9 +275,10 @@ class Remote:
     def send(self, node: NodeId, delivery: Delivery) -> None:
         """Send a message to another node. Raises `MessageError` when it cannot be encoded."""
         link = self._link(node)
+        open_link = None if link is None or link.is_full else link
         asker = delivery.asker
         if isinstance(asker, LocalAsk):
-            if link is not None and not link.is_full and len(self._asks) >= ASKS_MAX:
+            if open_link is not None and len(self._asks) >= ASKS_MAX:
                 self._runtime.dead_letter(
                     delivery, f"{node.address}{delivery.path}", Why.TOO_MANY_ASKS
                 )
@@ -265,12 +291,12 @@ class Remote:
             corr, sender = asker.corr, self._answers_to(asker.node)
         else:
             sender = self._answers_to(None)
-        tag, body = message_parts(delivery.message, large=_takes_large(link))
+        tag, body, shape = _content(delivery, large=_takes_large(link))
         envelope = Envelope(
             kind, delivery.path, delivery.uid, sender, corr, tag, body, delivery.hops
         )
-        payload = self._codec.encode(envelope)
-        if link is None or link.is_full:
+        payload = self._encode(open_link, envelope, shape)
+        if open_link is None:
             self._codec.take_parts()
             self._unsent(node, delivery, link)
             return
@@ -281,7 +307,44 @@ class Remote:
         elif asker is not None:
             asker.corr, asker.node = corr, node
             self._asks[corr] = asker
-        self._transmit(link, payload, delivery, delivery.path)
+        self._transmit(open_link, payload, delivery, delivery.path)
+
+    def check(self, delivery: Delivery) -> None:
+        """Raise the `MessageError` that `send` would raise for a message that is buffered first."""
+        tag, body, _ = _content(delivery, large=True)
+        sender = delivery.sender or self._answers_to(None)
+        # The numbers are not known yet, so this takes the widest of each.
+        widest = Envelope(Kind.ASK, delivery.path, delivery.uid, sender, 2**63, tag, body, HOPS_MAX)
+        self._codec.encode(widest, SHAPES_MAX)
+        self._codec.take_parts()
+
+    def _encode(self, link: DataLink | None, envelope: Envelope, shape: bytes | None) -> bytes:
+        """Serialize an envelope in general form for `link`; None if it is not going to be sent."""
+        if link is None or shape is None:
+            return self._codec.encode(envelope)
+        payload = self._codec.encode(envelope, self._shape_field(link, shape))
+        if len(payload) > V2_ENVELOPE_BYTES_MAX and link.version < 3:
+            self._codec.take_parts()
+            raise MessageError(
+                f"{envelope.tag or 'answer'}: {len(payload)} bytes encoded, and the receiver's "
+                f"release reads at most {V2_ENVELOPE_BYTES_MAX} apart from large bytes values; "
+                f"upgrade it, or send the data as bytes"
+            )
+        return payload
+
+    def _shape_field(self, link: DataLink, shape: bytes) -> int | bytes | None:
+        """How an envelope refers to a shape: by number, inline if the table is full, or not at all
+        if the peer reads no shapes. A new definition is queued ahead of the envelope."""
+        shapes = None if link.names is None else link.names.shapes
+        if shapes is None:
+            return None
+        number = shapes.numbers.get(shape)
+        if number is not None:
+            return number
+        for chunk in shapes.add(shape):
+            # No actor has the empty path, so a definition never waits behind a large message.
+            link.send(self._codec.pack((DEFINE_SHAPE, *chunk)), None, "")
+        return shapes.numbers.get(shape, shape)
 
     def sent_enough(self) -> bool:
         """Whether a sender that never waits should let the loop go round once."""
@@ -294,28 +357,47 @@ class Remote:
         if link is not None:
             await link.room()
 
-    def _define(self, link: DataLink, ref: ActorRef[Any], cls: type) -> tuple[Names, Tag]:
-        """The numbers of a ref and a class on a link; one of them at least may be new."""
+    def _define(self, link: DataLink, ref: ActorRef[Any], cls: type) -> tuple[Names, Tag | None]:
+        """Number a ref and a class on a link. The tag is None if the shape table is full."""
         name = name_to_travel(cls)
         schema: Schema[Any] = schema_of(cls)
         names = link.names
-        if names is None or names.is_full:
-            names = link.names = Names()
+        assert names is not None
+        if names.is_full:
+            names = link.names = Names(names.shapes)
         if ref.names is not names:
             target = names.targets.get((ref.path, ref.uid))
             if target is None:
+                check_path(ref.path)
                 target = names.targets[(ref.path, ref.uid)] = names.take_number()
-                names.fresh.append(self._codec.pack((DEFINE_TARGET, target, ref.path, ref.uid)))
+                self._add_definition(link, names, (DEFINE_TARGET, target, ref.path, ref.uid))
             ref.names, ref.target = names, target
         tag = names.tags.get(cls)
         if tag is None:
+            shape = self._shape_field(link, SHAPES[cls])
+            if type(shape) is bytes:
+                return names, None
             tag = names.tags[cls] = Tag(names.take_number(), schema.check_and_pack)
-            names.fresh.append(self._codec.pack((DEFINE_TAG, tag.number, name)))
+            fields = (DEFINE_TAG, tag.number, name)
+            self._add_definition(link, names, fields if shape is None else (*fields, shape))
         return names, tag
 
-    def _sender_number(self, names: Names, sender: ActorRef[Any]) -> int | ActorRef[Any]:
-        """The number of an actor of this process; others travel as they are."""
-        if not sender.is_local:
+    def _add_definition(self, link: DataLink, names: Names, fields: tuple[object, ...]) -> None:
+        """Put a definition in front of the next short message. Those left by messages that took
+        another form or failed are sent separately, before they outgrow a frame."""
+        definition = self._codec.pack(fields)
+        if names.fresh and sum(map(len, names.fresh)) + len(definition) > HEADS_BYTES_MAX:
+            link.send_short(_with_definitions(names, b""), None)
+        names.fresh.append(definition)
+
+    def _sender_number(
+        self, link: DataLink, names: Names, sender: ActorRef[Any]
+    ) -> int | ActorRef[Any]:
+        """The number of an actor of this system. Other refs are serialized in full, because a peer
+        accepts a definition only for a ref that it resolves to this node."""
+        if not isinstance(sender, ActorRef):
+            raise _invalid_sender(sender)
+        if sender._cell is None or sender._runtime is not self._runtime:
             return sender
         key = (sender.path, sender.uid)
         number = names.senders.get(key)
@@ -323,7 +405,7 @@ class Remote:
             if names.is_full:
                 return sender  # the table is renewed by the next message
             number = names.senders[key] = names.take_number()
-            names.fresh.append(self._codec.pack((DEFINE_SENDER, number, sender)))
+            self._add_definition(link, names, (DEFINE_SENDER, number, sender))
         return number
 
     def send_reply(self, node: NodeId, corr: int, cls: type, value: object) -> None:
@@ -334,6 +416,7 @@ class Remote:
             try:
                 payload = self._codec.pack((SHORT_REPLY, corr, value))
             except (TypeError, ValueError, OverflowError) as error:
+                schema.check(value)  # names the limit of an int
                 raise unpackable("answer", error) from error
             if len(payload) < LARGE_BYTES_MIN and len(payload) <= self._short_bytes_max:
                 link.send_short(payload, (_ANSWERED, value))
@@ -345,13 +428,15 @@ class Remote:
         if schema.takes_any and wire_name(type(value)) is not None:
             schema_of(type(value)).check(value)
             tag, body = message_parts(value, large=_takes_large(link))
+            shape = SHAPES[type(value)]
         else:
             schema.check(value)
+            shape = SHAPES[schema]
             if link is not None and self._send_short_reply(link, corr, schema, value):
                 return
             body = [schema.pack_with_large(value) if _takes_large(link) else schema.pack(value)]
         envelope = Envelope(Kind.REPLY, TEMP, 0, None, corr, tag, body, 0)
-        self._post(node, envelope, (_ANSWERED, value))
+        self._post(node, envelope, (_ANSWERED, value), shape)
 
     def _send_short_reply(
         self, link: DataLink, corr: int, schema: ValueSchema, value: object
@@ -360,8 +445,12 @@ class Remote:
         if not link.takes_short:
             return False
         codec = self._codec
+        shape = self._shape_field(link, SHAPES[schema])
         try:
-            payload = codec.pack((SHORT_REPLY, corr, schema.pack_with_large(value)))
+            packed = schema.pack_with_large(value)
+            payload = codec.pack(
+                (SHORT_REPLY, corr, packed) if shape is None else (SHORT_REPLY, corr, packed, shape)
+            )
         except (TypeError, ValueError, OverflowError) as error:
             codec.take_parts()
             raise unpackable("answer", error) from error
@@ -374,24 +463,30 @@ class Remote:
     def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None:
         """Fail an ask."""
         if isinstance(error, ActorFailedError):
-            body = [_FAILED, error.type_name, _printable(error.text)]
+            body = [_FAILED, _printable(error.type_name), _printable(error.text)]
         else:
             code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
             if isinstance(error, MailboxFullError):
                 code = _MAILBOX_FULL
             elif isinstance(error, AuthorityLostError):
                 code = _AUTHORITY_LOST
+            elif isinstance(error, MessageError):
+                code = _INVALID
             body = [code, "", _printable(str(error))]
         self._post(node, Envelope(Kind.FAIL, TEMP, 0, None, corr, "", body, 0))
 
     def _answers_to(self, node: NodeId | None) -> ActorRef[Any]:
         return ActorRef(self._runtime, node, TEMP, 0)
 
-    def _post(self, node: NodeId, envelope: Envelope, item: object = None) -> None:
+    def _post(
+        self, node: NodeId, envelope: Envelope, item: object = None, shape: bytes | None = None
+    ) -> None:
         """Send an envelope that others wait for; `item` is what is lost when it does not leave."""
-        payload = self._codec.encode(envelope)
         link = self._link(node)
-        if link is None or not link.takes_answers:
+        if link is not None and not link.takes_answers:
+            link = None
+        payload = self._encode(link, envelope, shape)
+        if link is None:
             self._codec.take_parts()
             self.dropped(node, item or envelope)
         else:
@@ -439,17 +534,19 @@ class Remote:
             if last is not None:
                 last.put_all(batch)
                 last, batch = None, []
-            if length == 3 and raw[0] == SHORT_REPLY:
+            if (length == 3 or length == 4) and raw[0] == SHORT_REPLY:
                 corr, packed = raw[1], raw[2]
                 ask = asks.pop(corr, None) if type(corr) is int else None
                 if ask is None:
                     self._runtime.count("late answers")
                     continue
                 ask.corr = 0
-                if type(packed) is ask.schema.as_is:
+                if length == 4:
+                    self._complete(ask, packed, memory.shapes.get(raw[3]))
+                elif type(packed) is ask.schema.as_is:
                     ask.complete(packed)
                 else:
-                    self._complete(ask, packed)
+                    self._complete(ask, packed, None)
                 continue
             if length == 5 and raw[0] == SHORT_ASK and self._short_ask(sender, raw, memory):
                 continue
@@ -485,7 +582,7 @@ class Remote:
     def _skip(self, sender: NodeId, values: list[Any], memory: LinkMemory) -> None:
         for raw in values:
             kind = raw[0] if type(raw) is list and len(raw) >= 3 else None
-            if type(kind) is int and kind in (DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER):
+            if type(kind) is int and kind in _DEFINITIONS:
                 with contextlib.suppress(MessageError):
                     self._defined(sender, kind, raw[1:], memory)
 
@@ -526,10 +623,11 @@ class Remote:
             if envelope is None:
                 self._refused("no envelope", type(raw).__name__)
             else:
-                self._envelope(node, envelope)
+                assert type(raw) is list
+                self._envelope(node, envelope, memory.shapes.get(raw[8]) if len(raw) > 8 else None)
             return
         assert type(raw) is list
-        if kind in (DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER):
+        if kind in _DEFINITIONS:
             self._defined(node, kind, raw[1:], memory)
         elif kind in (SHORT_TELL, SHORT_ASK):
             self._short_message(node, kind, raw, memory)
@@ -539,25 +637,61 @@ class Remote:
     def _defined(self, node: NodeId, kind: int, fields: list[object], memory: LinkMemory) -> None:
         known = memory.names
         number, value = fields[:2]
+        third = fields[2] if len(fields) > 2 else None
+        if kind == DEFINE_SHAPE:
+            memory.shapes.add(number, value, is_last=third is True)
+            return
         if type(number) is not int or not 0 <= number < NAMES_MAX:
             raise MessageError("a definition without a number in range")
         for table in (known, memory.cells, memory.unpackers):
             table.pop(number, None)
         if kind == DEFINE_TARGET:
-            uid = fields[2] if len(fields) > 2 else None
+            uid = third
             if type(value) is not str or not is_path(value) or type(uid) is not int or uid < 0:
                 raise MessageError("a definition of a target without path and uid")
             known[number] = _KnownTarget(value, uid)
         elif kind == DEFINE_TAG:
             if type(value) is not str or len(value) > _TAG_LENGTH_MAX:
                 raise MessageError("a definition of a tag without a name")
-            tag = known[number] = _KnownTag(value)
+            if type(third) is bytes:
+                raise MessageError("a tag must refer to its shape by number")
+            tag = known[number] = _KnownTag(value, memory.shapes.get(third))
             if tag.unpack is not None:
+                if tag.shape is None:
+                    tag.unpack = self._with_count_warning(node, tag.cls)
                 memory.unpackers[number] = tag.unpack
         else:
-            if not isinstance(value, ActorRef) or value.node != node:
+            # The ref of a singleton or entity, with uid 0, resolves to this node's own proxy.
+            if not isinstance(value, ActorRef) or (value.node != node and not _is_proxy(value)):
                 raise MessageError("a definition of a sender on another node")
             known[number] = value
+
+    def _with_count_warning(self, node: NodeId, cls: Any) -> Callable[[Any], object]:
+        """The positional reader of a class, for a peer that sends no shapes."""
+        schema = schema_of(cls)
+        unpack, count = schema.unpack, len(schema.fields)
+
+        def checked(body: Any) -> object:
+            message = unpack(body)
+            if len(body) != count:
+                self._warn_of_count(node, cls, body)
+            return message
+
+        return checked
+
+    def _warn_of_count(self, node: NodeId, cls: type, body: list[Any]) -> None:
+        """Warn, once per class, that a peer without shapes has another number of fields."""
+        count = len(schema_of(cls).fields)
+        if len(body) != count and cls not in self._warned_types:
+            self._warned_types.add(cls)
+            self._runtime.log(
+                "a member of an older release sent another number of fields; they are read by "
+                "position, which is correct only if the classes differ in their last fields",
+                name_to_travel(cls),  # in place of a path, so that each class gets its own line
+                member=node.address,
+                fields_sent=len(body),
+                fields_here=count,
+            )
 
     def _short_message(
         self, node: NodeId, kind: int, raw: list[object], memory: LinkMemory
@@ -582,7 +716,7 @@ class Remote:
             sender = by
         try:
             if tag.unpack is None:
-                message = message_from(tag.name, body if type(body) is list else [])
+                message = message_from(tag.name, body, tag.shape)
             else:
                 message = tag.unpack(body)
             if kind == SHORT_ASK:
@@ -591,6 +725,8 @@ class Remote:
             self._unreadable(node, target, tag.name, body, asker, error)
             return
         delivery = Delivery(message, sender, asker, target.path, target.uid)
+        if tag.unpack is None:
+            delivery.original = _original(message, body, tag.shape)
         cell = memory.cells.get(raw[1])
         if cell is not None and not cell.closed:
             cell.put(delivery)
@@ -604,10 +740,13 @@ class Remote:
             memory.cells[raw[1]] = cell
         self._runtime.deliver(delivery, node)
 
-    def _complete(self, ask: LocalAsk, packed: object) -> None:
+    def _complete(self, ask: LocalAsk, packed: object, shape: Shape | None) -> None:
         """An answer that has to be unpacked."""
+        schema = ask.schema
         try:
-            ask.complete(ask.schema.unpack(packed))
+            ask.complete(
+                schema.unpack(packed) if shape is None else shape.read_value(packed, schema)
+            )
         except MessageError as error:
             ask.fail(ActorFailedError("MessageError", str(error)))
             self._refused("unreadable answer", str(error))
@@ -621,7 +760,7 @@ class Remote:
         asker: Asker | None,
         error: MessageError,
     ) -> None:
-        self._refused("unreadable message", str(error))
+        self._report_unreadable(node, target.path, tag, error)
         content = Unreadable(tag, body if type(body) is list else [body])
         self._runtime.dead_letter(
             Delivery(content, None, None, target.path), target.path, Why.UNREADABLE
@@ -629,12 +768,18 @@ class Remote:
         if asker is not None:
             asker.fail(UnhandledMessageError(str(error)))
 
-    def _envelope(self, sender: NodeId, envelope: Envelope) -> None:
+    def _report_unreadable(self, node: NodeId, path: str, tag: str, error: MessageError) -> None:
+        self._refused("unreadable message", str(error))
+        self._runtime.log(
+            "cannot read a message", path, type=tag[:200], member=node.address, error=str(error)
+        )
+
+    def _envelope(self, sender: NodeId, envelope: Envelope, shape: Shape | None) -> None:
         kind = envelope.kind
         if kind is Kind.TELL or kind is Kind.ASK:
-            self._message(sender, envelope)
+            self._message(sender, envelope, shape)
         elif kind is Kind.REPLY or kind is Kind.FAIL:
-            self._answer(envelope)
+            self._answer(envelope, shape)
         elif kind is Kind.WATCH:
             self._watch_asked(sender, envelope)
         elif kind is Kind.UNWATCH:
@@ -642,15 +787,15 @@ class Remote:
         else:
             self._actor_ended(sender, envelope)
 
-    def _message(self, node: NodeId, envelope: Envelope) -> None:
+    def _message(self, node: NodeId, envelope: Envelope, shape: Shape | None) -> None:
         sender = envelope.sender
         asker: Asker | None = None
         try:
-            message = message_from(envelope.tag, envelope.body)
+            message = message_from(envelope.tag, envelope.body, shape)
             if envelope.kind is Kind.ASK:
                 answer_schema(type(message))
         except MessageError as error:
-            self._refused("unreadable message", str(error))
+            self._report_unreadable(node, envelope.path, envelope.tag, error)
             unreadable = Delivery(
                 Unreadable(envelope.tag, envelope.body), sender, None, envelope.path
             )
@@ -661,9 +806,12 @@ class Remote:
             return
         if envelope.kind is Kind.ASK:
             asker, sender = self._asker(node, envelope, type(message)), None
-        self._runtime.deliver(
-            Delivery(message, sender, asker, envelope.path, envelope.uid, envelope.hops), node
-        )
+        delivery = Delivery(message, sender, asker, envelope.path, envelope.uid, envelope.hops)
+        if shape is None:
+            self._warn_of_count(node, type(message), envelope.body)
+        elif shape.data != SHAPES[type(message)]:
+            delivery.original = _original(message, envelope.body, shape)
+        self._runtime.deliver(delivery, node)
 
     def _asker(self, node: NodeId, envelope: Envelope, cls: type) -> Asker | None:
         """Who waits for the answer. Our own ask comes back when a former host of a singleton
@@ -673,7 +821,7 @@ class Remote:
             return self._asks.pop(envelope.corr, None)
         return RemoteAsk(self, node if sender is None else sender.node, envelope.corr, cls)
 
-    def _answer(self, envelope: Envelope) -> None:
+    def _answer(self, envelope: Envelope, shape: Shape | None) -> None:
         ask = self._asks.pop(envelope.corr, None)
         if ask is None:
             self._runtime.count("late answers")
@@ -682,10 +830,12 @@ class Remote:
             if envelope.kind is Kind.FAIL:
                 ask.fail(_failure(envelope.body))
             elif envelope.tag:
-                ask.answer(message_from(envelope.tag, envelope.body))
+                value = message_from(envelope.tag, envelope.body, shape)
+                if not ask.schema.takes_any:
+                    ask.schema.check(value)
+                ask.complete(value)
             else:
-                packed = envelope.body[0] if envelope.body else None
-                ask.answer(ask.schema.unpack(packed))
+                self._complete(ask, envelope.body[0] if envelope.body else None, shape)
         except MessageError as error:
             ask.fail(ActorFailedError("MessageError", str(error)))
             self._refused("unreadable answer", str(error))
@@ -721,6 +871,7 @@ class Remote:
         if handler is not None and not self._is_closed:
             hops = max(0, delivery.hops - 1)
             back = Delivery(delivery.message, delivery.sender, asker, delivery.path, 0, hops)
+            back.original = delivery.original
             handler(node, back)
             return
         recipient = f"{node.address}{delivery.path}"
@@ -761,6 +912,7 @@ class Remote:
 
     def watch(self, cell: Cell, ref: ActorRef[Any]) -> None:
         """Tell `cell` when the actor behind `ref`, on another node, ends."""
+        check_path(ref.path)
         watched = self._watched.setdefault(ref.node, {})
         if len(watched) >= WATCHES_MAX:
             self._runtime.count("refused watches")
@@ -970,6 +1122,33 @@ def _takes_large(link: DataLink | None) -> bool:
     return link is not None and link.names is not None
 
 
+def _content(delivery: Delivery, *, large: bool) -> tuple[str, list[Any], bytes]:
+    """The wire name, packed fields and shape to send. Raises `MessageError`."""
+    message, sender = delivery.message, delivery.sender
+    if sender is not None and not isinstance(sender, ActorRef):
+        raise _invalid_sender(sender)
+    cls = type(message)
+    name = name_to_travel(cls)
+    if delivery.original is not None:
+        shape, body = delivery.original
+        return name, body, shape
+    schema = schema_of(cls)
+    return name, schema.pack_with_large(message) if large else schema.pack(message), SHAPES[cls]
+
+
+def _original(message: object, body: Any, shape: Shape | None) -> tuple[bytes, list[Any]] | None:
+    """What to forward in place of a message that was converted from another shape."""
+    return None if shape is None or shape.data == SHAPES[type(message)] else (shape.data, body)
+
+
+def _invalid_sender(sender: object) -> MessageError:
+    return MessageError(f"invalid sender: expected an ActorRef, got {type(sender).__name__}")
+
+
+def _is_proxy(ref: ActorRef[Any]) -> bool:
+    return ref.is_local and ref._runtime.path_handler(ref.path, ref.uid) is not None
+
+
 def _with_definitions(names: Names, payload: bytes) -> bytes:
     fresh, names.fresh = names.fresh, []
     return b"".join([*fresh, payload])
@@ -999,6 +1178,8 @@ def _failure(body: list[Any]) -> TenureError:
         return MailboxFullError(text)
     if code == _AUTHORITY_LOST:
         return AuthorityLostError(text)
+    if code == _INVALID:
+        return MessageError(text)
     return UnhandledMessageError(text) if code == _UNHANDLED else DeadActorError(text)
 
 

@@ -27,7 +27,7 @@ from node.actor import Actor, Terminated
 from node.ask import LocalAsk
 from node.authority import Authority, Gate
 from node.cell import Cell, HandOver
-from node.codec import ENVELOPE_BYTES_MAX, PATH_MAX, Codec, message_parts
+from node.codec import ENVELOPE_BYTES_MAX, PATH_MAX, Codec, name_to_travel
 from node.environment import DataLink, LinkMemory
 from node.errors import (
     AuthorityLostError,
@@ -609,13 +609,14 @@ class Runtime:
             self.remote.send(ref.node, delivery)
             return
         if self.path_handler(delivery.path, delivery.uid) is not None:
-            message_parts(delivery.message)  # it may have to travel: refuse here, on every node
+            name_to_travel(type(delivery.message))  # it may be forwarded: refuse it on every node
         self.deliver(delivery, None)
 
     def deliver(self, delivery: Delivery, node: NodeId | None = None) -> None:
         """Give a message to the handler of its path, else to the actor there, else to nobody.
 
-        `node` is where it came from, None for this process.
+        `node` is where it came from, None for this process. Only a sender in this process can get a
+        `MessageError`, if the message cannot be serialized.
         """
         handler = self.path_handler(delivery.path, delivery.uid)
         if handler is None:
@@ -623,7 +624,9 @@ class Runtime:
             return
         try:
             handler(node, delivery)
-        except Exception:  # noqa: BLE001 - a frame must never end in an exception
+        except Exception as error:  # a frame must never end in an exception
+            if node is None and isinstance(error, MessageError):
+                raise
             self.count("failed path handlers")
             self.log("path handler failed", delivery.path, exc_info=True)
             self.dead_letter(delivery, delivery.path, Why.NOT_SENT)
@@ -647,6 +650,8 @@ class Runtime:
             self.remote.send(node, delivery)
         except MessageError as error:
             self._count_refused("cannot be encoded", str(error))
+            if delivery.asker is not None:
+                delivery.asker.fail(error)
             self.dead_letter(delivery, f"{node.address}{delivery.path}", Why.NOT_SENT)
 
     def return_handler(self, path: str, uid: int) -> PathHandler | None:

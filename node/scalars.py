@@ -77,7 +77,9 @@ def enum_kind(cls: type[enum.Enum], where: str) -> FieldKind:
             raise MessageError(f"{where}: {_short(value)} is no {name} known here")
         return member
 
-    return FieldKind(name, (cls,), (wire,), check, unpack, pack, inline_pack=f"({{v}}).{source}")
+    return FieldKind(
+        name, (cls,), (wire,), check, unpack, pack, inline_pack=f"({{v}}).{source}", form="enum"
+    )
 
 
 def _short(value: object) -> str:
@@ -124,6 +126,9 @@ def literal_kind(
         check,
         unpack,
         None if is_plain else pack,
+        form="literal",
+        parts=tuple(kinds.values()),
+        values=values,
     )
 
 
@@ -161,7 +166,7 @@ def _extension(
         except Exception as error:
             raise MessageError(f"{where}: no {name} ({_short(error)})") from error
 
-    return FieldKind(name, (cls,), (code,), check_value, unpack, pack)
+    return FieldKind(name, (cls,), (code,), check_value, unpack, pack, form=name.lower())
 
 
 def datetime_kind(where: str) -> FieldKind:

@@ -1,10 +1,12 @@
 """Annotated classes as positional lists: checks, packing and unpacking, compiled once per class.
 
-Decides: which annotations the wire can carry, how classes grow (fields are only ever appended; a
-missing trailing field takes its default, an unknown one is ignored), and how an object is built
-from its fields. Does not decide what one field looks like (`node.fields`, `node.scalars`), nor how
-lists become bytes (`node.codec`, `node.wire`). Serves user messages (`@message`), control messages
-(plain frozen dataclasses) and named tuples alike.
+Decides which annotations can be serialized and how an object is built from its fields. Does not
+decide what one field looks like (`node.fields`, `node.scalars`), nor how lists become bytes
+(`node.codec`, `node.wire`). Serves user messages (`@message`), control messages (plain frozen
+dataclasses) and named tuples alike.
+
+`unpack` reads by position: a missing trailing field takes its default and an extra one is ignored.
+Control messages evolve that way. User messages are matched by field name, in `node.shapes`.
 
 What a field may be: str, int (64 bits), float (takes an int), bool, bytes, None, `list[T]`,
 `dict[K, V]`, `tuple[T, ...]`, `tuple[A, B]`, `set[T]`, `frozenset[T]`, an `Enum`, a `Literal`,
@@ -95,7 +97,8 @@ class Schema(Generic[T]):
     with large `bytes` as `Large` (map keys excepted), and is `pack` itself where no field can hold
     any; `check_and_pack(obj)` is `check` and that in one. `unpack(list)` builds an object out of
     what a peer sent (as msgpack read it; the object may keep lists and maps of it) and raises
-    nothing but `MessageError`.
+    nothing but `MessageError`. `build(values)` calls the constructor with one value per entry of
+    `fields`.
     """
 
     cls: type[T]
@@ -104,9 +107,11 @@ class Schema(Generic[T]):
     pack_with_large: _Pack[T]
     check_and_pack: _Pack[T]
     unpack: _Unpack[T]
+    fields: tuple[tuple[_Field, FieldKind], ...]
+    build: Callable[[list[Any]], T]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class ValueSchema:
     """The same for a single value of an annotated type.
 
@@ -121,6 +126,8 @@ class ValueSchema:
     unpack: Callable[[Any], Any]
     is_flat: bool
     takes_any: bool
+    kind: FieldKind
+    where: str
     as_is: type | None = None
 
 
@@ -182,6 +189,8 @@ def value_schema(
         lambda value: kind.unpack(value, 0),
         is_flat=kind.inline is not None and kind.pack is None,
         takes_any=kind.name == ANY_NAME,
+        kind=kind,
+        where=where,
         as_is=kind.types[0] if kind.types in _SAME_ON_THE_WIRE else None,
     )
 
@@ -454,6 +463,8 @@ def _generate(cls: type[T], fields: list[tuple[_Field, FieldKind]]) -> Schema[T]
         space["pack_large"],
         space["check_and_pack"],
         space["unpack"],
+        tuple(fields),
+        space["build"],
     )
 
 

@@ -21,7 +21,7 @@ from node.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 
 CONTROL_PAYLOAD_BYTES_MAX = 255 * 1024
 CONTROL_PENDING_BYTES_MAX = 4 * 1024 * 1024
-DATA_MESSAGE_BYTES_MAX = 8 * 1024 * 1024
+DATA_MESSAGE_BYTES_MAX = 500_000_000  # the largest `frame_bytes_max`; senders enforce the setting
 DATA_PENDING_BYTES_MAX = 64 * 1024 * 1024
 LINKS_MAX = 4096
 FLYING_BYTES_MAX = 4 * 1024 * 1024  # what sockets and kernels hold of one link

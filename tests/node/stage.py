@@ -14,6 +14,7 @@ from node.messages import Ask, message
 from node.names import Names
 from node.ref import ActorRef
 from node.runtime import Runtime
+from node.shape_tables import SentShapes
 from node.streams import Piece
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
@@ -73,7 +74,7 @@ class Wire:
 
     def __init__(self, transmit: Callable[[bytes, object], None], version: int = 2) -> None:
         self.version = version
-        self.names = Names() if version >= 2 else None
+        self.names = Names(SentShapes() if version >= 3 else None) if version >= 2 else None
         self.is_streaming = self.is_full = self.is_busy = self.is_ended = False
         self.takes_answers = True
         self.takes_short = version >= 2

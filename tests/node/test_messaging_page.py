@@ -5,10 +5,12 @@ import re
 import subprocess
 import sys
 import types
+from dataclasses import make_dataclass
 
 import pytest
 
 import node
+from node.shapes import Shape, describe
 from node.testkit import World
 from tests.style.sources import ROOT
 
@@ -40,6 +42,18 @@ def test_address_resolves_to_a_remote_ref(page):
         ref = world[0].call(page["remote_shop"], world.system())
         assert (ref.node[:2], ref.path) == (("127.0.0.1", 25521), "/user/shop")
         assert not ref.is_local
+
+
+def test_renamed_field_is_read_from_the_former_class(page):
+    former = make_dataclass("Pay", [("account", str), ("cents", int), ("fee", int)])
+    assert Shape(describe(former)).read(["a", 500, 30], page["Pay"]) == page["Pay"]("a", 500)
+
+
+async def test_thread_hands_its_calls_to_the_loop(page):
+    async with node.ActorSystem() as system:
+        shop = system.spawn(page["Shop"], 10)
+        loop = asyncio.get_running_loop()
+        assert await asyncio.to_thread(page["order_from_thread"], loop, shop) == 7
 
 
 def test_named_errors_are_public():

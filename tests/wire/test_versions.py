@@ -65,7 +65,15 @@ async def node(versions: tuple[int, int], seed: str | None = None) -> AsyncItera
 
 @pytest.mark.parametrize(
     ("one", "other", "spoken"),
-    [(NOW, NOW, 2), (OLD, NOW, 1), (NOW, OLD, 1), (NEXT, NOW, 2), (NOW, NEXT, 2)],
+    [
+        (NOW, NOW, 3),
+        (OLD, NOW, 1),
+        (NOW, OLD, 1),
+        ((1, 2), NOW, 2),
+        (NOW, (1, 2), 2),
+        (NEXT, NOW, 3),
+        (NOW, NEXT, 3),
+    ],
 )
 async def test_neighbouring_versions_understand_each_other(
     one: tuple[int, int], other: tuple[int, int], spoken: int
