@@ -232,6 +232,7 @@ class SimLoop(asyncio.AbstractEventLoop):
             now = timers[0][0]
         self._now = now
         self._stepping = True
+        previous = events._get_running_loop()  # a reader that frees a full link steps its sender
         events._set_running_loop(self)
         sys.set_asyncgen_hooks(finalizer=self._generator_finalizer)
         left = CALLBACKS_MAX
@@ -256,7 +257,7 @@ class SimLoop(asyncio.AbstractEventLoop):
                     if not handle._cancelled:
                         handle._run()
         finally:
-            events._set_running_loop(None)
+            events._set_running_loop(previous)
             self._stepping = False
             callbacks = CALLBACKS_MAX - left
             self.callbacks += callbacks
