@@ -97,8 +97,7 @@ class Schema(Generic[T]):
     with large `bytes` as `Large` (map keys excepted), and is `pack` itself where no field can hold
     any; `check_and_pack(obj)` is `check` and that in one. `unpack(list)` builds an object out of
     what a peer sent (as msgpack read it; the object may keep lists and maps of it) and raises
-    nothing but `MessageError`. `build(values)` calls the constructor with one value per entry of
-    `fields`.
+    nothing but `MessageError`. `fields` describes each field, in order.
     """
 
     cls: type[T]
@@ -107,8 +106,14 @@ class Schema(Generic[T]):
     pack_with_large: _Pack[T]
     check_and_pack: _Pack[T]
     unpack: _Unpack[T]
-    fields: tuple[tuple[_Field, FieldKind], ...]
-    build: Callable[[list[Any]], T]
+    fields: tuple[tuple[_Field, FieldKind], ...] = ()
+
+    def builder(self) -> Callable[[list[Any]], T]:
+        """Return a function that calls the constructor with one value per field."""
+        return _build(self.cls, [field for field, _ in self.fields])
+
+
+_ANY_KIND = kinds.any_kind("value")
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -126,9 +131,9 @@ class ValueSchema:
     unpack: Callable[[Any], Any]
     is_flat: bool
     takes_any: bool
-    kind: FieldKind
-    where: str
     as_is: type | None = None
+    kind: FieldKind = _ANY_KIND
+    where: str = "value"
 
 
 # Large bytes excepted: they are packed as `Large`.
@@ -464,7 +469,6 @@ def _generate(cls: type[T], fields: list[tuple[_Field, FieldKind]]) -> Schema[T]
         space["check_and_pack"],
         space["unpack"],
         tuple(fields),
-        space["build"],
     )
 
 

@@ -28,7 +28,7 @@ docs/messaging.md states the evolution rules that `Shape.read` implements.
 from __future__ import annotations
 
 import enum
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeVar
 
@@ -167,6 +167,9 @@ class _Type:
     choices: dict[Any, Any] | None = None  # by msgpack type, tag or packed value
 
 
+_Plan = tuple[list[int | None], Callable[[list[Any]], Any]]  # field positions, constructor
+
+
 @dataclass(slots=True, eq=False)
 class _Definition(_Type):
     """A class or enum of the writer. `plans` caches, per local class, where each field is."""
@@ -175,7 +178,7 @@ class _Definition(_Type):
     tag: str | None = None
     field_names: tuple[str, ...] = ()
     former: dict[str, str | None] = field(default_factory=dict)
-    plans: dict[type, list[int | None]] = field(default_factory=dict)
+    plans: dict[type, _Plan] = field(default_factory=dict)
 
 
 _ANY = _Type("any", ())
@@ -435,9 +438,10 @@ def _read_class(values: list[Any], written: Any, cls: type, depth: int) -> Any:
     schema: Any = schema_of(cls)
     plan = written.plans.get(cls)
     if plan is None:
-        plan = written.plans[cls] = _match_fields(written, cls)
+        plan = written.plans[cls] = _match_fields(written, cls), schema.builder()
+    positions, build = plan
     made = []
-    for index, (local, kind) in zip(plan, schema.fields, strict=True):
+    for index, (local, kind) in zip(positions, schema.fields, strict=True):
         where = f"{cls.__name__}.{local.name}"
         if index is not None:
             made.append(_read(values[index], written.parts[index], kind, where, depth))
@@ -446,7 +450,7 @@ def _read_class(values: list[Any], written: Any, cls: type, depth: int) -> Any:
             made.append(local.default())
         except Exception as error:
             raise MessageError(f"{where}: its default factory failed ({error})") from error
-    return schema.build(made)
+    return build(made)
 
 
 def _match_fields(written: _Definition, cls: type) -> list[int | None]:

@@ -115,6 +115,7 @@ def test_new_message_type_overtakes_a_large_message_with_its_shape(cluster):
 
     cluster["a"].call(send)
     cluster.run_for(s=2)
+    assert cluster.dead_letters == []
     assert [(msg.fee, msg.cents) for msg in cluster.seen["b"] + seen] == [(1, 2), (3, 4), (5, 6)]
 
 

@@ -12,7 +12,6 @@ from node import (
     ActorRef,
     ActorSystem,
     Ask,
-    JoinRefusedError,
     MessageError,
     Settings,
     message,
@@ -216,12 +215,9 @@ async def test_definitions_fit_the_smallest_frame_on_real_sockets():
             assert "data-links-lost" not in near.counters()
 
 
-def test_member_with_a_smaller_frame_limit_cannot_join():
-    async def join():
-        async with ActorSystem(port=0, found=True) as first:
-            seeds = [first.cluster.self_id.address]
-            async with ActorSystem(port=0, seeds=seeds, frame_bytes_max=65536) as second:
-                await second.cluster.up(2)
-
-    with pytest.raises(JoinRefusedError, match="frame_bytes_max=65536"):
-        asyncio.run(join())
+async def test_member_with_a_smaller_frame_limit_cannot_join():
+    async with ActorSystem(port=0, found=True) as first:
+        seeds = [first.cluster.self_id.address]
+        async with ActorSystem(port=0, seeds=seeds, frame_bytes_max=65536) as second:
+            ended = await asyncio.wait_for(second.terminated, 30)
+    assert "frame_bytes_max=65536" in ended.reason
