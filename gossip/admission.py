@@ -317,10 +317,15 @@ class Admission:
         ground = self._ground
         self._island_at = now + ground.settings.island_probe_s
         self._rearm()
-        within = {(node.host, node.port) for node in (ground.self_id, *ground.reachable_peers())}
         lost = [node for node in ground.peers() if node in ground.unreachable]
         asked = ground.sample(lost, 1)  # all members do so
-        for address in dict.fromkeys([*addresses, *((node.host, node.port) for node in asked)]):
+        self.ask_outside([*addresses, *((node.host, node.port) for node in asked)])
+
+    def ask_outside(self, addresses: list[Address]) -> None:
+        """Ask each of these addresses which cluster it is in, unless a reachable member has it."""
+        ground = self._ground
+        within = {(node.host, node.port) for node in (ground.self_id, *ground.reachable_peers())}
+        for address in dict.fromkeys(addresses):
             if address not in within:
                 self.ask_who(NodeId(*address, 0))
 

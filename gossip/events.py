@@ -9,6 +9,7 @@ from __future__ import annotations
 import enum
 from dataclasses import dataclass
 
+from gossip.lineage import NO_LINEAGE, Lineage
 from gossip.membership import Cause, Member, NodeId, Status
 from gossip.messages import Head
 
@@ -31,11 +32,13 @@ class DialOutcome(enum.Enum):
 class Started:
     """The sockets are bound; look for the cluster.
 
-    `seeds` are resolved addresses, `remembered` the last counted members; `found` is the
-    operator's word that a new cluster shall be founded without asking. `wall_s`, seconds since
-    1970, only orders cluster ids: of two clusters of one size the one founded later stops.
-    `unresolved` are seed names that have no address yet (`SeedsResolved` follows): who is behind
-    them has not been asked, so nothing is founded without them.
+    Attributes:
+        seeds: The resolved addresses of the seeds.
+        remembered: The members of the previous cluster, described by `lineage`.
+        found: Bootstrap without asking, at the operator's request.
+        wall_s: Seconds since 1970. It only orders cluster ids.
+        unresolved: Seed names that have no address yet. They block a bootstrap.
+        has_names: Some seeds are DNS names, so `SeedsResolved` follows periodically.
     """
 
     seeds: tuple[Address, ...]
@@ -43,14 +46,21 @@ class Started:
     found: bool = False
     wall_s: int = 0
     unresolved: tuple[str, ...] = ()
+    lineage: Lineage = NO_LINEAGE
+    has_names: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class SeedsResolved:
-    """Seed names were looked up again: `seeds` are new addresses, `unresolved` have none yet."""
+    """The seed names were looked up again. `seeds` replaces all earlier seed addresses."""
 
     seeds: tuple[Address, ...]
     unresolved: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class BootstrapRequested:
+    """An operator asked this process to bootstrap without waiting for other processes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,9 +182,10 @@ class KeepLinks:
 
 @dataclass(frozen=True, slots=True)
 class Remember:
-    """Keep these addresses as the last counted members."""
+    """Store the addresses of the current members for the next start."""
 
     addresses: tuple[str, ...]
+    lineage: Lineage = NO_LINEAGE
 
 
 @dataclass(frozen=True, slots=True)
@@ -293,3 +304,11 @@ class LookingFor:
     """We found no cluster yet; in words, whom we wait for."""
 
     explain: str
+
+
+@dataclass(frozen=True, slots=True)
+class BootstrapBlocked:
+    """This process has had no cluster for `for_s` seconds. It is published periodically."""
+
+    explain: str
+    for_s: float

@@ -27,6 +27,7 @@ from gossip.convergence import Convergence
 from gossip.dissemination import Rumour, RumourQueue
 from gossip.effects import Paused, Send
 from gossip.events import (
+    BootstrapRequested,
     CloseLinks,
     ConvergenceBlocked,
     Dialled,
@@ -40,7 +41,6 @@ from gossip.events import (
     PeerFrame,
     ProcessEnded,
     ReachabilityChanged,
-    Remember,
     SeedsResolved,
     Started,
     TypesHosted,
@@ -83,17 +83,18 @@ from gossip.messages import (
     SyncReply,
     ViewSeen,
     ViewSeenAck,
+    Welcome,
     WhoAreYou,
     YouAreGone,
 )
 from gossip.probing import Prober
 from gossip.reachability import Record
+from gossip.remembering import MemberList
 from gossip.seeking import Seeker
 from gossip.settings import GossipSettings
 
 CLOSE_DELAY_S = 1.0
 BLOCKED_REPEAT_S = 60.0
-REMEMBER_LEFT_S = 600.0
 SETTLE_STEPS_MAX = 64
 TICK_PASSES_MAX = 4
 LEADS = (Status.UP, Status.LEAVING)
@@ -152,9 +153,7 @@ class GossipMachine:
         self._view: MembershipView | None = None
         self._view_key: object = None
         self._view_version = 0
-        self._remembered: tuple[str, ...] = ()
-        self._remembered_roster = -1
-        self._left_at: dict[str, float] = {}  # addresses that left in order, and are remembered yet
+        self._member_list = MemberList(ground)
         self._ended = False
         self._doomed: frozenset[NodeId] = frozenset()  # as a strategy's side has promised
         self._agreed_digest = 0  # of the members that all held when the leader last said so
@@ -167,6 +166,7 @@ class GossipMachine:
             Paused: self._paused,
             Started: self._started,
             SeedsResolved: self._seeds_resolved,
+            BootstrapRequested: lambda event, now: self._seeker.force(now),
             LeaveRequested: self._leave_requested,
             MembersDowned: self._members_downed,
             MembersDoomed: self._members_doomed,
@@ -343,6 +343,10 @@ class GossipMachine:
         silent = ", ".join(node.address for node in blocked_by)
         return f"convergence waits for the report of {silent}"
 
+    def bootstrap_refusal(self, now: float) -> str | None:
+        """Return why `BootstrapRequested` would be ignored now, or None if it would not be."""
+        return "this member is shutting down" if self._ended else self._seeker.force_refusal(now)
+
     def accepts(self, sender: NodeId, head: Head) -> bool:
         """True when messages of this frame that are not membership's may be handed on: those of
         members.
@@ -358,18 +362,13 @@ class GossipMachine:
     # events
 
     def _started(self, event: Started, now: float) -> None:
+        self._member_list.start(event.lineage)
         self._seeker.start(event, now)
-        if self._ground.cluster_id:
-            self._became_member(now)
 
     def _seeds_resolved(self, event: SeedsResolved, now: float) -> None:
-        was_looking = self._seeker.looking
-        self._seeker.resolved(event, now)
-        if was_looking and self._ground.cluster_id:
-            self._became_member(now)
-
-    def _became_member(self, now: float) -> None:
-        self._admission.start_island_probe(now)
+        added = self._seeker.resolved(event, now)
+        if self._ground.cluster_id:
+            self._admission.ask_outside(added)
 
     def _peer_frame(self, event: PeerFrame, now: float) -> None:
         sender, head, ground = event.sender, event.head, self._ground
@@ -382,6 +381,7 @@ class GossipMachine:
             elif self._is_fellow(sender, head, now):
                 self._authority.confirm(sender, sender)
                 self._hearsay.heard(sender)
+                self._member_list.heard(sender)
                 self._prober.frame_came(now)
                 self._messages[type(message)](sender, message, now)
             elif self._is_stranger(sender, head):
@@ -400,15 +400,12 @@ class GossipMachine:
                 handler(sender, message, now)
             return
         self._seeker.peer_message(sender, message, now)
-        if not self._seeker.looking:
-            view = getattr(message, "view", None)
-            if view is not None:
-                self._welcomed(sender, view, now)
-                told = next(m for m in view.members if m.id == self._ground.self_id)
-                if told.record_version != self._ground.me.record_version:
-                    # What we changed of our record since we asked is news to them.
-                    self._ground.originate(self._ground.me)
-            self._became_member(now)
+        if isinstance(message, Welcome) and 0 != message.cluster_id == self._ground.cluster_id:
+            self._welcomed(sender, message.view, now)
+            told = next(m for m in message.view.members if m.id == self._ground.self_id)
+            if told.record_version != self._ground.me.record_version:
+                # What we changed of our record since we asked is news to them.
+                self._ground.originate(self._ground.me)
 
     def _is_fellow(self, sender: NodeId, head: Head, now: float) -> bool:
         """Frames of another cluster, or of a process we hold as gone, are not merged."""
@@ -472,8 +469,6 @@ class GossipMachine:
             return
         elif event.attempt == 0:
             self._seeker.dialled(event, now)
-            if self._ground.cluster_id:
-                self._became_member(now)
         elif self._evidence.dialled(event, now):
             self._process_ended(ProcessEnded(event.peer), now)
 
@@ -570,13 +565,7 @@ class GossipMachine:
 
     def _told_who(self, sender: NodeId, message: IAm, now: float) -> None:
         if self._admission.told_who(sender, message, now):
-            self._remember_rival(sender)
-
-    def _remember_rival(self, member: NodeId) -> None:
-        """Our cluster stops for a larger one: after a restart, ask there."""
-        others = [address for address in self._remembered if address != member.address]
-        kept = others[: self._ground.settings.remembered_max - 1]
-        self._ground.out.append(Remember(tuple(sorted({*kept, member.address}))))
+            self._member_list.add_rival(sender)
 
     def _dissolved(self, sender: NodeId, message: Dissolve, now: float) -> None:
         """A fellow says that the cluster stops: on the word of two, of the leader, or of the other
@@ -589,7 +578,7 @@ class GossipMachine:
         if len(self._dissolvers) < VOICES and not self._has_authority(sender, now):
             self._admission.ask_who(message.other_member)
             return
-        self._remember_rival(message.other_member)
+        self._member_list.add_rival(message.other_member)
         self._ground.out.append(Exit(GONE_EXIT, message.reason))
 
     def _told_we_are_gone(self, sender: NodeId, message: YouAreGone, now: float) -> None:
@@ -968,8 +957,6 @@ class GossipMachine:
             ground.out.append(UnwatchProcess(node))
         if tombstone.cause is not Cause.LEFT:
             self._admission.removed(node, now)
-        if tombstone.cause is Cause.LEFT and len(self._left_at) < ground.settings.remembered_max:
-            self._left_at[node.address] = now
         ground.publish(MemberRemoved(node, tombstone.cause))
 
     def _close_links(self, node: NodeId, now: float) -> None:
@@ -1104,6 +1091,8 @@ class GossipMachine:
         if not ground.cluster_id:
             ground.urgent.clear()
             return
+        if not self._settled:  # the process has just joined or bootstrapped
+            self._admission.start_island_probe(now)
         state = self._state()
         if state != self._settled or now >= self._settle_by:
             for _ in range(SETTLE_STEPS_MAX):
@@ -1115,7 +1104,7 @@ class GossipMachine:
             self._note_agreed()
             self._publish_view()
             self._note_blocked(now)
-            self._remember(now)
+            self._member_list.update()
             self._settled = self._state()
             self._settle_by = self._next_settling()
         waits = self._vote_by < math.inf and self._leave_by == math.inf
@@ -1130,8 +1119,6 @@ class GossipMachine:
     def _next_settling(self) -> float:
         """When there is something to settle although nothing has changed."""
         due = math.inf
-        if self._ground.me.status < Status.LEAVING:
-            due = min(self._left_at.values(), default=math.inf) + REMEMBER_LEFT_S
         if self._may_lead():
             due = min(due, self._patience.deadline)
             if self._convergence.is_complete:
@@ -1311,28 +1298,6 @@ class GossipMachine:
             self._blocked_at = math.inf
         elif self._blocked_at == math.inf:
             self._blocked_at = now + self._ground.settings.weakly_up_after_s
-
-    def _remember(self, now: float) -> None:
-        """Keep the addresses of the counted members; of those that left in order for a while.
-
-        When a whole cluster is stopped in order, its last member must not forget the others: it
-        would found a second cluster beside theirs when all come back.
-        """
-        ground = self._ground
-        is_due = now >= min(self._left_at.values(), default=math.inf) + REMEMBER_LEFT_S
-        if ground.me.status >= Status.LEAVING or (
-            self._remembered_roster == ground.table.roster and not is_due
-        ):
-            return
-        self._remembered_roster = ground.table.roster
-        counted = {node.address for node, m in ground.table.members.items() if m.counts}
-        for address, at in list(self._left_at.items()):
-            if address in counted or now >= at + REMEMBER_LEFT_S:
-                del self._left_at[address]
-        addresses = tuple(sorted(counted | self._left_at.keys()))[: ground.settings.remembered_max]
-        if addresses != self._remembered:
-            self._remembered = addresses
-            ground.out.append(Remember(addresses))
 
     def _count(self, reason: str) -> None:
         self._ground.counters[reason] += 1

@@ -8,6 +8,7 @@ from __future__ import annotations
 import enum
 from dataclasses import dataclass
 
+from gossip.lineage import NO_LINEAGE, Lineage
 from gossip.membership import NOBODY, Member, NodeId, Tombstone
 from gossip.reachability import Record
 
@@ -130,21 +131,29 @@ class JoinRequest:
     """From a looking process to a seed or a remembered member.
 
     `agreement` are (key, value) pairs that all members must share; `remembered` the addresses it
-    remembers as its last cluster.
+    remembers as its last cluster, described by `lineage`. `is_seed` is True if the sender is one
+    of its own seeds, and so may bootstrap.
     """
 
     member: Member
     cluster_name: str
     agreement: tuple[tuple[str, str], ...]
     remembered: tuple[str, ...]
+    lineage: Lineage = NO_LINEAGE
+    is_seed: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class LookingToo:
-    """Answer of a looking process to another: I am in no cluster either."""
+    """Reply to a `JoinRequest` from a process that has no cluster either.
+
+    `candidates` are the addresses of processes that asked it recently and may bootstrap.
+    """
 
     cluster_name: str
     remembered: tuple[str, ...]
+    lineage: Lineage = NO_LINEAGE
+    candidates: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,6 +25,7 @@ PRESETS: dict[str, dict[str, float]] = {
         "hurry_s": 0.1,
         "dial_timeout_s": 1.0,
         "answer_valid_s": 10.0,
+        "seed_stable_s": 6.0,
         "authority_after_s": 6.0,
         "sync_interval_s": 3.0,
         "heartbeat_interval_s": 3.0,
@@ -63,6 +64,7 @@ class GossipSettings:
     join_retry_max_s: float = 2.0
     answer_valid_s: float = 5.0  # an answer "I am looking too" is evidence for so long
     heard_cluster_hold_s: float = 10.0  # who heard of a cluster does not found for so long
+    seed_stable_s: float = 3.0  # seed names must resolve unchanged this long before a bootstrap
     island_probe_s: float = 2.0  # seeds outside our view are asked who they are
     weakly_up_after_s: float = 7.0
     redial_interval_s: float = 1.0

@@ -72,6 +72,7 @@ HELP: dict[str, tuple[str, str]] = {
     "seeds": ("HOST:PORT", "a member to ask for the cluster; repeat for more, name your own too"),
     "state_dir": ("DIR", "remember the members here over restarts"),
     "found": ("", "begin a new cluster whoever else may be out there: the operator's word"),
+    "seed_stable_s": ("S", "seed names must resolve unchanged this long to bootstrap (3; wan 6)"),
     "keys": ("DIR", "talk only to nodes whose keys are trusted in DIR (`keygen` makes it)"),
     "insecure": ("", "allow binding outside loopback without keys: anybody there can join"),
     "app": ("MODULE:FUNCTION", "setup(system), plain or async, called before the join"),

@@ -272,6 +272,13 @@ def _leave(arguments: argparse.Namespace, member: Connection) -> int:
     return 0
 
 
+def _bootstrap(arguments: argparse.Namespace, member: Connection) -> int:
+    answer = member.ask("POST", "/cluster/bootstrap", _authorization(arguments))
+    cluster_id = answer.get("cluster_id") if isinstance(answer, dict) else None
+    print(f"bootstrapped cluster {cluster_id}; the waiting members will join it")
+    return 0
+
+
 def _down(arguments: argparse.Namespace, member: Connection) -> int:
     address = arguments.address
     parse_address("ADDRESS", address)
@@ -466,12 +473,13 @@ def _marks(cluster: dict[str, Any], row: dict[str, Any]) -> list[str]:
 
 
 DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
-ORDERS = ("leave", DOWN, MOVE, REBALANCE)  # they may need a token
+ORDERS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE)  # they may need a token
 
 COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]] = {
     "status": (_status, "show members and singletons as one member sees them"),
     "members": (_members, "list the members, one line each"),
     "leave": (_leave, "ask a member to hand over, leave and end"),
+    "bootstrap": (_bootstrap, "make a waiting member bootstrap a cluster; only if none is running"),
     DOWN: (_down, "let a member down another one for good, dead or alive"),
     MOVE: (_move, "move a singleton to another member, in order"),
     "shards": (_shards, "show which shards live where, as one member sees them"),

@@ -17,12 +17,13 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from downing.events import DownRequested
 from downing.strategies import LeaseMajority
+from gossip.events import BootstrapRequested
 from gossip.membership import MembershipView, NodeId, Status
 from node.actor import Actor
 from node.cell import HandOver
 from node.core import COORDINATOR_PREFIX, NodeCore, ProxyRequested
 from node.environment import LinkRecord
-from node.errors import SettingsError
+from node.errors import BootstrapRefusedError, SettingsError
 from node.events import ActorFailed
 from node.logs import wall_time
 from node.proxy import PREFIX, SingletonProxies
@@ -522,6 +523,21 @@ class Cluster:
         view = self.view
         assert view is not None
         return view
+
+    def bootstrap(self) -> None:
+        """Bootstrap a new cluster now, without waiting for seeds or remembered members.
+
+        Call it on one member only, and only if you are sure that no cluster of this name is
+        running: otherwise both clusters run their singletons until they meet. The waiting members
+        then join this one.
+
+        Raises:
+            BootstrapRefusedError: This member has a cluster, or a running one has just replied.
+        """
+        refusal = self._core.gossip.bootstrap_refusal(self._clock())
+        if refusal is not None:
+            raise BootstrapRefusedError(f"cannot bootstrap: {refusal}")
+        self._host.feed(BootstrapRequested())
 
     async def down(self, address: str, *, timeout_s: float = 30.0) -> None:
         """Order the member at `host:port` down, and wait until it is.

@@ -29,6 +29,7 @@ from downing.machine import RELAYABLE as DOWNING_RELAYABLE
 from downing.machine import DowningMachine
 from gossip.effects import Paused, PeerMessage, Publish, Send
 from gossip.events import (
+    BootstrapRequested,
     Dialled,
     Exit,
     LeaveRequested,
@@ -107,6 +108,7 @@ REGION, COORDINATOR, EVERY_REGION = "region", "coordinator", "every region and c
 READERS: dict[type, tuple[str, ...]] = {
     Started: (GOSSIP,),
     SeedsResolved: (GOSSIP,),
+    BootstrapRequested: (GOSSIP,),
     PeerFrame: (GOSSIP,),
     LinkLost: (GOSSIP,),
     Dialled: (GOSSIP,),

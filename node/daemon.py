@@ -208,7 +208,7 @@ class Daemon:
             UnwatchProcess: lambda effect: environment.processes.unwatch(effect.peer),
             CloseLinks: lambda effect: transport.close_links(effect.peer),
             KeepLinks: lambda effect: transport.keep_links(effect.peers),
-            Remember: lambda effect: environment.state.save(effect.addresses),
+            Remember: lambda effect: environment.state.save(effect.addresses, effect.lineage),
             TakeIdentity: self._take_identity,
             DeadlineStuck: self._deadline_stuck,
             Exit: lambda effect: self._exited(effect),

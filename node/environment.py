@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Protocol
 
 from gossip.events import DialOutcome as DialOutcome
+from gossip.lineage import Lineage, Memory
 from gossip.membership import NodeId
 from node.names import Names
 from node.shape_tables import ReceivedShapes
@@ -244,13 +245,20 @@ class ProcessWatch(Protocol):
 
 
 class StateStore(Protocol):
-    """Remembers, over restarts, the addresses of the last counted members (`--state-dir`)."""
+    """Keeps the cluster's member list across restarts (`--state-dir`)."""
 
     def load(self) -> tuple[str, ...]:
-        """`host:port` of each remembered member, `()` when there is nothing (or it is damaged)."""
+        """Return the `host:port` of each remembered member."""
 
-    def save(self, addresses: tuple[str, ...]) -> None:
-        """Replace what is remembered. Never raises: a failure is logged."""
+    def recall(self) -> Memory:
+        """Return the remembered members with their lineage. It never raises: unreadable state is
+        marked as incomplete."""
+
+    def save(self, addresses: tuple[str, ...], lineage: Lineage = ...) -> None:
+        """Replace the stored list. It never raises: a failure is logged."""
+
+    def close(self) -> None:
+        """Release the state, so that another process may take it over."""
 
 
 def open_store(url: str) -> LeaseStore:

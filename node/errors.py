@@ -79,6 +79,10 @@ class WrongThreadError(TenureError, RuntimeError):
     """A ref was used on another thread than that of its system's event loop."""
 
 
+class BootstrapRefusedError(TenureError):
+    """`cluster.bootstrap()` was called on a member that has a cluster or is about to join one."""
+
+
 class NoSeedError(TenureError):
     """No seed's name resolves to an address."""
 

@@ -20,7 +20,7 @@ import socket
 from collections.abc import Awaitable, Callable, Collection, Coroutine, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from node.errors import AddressInUseError, SettingsError
+from node.errors import AddressInUseError, BootstrapRefusedError, SettingsError
 
 if TYPE_CHECKING:
     from aiohttp import web
@@ -205,6 +205,18 @@ class Routes:
         self._background(self._system.leave())
         return _json(202, {"leaving": True})
 
+    def _bootstrap(self, request: Request) -> Answer:
+        refusal = self._refusal(request)
+        if refusal is not None:
+            return refusal
+        cluster = self._system.cluster
+        try:
+            cluster.bootstrap()
+        except BootstrapRefusedError as error:
+            return _error(409, str(error), "check /cluster")
+        logger.warning("bootstrapped on request over http", extra={"by": request.remote})
+        return _json(200, {"cluster_id": cluster.state()["cluster_id"]})
+
     async def _down(self, request: Request) -> Answer:
         """Waits until the member is down: what can go wrong on the way is the caller's to know."""
         refusal = self._refusal(request)
@@ -318,6 +330,7 @@ ROUTES: dict[str, tuple[str, Callable[[Routes, Request], Answer | Awaitable[Answ
     "/shards": ("GET", Routes._shards),
     "/leases": ("GET", Routes._leases),
     "/cluster/leave": ("POST", Routes._leave),
+    "/cluster/bootstrap": ("POST", Routes._bootstrap),
     "/cluster/down": ("POST", Routes._down),
     "/singletons/move": ("POST", Routes._move),
     "/shards/rebalance": ("POST", Routes._rebalance),

@@ -12,9 +12,10 @@ import asyncio
 import logging
 import math
 import os
+import shlex
 import socket
 from collections import Counter
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self
@@ -28,7 +29,7 @@ from downing.events import (
 from downing.machine import DowningMachine
 from downing.strategies import LeaseMajority
 from gossip.events import (
-    Address,
+    BootstrapBlocked,
     ClaimRefused,
     ClusterFounded,
     ClusterJoined,
@@ -42,7 +43,6 @@ from gossip.events import (
     MemberChanged,
     MemberRemoved,
     ReachabilityChanged,
-    SeedsResolved,
     Started,
     SurvivorMet,
 )
@@ -55,7 +55,7 @@ from node.codec import HEADS_BYTES_MAX
 from node.core import AllReleased, NodeCore
 from node.daemon import Daemon
 from node.environment import DataLink, Environment, Lane, Transport
-from node.errors import NoSeedError, SettingsError
+from node.errors import SettingsError
 from node.events import EventStream
 from node.history import History
 from node.leases import Leases
@@ -64,7 +64,8 @@ from node.proxy import SingletonProxies
 from node.ref import ActorRef
 from node.regions import Regions
 from node.runtime import Runtime
-from node.settings import Settings, settings_from, split_seed
+from node.seeds import SeedResolver, own_address
+from node.settings import Settings, settings_from
 from node.sharding import Sharding
 from node.silence import Silence
 from node.singleton_leases import SingletonLeases
@@ -88,7 +89,6 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 FLUSH_TIMEOUT_S = 1.0
-LOOK_UP_AGAIN_S, LOOK_UP_AGAIN_MAX_S = 1.0, 30.0
 NOT_STOPPED_EXIT = 70
 HOSTED_PART = 0.75  # of the whole ordered shutdown, for what is unique; other actors have the rest
 SENDING_PART = 0.9  # of the same, for what is still held; then the leave is announced
@@ -200,23 +200,35 @@ class ActorSystem:
                 await self._open_node(loop, environment, environment.transport)
             await _call(before_join)
             if self._daemon is not None:
-                seeds, unresolved = await self._resolve_seeds(loop)
-                remembered = environment.state.load()
-                if self.settings.found and remembered:
-                    logger.warning(
-                        "founds a cluster although members are remembered: if theirs lives, the "
-                        "smaller one will stop. --found is for one start only",
-                        extra={"remembered": " ".join(remembered[:8])},
-                    )
-                wall_s = int(environment.wall_clock())
-                self._daemon.feed(
-                    Started(seeds, remembered, self.settings.found, wall_s, unresolved)
-                )
-                if unresolved:
-                    self._resolving = loop.create_task(self._resolve_again(loop, unresolved))
+                await self._look_for_cluster(self._daemon, environment)
         except BaseException:
             await self._close()
             raise
+
+    async def _look_for_cluster(self, daemon: Daemon, environment: Environment) -> None:
+        resolver = SeedResolver(self.settings.seeds, self.cluster.self_id.host)
+        resolved = await resolver.start()
+        remembered, lineage = environment.state.recall()
+        if self.settings.found and remembered:
+            logger.warning(
+                "bootstrapping although a previous cluster is remembered; if it is still running, "
+                "the smaller cluster will stop. Use --found for one start only",
+                extra={"remembered": " ".join(remembered[:8])},
+            )
+        daemon.feed(
+            Started(
+                resolved.seeds,
+                remembered,
+                found=self.settings.found,
+                wall_s=int(environment.wall_clock()),
+                unresolved=resolved.unresolved,
+                lineage=lineage,
+                has_names=resolver.has_names,
+            )
+        )
+        if resolver.has_names:
+            following = resolver.follow(daemon.feed, lambda: self.cluster.view is not None)
+            self._resolving = asyncio.create_task(following, name="resolve seeds")
 
     async def _real_environment(self, loop: asyncio.AbstractEventLoop) -> Environment:
         from node.zmq_environment import real_environment
@@ -228,7 +240,7 @@ class ActorSystem:
         host = settings.host
         if settings.port is not None:
             # The number is our identity: names that mean one address must not look like two.
-            host = await _number_of(loop, host)
+            host = await own_address(host)
         return real_environment(
             loop=loop,
             host=host,
@@ -360,34 +372,6 @@ class ActorSystem:
             envelope_bytes_max=self.settings.frame_bytes_max - HEADS_BYTES_MAX,
             blocked_after_s=self.settings.blocked_after_s,
         )
-
-    async def _resolve_seeds(
-        self, loop: asyncio.AbstractEventLoop
-    ) -> tuple[tuple[Address, ...], tuple[str, ...]]:
-        """Every address of every seed, and the seeds that have none yet."""
-        found, failed = await _look_up(loop, self.settings.seeds)
-        if failed and not found:
-            why = ", ".join(f"{seed} ({error})" for seed, error in failed.items())
-            raise NoSeedError(f"no seed resolves: {why}. Correct --seed, or the name service")
-        for seed, error in failed.items():
-            logger.warning(
-                "a seed does not resolve yet, it is looked up again",
-                extra={"seed": seed, "error": error},
-            )
-        return found, tuple(failed)
-
-    async def _resolve_again(
-        self, loop: asyncio.AbstractEventLoop, unresolved: tuple[str, ...]
-    ) -> None:
-        """Look names up until all have an address, ever more seldom."""
-        pause_s = LOOK_UP_AGAIN_S
-        while unresolved and self._daemon is not None:
-            await asyncio.sleep(pause_s)
-            pause_s = min(2 * pause_s, LOOK_UP_AGAIN_MAX_S)
-            found, failed = await _look_up(loop, unresolved)
-            if len(failed) < len(unresolved) and self._daemon is not None:
-                unresolved = tuple(failed)
-                self._daemon.feed(SeedsResolved(found, unresolved))
 
     async def __aenter__(self) -> Self:
         await self.open()
@@ -780,6 +764,7 @@ class ActorSystem:
             await self._leases.close()
         if self._environment is not None:
             self._environment.processes.close()
+            self._environment.state.close()
         if self._history is not None:
             self._history.close()
         if self._transport is not None:
@@ -977,6 +962,8 @@ class ActorSystem:
                 self._write("blocked", detail=" ".join(node.address for node in fact.members))
             case LookingFor():
                 self._say("looking", fact.explain)
+            case BootstrapBlocked():
+                self._warn_bootstrap_blocked(fact)
             case ClaimRefused():
                 # A member of a moment ago is a stranger to who has not heard of it yet.
                 usual = fact.reason == "no-standing"
@@ -986,6 +973,23 @@ class ActorSystem:
                     "counted",
                     extra={"reason": fact.reason, "peer": str(fact.sender)},
                 )
+
+    def _warn_bootstrap_blocked(self, fact: BootstrapBlocked) -> None:
+        fix = "restart one member with --found (with --http, `python -m node bootstrap` works too)"
+        if self.settings.http is not None:
+            flags = ["--http", self.settings.http]
+            if self.settings.http_token_file is not None:
+                flags += ["--token-file", self.settings.http_token_file]
+            fix = f"run `python -m node bootstrap {shlex.join(flags)}` for this member only"
+        logger.warning(
+            "bootstrap is blocked",
+            extra={
+                "for_s": round(fact.for_s),
+                "explain": fact.explain,
+                "fix": f"if you are sure that no cluster is running, {fix}",
+            },
+        )
+        self._write("bootstrap_blocked", detail=fact.explain)
 
     def _say(self, event: str, detail: str, *, level: int = logging.INFO) -> None:
         logger.log(level, event.replace("_", " "), extra={"detail": detail})
@@ -1040,45 +1044,3 @@ async def _call(hook: Hook | None) -> None:
         result = hook()
         if result is not None:
             await result
-
-
-async def _resolve(loop: asyncio.AbstractEventLoop, host: str) -> list[str]:
-    """All numeric addresses of a host, IPv4 first, each in its one usual form.
-
-    Raises OSError or UnicodeError when there is none.
-    """
-    for family in (socket.AF_INET, socket.AF_INET6):
-        try:
-            return [socket.inet_ntop(family, socket.inet_pton(family, host))]
-        except OSError:
-            continue
-    answers = await loop.getaddrinfo(host, None, type=socket.SOCK_STREAM)
-    ordered = sorted(answers, key=lambda answer: answer[0] != socket.AF_INET)
-    return list(dict.fromkeys(str(answer[4][0]) for answer in ordered))
-
-
-async def _look_up(
-    loop: asyncio.AbstractEventLoop, seeds: Iterable[str]
-) -> tuple[tuple[Address, ...], dict[str, str]]:
-    """Every address of the seeds, and why others have none."""
-    found: list[Address] = []
-    failed: dict[str, str] = {}
-    for seed in seeds:
-        host, port = split_seed(seed)
-        try:
-            numbers = await _resolve(loop, host)
-        except (OSError, UnicodeError) as error:
-            failed[seed] = str(error)
-            continue
-        found.extend((number, port) for number in numbers)
-    return tuple(dict.fromkeys(found)), failed
-
-
-async def _number_of(loop: asyncio.AbstractEventLoop, host: str) -> str:
-    """The numeric address we bind and are known by. Raises `SettingsError`."""
-    try:
-        return (await _resolve(loop, host.removeprefix("[").removesuffix("]")))[0]
-    except (OSError, UnicodeError) as error:
-        raise SettingsError(
-            f"host={host!r} does not resolve ({error}): name an address of this machine"
-        ) from error

@@ -7,10 +7,7 @@ Decides nothing about the cluster; the counterpart in virtual time is `node.test
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import errno
 import functools
-import json
 import logging
 import os
 import random
@@ -22,16 +19,14 @@ from pathlib import Path
 
 from gossip.membership import NodeId
 from node.environment import Environment, HostFacts, ProcessWatch, StateStore
-from node.errors import SettingsError
 from node.process_poll import PollingWatch
+from node.state_dir import FileStateStore as FileStateStore
+from node.state_dir import MemoryStateStore as MemoryStateStore
+from node.state_dir import check_state_dir as check_state_dir
+from node.state_dir import state_key
 from node.zmq_transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 
 log = logging.getLogger(__name__)
-
-_STATE_FORMAT = 1
-_STATE_BYTES_MAX = 1024 * 1024
-_ADDRESSES_MAX = 10_000
-_ADDRESS_LENGTH_MAX = 300
 
 # macOS has no clock that counts sleep as well as Linux's; its monotonic one is the nearest.
 _CLOCK: int = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
@@ -160,136 +155,6 @@ def _is_readable(descriptor: int) -> bool:
     return bool(poll.poll(0))
 
 
-class MemoryStateStore:
-    """`StateStore` that forgets with the process (no `--state-dir`)."""
-
-    def __init__(self) -> None:
-        self._addresses: tuple[str, ...] = ()
-
-    def load(self) -> tuple[str, ...]:
-        """What was saved last."""
-        return self._addresses
-
-    def save(self, addresses: tuple[str, ...]) -> None:
-        """Replace what is remembered."""
-        self._addresses = addresses
-
-
-def check_state_dir(directory: str | Path) -> None:
-    """Make the directory if there is none, and prove that this user can write in it.
-
-    Raises `SettingsError`: an operator who wants members remembered must not learn from a warning,
-    after the next restart, that none were.
-    """
-    probe = Path(directory) / f".writable.{os.getpid()}.tmp"
-    try:
-        Path(directory).mkdir(parents=True, exist_ok=True)
-        probe.touch()
-        probe.unlink()
-    except (OSError, ValueError) as error:
-        what = getattr(error, "strerror", None) or error
-        raise SettingsError(
-            f"state_dir={str(directory)!r} cannot be written in ({what}): name a directory that "
-            "this user may write to, or leave it out to remember members in memory only"
-        ) from error
-
-
-class FileStateStore:
-    """`StateStore` in one small JSON file, replaced as a whole: a crash leaves the old or the new.
-
-    `key` tells apart the nodes that share a directory (cluster name and port); any text is fine.
-    """
-
-    def __init__(self, directory: str | Path, key: str) -> None:
-        self._path = Path(directory) / f"members-{_file_name(key)}.json"
-        self._key = key
-        self._saved: tuple[str, ...] | None = None
-
-    @property
-    def path(self) -> Path:
-        """Where it is kept."""
-        return self._path
-
-    def load(self) -> tuple[str, ...]:
-        """What was saved last; `()` when nothing was, or (logged once) the file is damaged."""
-        try:
-            with self._path.open("rb") as file:
-                packed = file.read(_STATE_BYTES_MAX + 1)
-            return _read_state(packed, self._key)
-        except FileNotFoundError:
-            return ()
-        except (OSError, ValueError, RecursionError) as error:
-            log.warning(
-                "the remembered members cannot be read, so none are remembered; "
-                "the next save replaces the file",
-                extra={"path": str(self._path), "error": str(error)},
-            )
-            return ()
-
-    def save(self, addresses: tuple[str, ...]) -> None:
-        """Replace what is remembered, down to the disk. Never raises: a failure is logged."""
-        if addresses == self._saved:
-            return
-        state = {"format": _STATE_FORMAT, "key": self._key, "members": list(addresses)}
-        temporary = self._path.with_suffix(f".{os.getpid()}.tmp")
-        try:
-            self._path.parent.mkdir(parents=True, exist_ok=True)
-            with temporary.open("wb") as file:
-                file.write(json.dumps(state).encode())
-                file.flush()
-                os.fsync(file.fileno())
-            temporary.replace(self._path)
-            _sync_directory(self._path.parent)
-            self._saved = addresses
-        except (OSError, UnicodeError) as error:
-            with contextlib.suppress(OSError):
-                temporary.unlink(missing_ok=True)
-            log.warning(
-                "the members could not be remembered; after a restart this node will not know "
-                "whom to ask beside its seeds. Make the state directory writable",
-                extra={"path": str(self._path), "error": str(error)},
-            )
-
-
-def _file_name(key: str) -> str:
-    """An injective, portable spelling of any text."""
-    return "".join(
-        character
-        if character.isascii() and (character.isalnum() or character in "-.")
-        else f"_{ord(character):x}_"
-        for character in key
-    )
-
-
-def _read_state(packed: bytes, key: str) -> tuple[str, ...]:
-    if len(packed) > _STATE_BYTES_MAX:
-        raise ValueError(f"it is larger than {_STATE_BYTES_MAX} bytes")
-    state = json.loads(packed)
-    if not isinstance(state, dict) or state.get("format") != _STATE_FORMAT:
-        raise ValueError(f"it is not of format {_STATE_FORMAT}")
-    if state.get("key") != key:
-        raise ValueError(f"it belongs to {str(state.get('key'))[:64]!r}")
-    members = state.get("members")
-    if not isinstance(members, list) or len(members) > _ADDRESSES_MAX:
-        raise ValueError("it holds no list of members, or too long a one")
-    for member in members:
-        if not isinstance(member, str) or not 0 < len(member) <= _ADDRESS_LENGTH_MAX:
-            raise ValueError("a member is not a host:port")
-    return tuple(members)
-
-
-def _sync_directory(directory: Path) -> None:
-    """Make a rename durable; file systems that cannot sync a directory need no such step."""
-    descriptor = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-    try:
-        os.fsync(descriptor)
-    except OSError as error:
-        if error.errno not in (errno.EINVAL, errno.ENOTSUP):
-            raise
-    finally:
-        os.close(descriptor)
-
-
 def real_environment(
     *,
     loop: asyncio.AbstractEventLoop,
@@ -330,7 +195,10 @@ def real_environment(
     state: StateStore = MemoryStateStore()
     if state_dir is not None:
         check_state_dir(state_dir)
-        state = FileStateStore(state_dir, f"{cluster_name}/{host}/{port}")
+    if state_dir is not None and transport is not None:
+        state = FileStateStore(
+            state_dir, lambda: state_key(cluster_name, host, port or 0, transport.control_port)
+        )
     return Environment(
         clock=boot_time_s,
         rng=random.Random(),

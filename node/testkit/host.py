@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 
 from gossip.membership import NodeId
 from node.environment import HostFacts
+from node.state_dir import MemoryStateStore
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
 
@@ -115,16 +116,10 @@ class SimProcessWatch:
             self.unwatch(peer)
 
 
-class SimStateStore:
-    """What a node remembers over restarts; kept by the node's seat in the world."""
+class SimStateStore(MemoryStateStore):
+    """A node's state directory. It belongs to the node, so it outlives each process."""
 
-    def __init__(self) -> None:
-        self.addresses: tuple[str, ...] = ()
-
-    def load(self) -> tuple[str, ...]:
-        """`host:port` of each remembered member."""
-        return self.addresses
-
-    def save(self, addresses: tuple[str, ...]) -> None:
-        """Replace what is remembered."""
-        self.addresses = addresses
+    @property
+    def addresses(self) -> tuple[str, ...]:
+        """The `host:port` of each remembered member."""
+        return self.load()

@@ -101,6 +101,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         self.name = name
         self.clock = clock
         self.io_context = Context()
+        self.look_up: Callable[[str], list[str]] = lambda name: []
         self.callbacks = 0
         self.resume_at = -math.inf
         self._timeline = timeline
@@ -439,15 +440,19 @@ class SimLoop(asyncio.AbstractEventLoop):
         proto: int = 0,
         flags: int = 0,
     ) -> list[Any]:
-        """IPv4 literals stand for themselves; there is no name service."""
-        text = host.decode() if isinstance(host, bytes) else host
+        """Resolve an IPv4 literal, or a name of the world's name service."""
+        text = (host.decode() if isinstance(host, bytes) else host) or ""
         try:
-            socket.inet_aton(text or "")
+            socket.inet_aton(text)
+            numbers = [text]
         except OSError:
+            numbers = self.look_up(text)
+        if not numbers:
             raise socket.gaierror(
                 socket.EAI_NONAME, f"{text!r} does not resolve in a simulated world: use 10.0.0.N"
-            ) from None
-        return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (text, port))]
+            )
+        kind = (socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "")
+        return [(*kind, (number, port)) for number in numbers]
 
     # -- what a simulated process does not have
 

@@ -103,6 +103,12 @@ class SimNetwork:
             self._places[name] = Place(name, host)
         return self._places[name]
 
+    def move(self, name: str, host: str) -> None:
+        """Give a node another address. Nothing replies at its previous one any more."""
+        place = self._places[name]
+        self._addresses = {key: at for key, at in self._addresses.items() if at is not place}
+        place.host = host
+
     def path(self, source: str, target: str) -> Path:
         """The path from node to node; change its fields to make it slow or lossy."""
         key = (source, target)

@@ -15,6 +15,7 @@ from typing import Any
 from downing.contact import Contact
 from downing.machine import DowningMachine
 from downing.settings import DowningSettings
+from gossip.lineage import Memory
 from gossip.membership import Member, NodeId
 from gossip.table import MembershipTable
 from lease.machine import LeaseMachine
@@ -67,7 +68,7 @@ def _no_quiet() -> Patches:
 
 
 def _found_by_seeds_only() -> Patches:
-    return [(SimStateStore, "load", lambda self: ())]
+    return [(SimStateStore, "recall", lambda self: Memory())]
 
 
 def _no_gate() -> Patches:

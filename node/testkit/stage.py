@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, Self, TypeVar
 from gossip.membership import MembershipView
 from node.environment import Environment
 from node.errors import TenureError
+from node.testkit.dns import DOMAIN, SimDns
 from node.testkit.host import SimHost, SimProcessWatch, SimStateStore
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.network import IntoCut, SimNetwork
@@ -82,6 +83,11 @@ class SimNode:
     def address(self) -> str:
         """`host:port`, as a seed names it."""
         return f"{self.host.address}:{self.port}"
+
+    @property
+    def dns_name(self) -> str:
+        """The name that resolves to this node's current address."""
+        return f"{self.name}.{DOMAIN}"
 
     @property
     def paused(self) -> bool:
@@ -151,8 +157,11 @@ class Stage:
             for index, name in enumerate(names)
         ]
         self._by_name = {node.name: node for node in self.nodes}
+        self.dns = SimDns(self._group)
+        self._moves = 0
         for node in self.nodes:
             self.network.place(node.name, node.host.address)
+            self.dns.publish(node.dns_name, node)
         waiting = self._group(absent)
         for node in self.nodes:
             spread_s = self.rng.random() * start_spread_s if len(self.nodes) > 1 else 0.0
@@ -290,6 +299,7 @@ class Stage:
             node.running = True
             node.error = None
             loop = node.loop = SimLoop(self.timeline, node.host.clock, node.name)
+            loop.look_up = partial(self.dns.look_up, node.name)
             self._loops.append(loop)
             node.read_view = _no_view
             node.built = None
@@ -350,6 +360,23 @@ class Stage:
             if node.running:
                 self.crash(node)
             self._start_after(after_s, node)
+
+    def change_address(self, where: Where | Iterable[Where]) -> None:
+        """Move stopped nodes to new hosts with unused addresses, as when a pod is replaced.
+
+        A node keeps its state directory and its DNS names. Raises WorldError if it is running, or
+        if all nodes share one host.
+        """
+        for node in self._group(where):
+            if node.running or self.one_host:
+                raise WorldError(f"{node.name} cannot move: it must be stopped, on its own host")
+            self._moves += 1
+            rng = random.Random(f"{self.seed}/move/{self._moves}")
+            # The second byte is random, so the new address may sort before or after the others.
+            address = f"10.{rng.randint(1, 250)}.{self._moves // 250}.{self._moves % 250 + 1}"
+            node.host = SimHost(address, SimClock(_CLOCK_START_S * rng.randint(1, 9)), rng)
+            self.network.move(node.name, address)
+            self._note(node, "move", address)
 
     def _start_after(self, s: float, node: SimNode) -> None:
         node.is_due = True

@@ -56,6 +56,7 @@ class World(Stage):
 
     settings: of all nodes; each gets its own name, host, port and the seeds.
     seeds: names of the seed nodes; default the first three that are not absent.
+    seeds_by_name: give the seeds as DNS names, which follow `change_address`.
     setup: called with each system once its sockets are bound, before it joins; plain or async.
     The other arguments are those of `Stage`.
     """
@@ -67,6 +68,7 @@ class World(Stage):
         *,
         settings: Settings | None = None,
         seeds: str | None = None,
+        seeds_by_name: bool = False,
         setup: Setup | None = None,
         one_host: bool = False,
         into_cut: IntoCut = "held",
@@ -85,6 +87,7 @@ class World(Stage):
             trace_lines=trace_lines,
         )
         self.settings = settings or Settings()
+        self.seeds_by_name = seeds_by_name
         self.setup = setup
         self.dead_letters: list[DeadLetter] = []
         self.failures: list[ActorFailed] = []
@@ -103,7 +106,10 @@ class World(Stage):
             name=node.name,
             host=node.host.address,
             port=node.port,
-            seeds=tuple(seed.address for seed in self.seeds),
+            seeds=tuple(
+                f"{seed.dns_name}:{seed.port}" if self.seeds_by_name else seed.address
+                for seed in self.seeds
+            ),
             insecure=True,
         )
 

@@ -270,12 +270,9 @@ def test_remembered_addresses_follow_the_members() -> None:
 
     assert hosts_of("c") == ["10.0.0.1", "10.0.0.2", "10.0.0.3"]
     cluster.feed("b", LeaveRequested())
-    cluster.run(60)
-    # Not at once: when all are stopped in order, the last one must not forget the others.
-    assert hosts_of("c") == ["10.0.0.1", "10.0.0.2", "10.0.0.3"]
-    assert len(hosts_of("b")) == 3  # a leaver keeps whom it left
-    cluster.run(600)
+    cluster.run(2)
     assert hosts_of("c") == ["10.0.0.1", "10.0.0.3"]
+    assert len(hosts_of("b")) == 3  # a member that leaves remembers those that stay
 
 
 def test_old_tombstones_are_pruned_by_everybody_together() -> None:

@@ -336,13 +336,13 @@ def test_of_two_clusters_of_one_size_the_one_founded_later_stops() -> None:
 
 
 def test_a_cluster_stopped_in_order_comes_back_as_one() -> None:
-    """The last leaver remembers those that left before it, in whatever order they start again."""
+    """Each member remembers those that left after it, so only the last one bootstraps."""
     cluster = formed(Cluster(), "a b c", "a")
     for name in "bca":
         cluster.feed(name, LeaveRequested())
         cluster.run(2)
     remembered = {name: cluster.nodes[name].remembered for name in "abc"}
-    assert all(len(addresses) == 3 for addresses in remembered.values())
+    assert [len(remembered[name]) for name in "bca"] == [3, 2, 1]
     for name in "bca":
         cluster.start(name, "a", remembered=remembered[name])
         cluster.run(0.5)

@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from gossip.lineage import Lineage
 from gossip.membership import NodeId
 from node import zmq_environment
 from node.environment import StateStore
@@ -264,8 +265,8 @@ def test_every_key_has_a_file_of_its_own(tmp_path: Path) -> None:
     assert len({store.path for store in stores}) == len(keys)
     assert {store.path.parent for store in stores} == {tmp_path}
     for number, store in enumerate(stores):
-        store.save((f"h:{number}",))
-    assert [store.load() for store in stores] == [(f"h:{n}",) for n in range(len(keys))]
+        store.save((f"h:{number + 1}",))
+    assert [store.load() for store in stores] == [(f"h:{n + 1}",) for n in range(len(keys))]
 
 
 @pytest.mark.parametrize(
@@ -284,20 +285,24 @@ def test_every_key_has_a_file_of_its_own(tmp_path: Path) -> None:
         b'{"format": 1, "key": "c", "members": [""]}',
         b'{"format": 1, "key": "c", "members": ["' + b"x" * 301 + b'"]}',
         b'{"format": 1, "key": "c", "members": [' + b'"h:1",' * 10_001 + b'"h:1"]}',
+        b'{"format": 1, "key": "c", "members": ["no port"]}',
+        b'{"format": 1, "key": "c", "members": [], "lineage": []}',
+        b'{"format": 1, "key": "c", "members": [], "lineage": {"removals": 1}}',
         b"[" * 100_000,
         b" " * (1024 * 1024 + 1),
     ],
 )
-def test_a_damaged_file_remembers_nobody_and_says_so(
+def test_damaged_file_is_reported_as_incomplete_and_preserved(
     damaged: bytes, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     store = FileStateStore(tmp_path, "c")
     store.path.write_bytes(damaged)
-    assert store.load() == ()
+    assert store.recall() == ((), Lineage(is_incomplete=True))
     assert [record.levelname for record in caplog.records] == ["WARNING"]
     assert vars(caplog.records[0])["path"] == str(store.path)
     store.save(ADDRESSES)
-    assert store.load() == ADDRESSES
+    assert store.recall() == (ADDRESSES, Lineage())
+    assert store.path.with_suffix(".damaged").read_bytes() == damaged
 
 
 def test_random_bytes_never_make_a_load_raise(
@@ -306,7 +311,7 @@ def test_random_bytes_never_make_a_load_raise(
     caplog.set_level(logging.CRITICAL)
     rng = random.Random(3)
     store = FileStateStore(tmp_path, "c")
-    store.save(ADDRESSES)
+    store.save(ADDRESSES, Lineage(7, 2, (1, 2, 3), (NodeId("10.0.0.5", 25520, 1),)))
     good = store.path.read_bytes()
     for _ in range(100):
         cut = rng.randrange(len(good))
@@ -326,11 +331,13 @@ def test_a_failed_save_is_told_and_the_old_file_stays(
     monkeypatch.setattr(os, "fsync", full)
     store.save(("other:1",))
     assert "could not be remembered" in caplog.text
-    assert list(tmp_path.iterdir()) == [store.path]
+    assert sorted(tmp_path.iterdir()) == [store.path, store.path.with_suffix(".stale")]
     assert store.load() == ADDRESSES
+    assert store.recall().lineage.is_incomplete
     monkeypatch.undo()
     store.save(("other:1",))
     assert store.load() == ("other:1",)
+    assert not store.recall().lineage.is_incomplete
 
 
 def test_a_directory_that_is_a_file_is_told_not_raised(

@@ -1,0 +1,61 @@
+"""Keep the stored member list of a running member up to date.
+
+The list holds every member that has not been removed, whatever its status. A member's list stops
+changing when the member itself is removed, so two members never both forget each other.
+"""
+
+from __future__ import annotations
+
+from gossip.events import Exit, Remember
+from gossip.ground import Ground
+from gossip.lineage import FORMER_MAX, Lineage, Memory
+from gossip.membership import NodeId
+
+
+class MemberList:
+    """Emits `Remember` whenever a member is added or removed."""
+
+    def __init__(self, ground: Ground) -> None:
+        self._ground = ground
+        self._former: dict[NodeId, None] = {}
+        self._stored = Memory()
+        self._roster = -1
+
+    def start(self, lineage: Lineage) -> None:
+        """Take over the former identities. One without a uid is dropped: its address may be
+        reused by another member."""
+        self._former = dict.fromkeys(node for node in lineage.former if node.uid)
+
+    def heard(self, sender: NodeId) -> None:
+        """Disown a former identity that is still running: the state directory was copied."""
+        if sender in self._former:
+            del self._former[sender]
+            self._roster = -1
+            self.update()
+
+    def update(self) -> None:
+        """Store the list if it has changed."""
+        ground, table = self._ground, self._ground.table
+        if self._roster == table.roster or any(type(effect) is Exit for effect in ground.out):
+            return
+        self._roster = table.roster
+        nodes = table.nodes[: ground.settings.remembered_max]
+        lineage = Lineage(
+            ground.cluster_id,
+            table.next_removal() - 1,
+            tuple(node.uid for node in nodes),
+            (ground.self_id, *self._former)[:FORMER_MAX],
+        )
+        self._store(Memory(tuple(node.address for node in nodes), lineage))
+
+    def add_rival(self, member: NodeId) -> None:
+        """Remember a member of the larger cluster for which ours stops, to join it next time."""
+        nodes = [member, *self._stored.members()][: self._ground.settings.remembered_max]
+        uids = tuple(node.uid for node in nodes)
+        lineage = Lineage(uids=uids, former=self._stored.lineage.former)
+        self._store(Memory(tuple(node.address for node in nodes), lineage))
+
+    def _store(self, memory: Memory) -> None:
+        if memory != self._stored:
+            self._stored = memory
+            self._ground.out.append(Remember(*memory))
