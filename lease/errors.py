@@ -9,6 +9,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from lease.redaction import redact_text
+
 if TYPE_CHECKING:
     from lease.record import LeaseRecord
 
@@ -30,7 +32,13 @@ class WriteConflict(LeaseError):  # noqa: N818 - an answer of the contract, not 
 
 
 class LeaseUnavailableError(LeaseError):
-    """Nobody can say who holds the lease: the store is down, too slow, or its answer was lost.
+    """The outcome is unknown: the store is down or too slow, or its reply was lost.
 
-    A write that ends so may have been applied, and may be applied later still.
+    A write that fails with this error may have been applied, and may still be applied later.
+    `retry_after_s` is how long the server asked its clients to wait (HTTP `Retry-After`), if it
+    did. Passwords and tokens in URLs are removed from the message.
     """
+
+    def __init__(self, *args: object, retry_after_s: float | None = None) -> None:
+        super().__init__(*(redact_text(arg) if isinstance(arg, str) else arg for arg in args))
+        self.retry_after_s = retry_after_s

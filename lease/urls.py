@@ -10,6 +10,7 @@ from pathlib import Path
 from urllib.parse import parse_qsl, unquote
 
 from lease.memory import MemoryStore
+from lease.redaction import redact_url
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
 
@@ -65,7 +66,7 @@ def sqlite_path(url: str) -> str:
     """The file that a `sqlite:` URL names. Raises ValueError when it names none."""
     rest = url.partition(":")[2]
     if "?" in rest or "#" in rest:
-        raise ValueError(f"{url!r}: sqlite takes a file and no parameters")
+        raise ValueError(f"{shown(url)}: sqlite takes a file and no parameters")
     path = rest
     if rest.startswith("//"):
         if not rest.startswith("///"):
@@ -198,15 +199,4 @@ def _read(what: str, name: str, file: str) -> str:
 
 def shown(url: str) -> str:
     """The URL for messages and logs: quoted, never with a password, wherever it was put."""
-    scheme, colon, rest = url.partition(":")
-    if not colon:
-        return repr(url)
-    # Whatever stands before the last @ may be a part of a password that was not encoded.
-    rest = f"//…@{rest.rpartition('@')[2]}" if "@" in rest else rest
-    place, question, query = rest.partition("?")
-    parts = []
-    for part in query.split("&"):
-        name, equals, value = part.partition("=")
-        known = name in _ETCD_PARAMETERS or name in _KUBERNETES_PARAMETERS
-        parts.append(f"{name}={value if known else '…'}" if equals else "…")
-    return repr(f"{scheme}:{place}{question}{'&'.join(parts) if question else ''}")
+    return repr(redact_url(url))

@@ -1,0 +1,121 @@
+"""Remove passwords and tokens from store URLs and from text that may quote one.
+
+A mistyped URL is the one most likely to be printed, so nothing here requires a well-formed URL.
+Where a URL is ambiguous, every part that could belong to a secret is hidden.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from urllib.parse import unquote
+
+HIDDEN = "…"
+
+PUBLIC_PARAMETERS = frozenset(
+    [
+        *("ca_file", "cert_file", "key_file", "password_file", "token_file"),
+        *("context", "kubeconfig", "prefix", "server", "tls"),
+        *("application_name", "connect_timeout", "dbname", "host", "passfile", "port", "schema"),
+        *("service", "sslcert", "sslcrl", "sslkey", "sslmode", "sslrootcert", "user"),
+        "target_session_attrs",
+    ]
+)
+"""Parameters whose values are shown. Any other name may be a misspelling of `password`."""
+
+_SCHEME = re.compile(r"\s*(?:[A-Za-z][\w+.-]*://|(?:etcd|kubernetes|postgres|postgresql):/?)")
+_FILE_URL = re.compile(r"sqlite:(?!//[^/])")
+_PARAMETER = re.compile(r"(?:^|(?<=[?&;#/\s]))([\w.%-]+)\s*=")
+_INVALID_PORT = re.compile(r"(?:\[[^\]]*\]|[^:,/?\[])*+:(?!\d{0,5}(?:[,/?]|$))")
+_SECRET_NAME = r"[\w.-]{0,32}(?:password|passwd|pwd|secret)"
+_IN_TEXT = re.compile(
+    r"(?<![\w+.-])[A-Za-z][\w+.-]{0,31}://\S+"
+    r"|\b(?:etcd|kubernetes|postgres|postgresql):[^\s:]*:\S*@\S+"
+    rf"|(?<![\w.-])(?P<name>{_SECRET_NAME}=)(?:'[^']*'|\"[^\"]*\"|[^\s'\"]+)",
+    re.IGNORECASE,
+)
+_SCRUBBED_CHARACTERS_MIN = 3  # shorter fragments also occur in ordinary words
+
+
+def redact_url(url: str) -> str:
+    """Return `url` with its credentials and non-public parameter values replaced by `…`.
+
+    Also accepts malformed URLs and `key=value` connection strings.
+    """
+    parts: list[str] = []
+    shown_from = 0
+    for start, end in sorted(_secret_spans(url)):
+        if start > shown_from or not parts:
+            parts += [url[shown_from:start], HIDDEN]
+        shown_from = max(shown_from, end)
+    return "".join([*parts, url[shown_from:]])
+
+
+def redact_text(text: str, url: str | None = None) -> str:
+    """Return `text` with every URL and `password=` value in it redacted.
+
+    Pass the `url` that the text is about, if it is known. Its secrets are then also removed where
+    they appear alone, as in a driver's "invalid port 'hunter2'".
+    """
+    if url:
+        redacted = redact_url(url)
+        text = text.replace(url, redacted).replace(repr(url), repr(redacted))
+        for secret in sorted(_secrets(url), key=lambda secret: (-len(secret), secret)):
+            text = re.sub(rf"(?<!\w){re.escape(secret)}(?!\w)", HIDDEN, text)
+    return _IN_TEXT.sub(_redact_match, text) if ":" in text or "=" in text else text
+
+
+def _redact_match(match: re.Match[str]) -> str:
+    if match["name"]:
+        return match["name"] + HIDDEN
+    url = match[0].rstrip("'\",.:;)]}")
+    # Error messages show the expected form of a URL with these placeholders.
+    if re.search(r"://(?:user(?::password)?@)?host:port(?!.*@)", url, re.IGNORECASE):
+        return match[0]
+    return redact_url(url) + match[0][len(url) :]
+
+
+def _secret_spans(url: str) -> Iterator[tuple[int, int]]:
+    if not _FILE_URL.match(url):
+        scheme = _SCHEME.match(url)
+        start = scheme.end() if scheme else 0
+        # An unencoded password may contain any character, so only the last @ ends it for certain.
+        at = url.rfind("@")
+        if at > start:
+            yield start, at
+        elif scheme and (port := _INVALID_PORT.match(url, start)):
+            yield port.end(), len(url)  # user:password without a host
+    yield from _parameter_spans(url)
+
+
+def _parameter_spans(url: str) -> Iterator[tuple[int, int]]:
+    """A secret value extends to the next public parameter, because it may contain & or spaces."""
+    query_at = url.find("?")
+    if _FILE_URL.match(url) and query_at < 0:
+        return
+    found = list(_PARAMETER.finditer(url, query_at if _FILE_URL.match(url) else 0))
+    if query_at >= 0 and not any(match.start() == query_at + 1 for match in found):
+        yield query_at + 1, len(url)
+    hidden_from = None
+    for match, following in zip(found, [*found[1:], None], strict=False):
+        value = url[match.end() : following.start() if following else len(url)]
+        if match[1] not in PUBLIC_PARAMETERS or "%40" in value:
+            hidden_from = match.end() if hidden_from is None else hidden_from
+        elif hidden_from is not None and url[match.start() - 1] in "& ":
+            yield hidden_from, match.start() - 1
+            hidden_from = None
+    if hidden_from is not None and hidden_from < len(url):
+        yield hidden_from, len(url)
+
+
+def _secrets(url: str) -> set[str]:
+    """The hidden parts of `url` and the fragments that a parser could split them into."""
+    found = set()
+    for start, end in _secret_spans(url):
+        secret = url[start:end]
+        if url[end : end + 1] == "@":
+            secret = secret.partition(":")[2]  # a user name is often an ordinary word
+        for form in (secret, unquote(secret)):
+            found |= {form, *re.split(r"[@:/?#&,=\s]", form)}
+    found -= {"password", "token", *PUBLIC_PARAMETERS}
+    return {secret for secret in found if len(secret) >= _SCRUBBED_CHARACTERS_MIN}
