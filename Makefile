@@ -17,7 +17,8 @@ PAGE := $(if $(RESULTS),--results $(RESULTS))
 
 # Many tests wait for a timeout or a process, so more workers than cores finish sooner.
 WORKERS ?= 6
-PYTEST := $(BIN)/python -m pytest
+# `make check` runs the style tests, so the other targets leave them out.
+PYTEST := $(BIN)/python -m pytest --ignore tests/style
 PARALLEL := --numprocesses $(WORKERS) --dist worksteal
 STOCK_LOOP := TENURE_TEST_LOOP=asyncio
 INSTALL := tests/servers/install.sh
@@ -38,7 +39,7 @@ unexport PYTHONDONTWRITEBYTECODE
 .NOTPARALLEL:
 .PHONY: help setup demo demo-sharding check clean \
 	test test-all test-rest test-uvloop test-slow test-stock-loop test-python313 test-long \
-	test-etcd test-kubernetes compile-tests \
+	test-style test-etcd test-kubernetes compile-tests \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding
 
 help:
@@ -85,9 +86,12 @@ compile-tests: $(STAMP)
 test: compile-tests
 	$(PYTEST) $(PARALLEL) -m 'not slow and not alone'
 
-test-all: test test-rest
+test-all: test test-style test-rest
 
-# Everything in test-all that `make test` does not run.
+test-style: $(STAMP)
+	$(BIN)/python -m pytest tests/style
+
+# Everything in test-all that neither `make check` nor `make test` runs.
 test-rest: test-slow test-stock-loop
 	@if [ -n "$(REQUIRE_ALL)" ] || $(INSTALL) --find python3.13 >/dev/null; \
 	then $(MAKE) test-python313; \
@@ -116,6 +120,7 @@ test-python313: $(VENV_313)/.set-up
 	  -m 'asyncio_versions and real_loop'
 
 test-long: compile-tests
+	$(BIN)/python -m pytest --long tests/style
 	$(PYTEST) --long $(PARALLEL) $(WITH_SERVERS) -m 'not alone'
 	$(PYTEST) --long $(WITH_SERVERS) -m alone
 	$(STOCK_LOOP) $(PYTEST) --long $(WITH_SERVERS) -m real_loop
@@ -133,7 +138,7 @@ check: $(STAMP)
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 	$(BIN)/lint-imports
-	$(BIN)/python -m pytest tests/style
+	$(MAKE) test-style
 
 bench: $(STAMP)
 	$(BIN)/python -m bench smoke --json $(JSON)

@@ -77,6 +77,7 @@ def racer(*arguments: object) -> subprocess.Popen[str]:
     )
 
 
+@pytest.mark.slow
 def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
     """I-18: real processes on a file that does not exist yet; tokens are distinct and grow."""
     file = tmp_path / "leases.db"

@@ -56,6 +56,7 @@ def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     assert list(files.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_ctrl_c_ends_the_demo_and_its_members(tmp_path: Path) -> None:
     """Exit code 130 and no process, wherever in the play it comes."""
     log = tmp_path / "demo.log"

@@ -84,7 +84,11 @@ LARGE_SCENES = {
     "3 nodes, 1 round": Scene(THREE, rounds_max=1, flips_max=2),
     "3 nodes, the host leaves": Scene(LEAVING, 2, 2, hosted_by="a", leavers="a"),
 }
-SLOW = ("3 nodes, the host and its successor leave", "2 nodes, roles differ, the younger hosts")
+SLOW = (
+    "2 nodes, 3 rounds, both may leave",
+    "3 nodes, the host and its successor leave",
+    "2 nodes, roles differ, the younger hosts",
+)
 CASES = [slow(scene) if name in SLOW else scene for name, scene in SCENES.items()]
 
 

@@ -228,6 +228,7 @@ def test_campaign(part: int, how_many: HowMany) -> None:
     assert len(absent) <= (0 if len(seeds) >= 100 else 4), absent
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [204, 776, 1660, 1691])
 def test_seeds_that_once_found_something(seed: int) -> None:
     """A leader that slept and was not sure of itself when all else had converged; all up members

@@ -23,6 +23,7 @@ from node.testkit.stage import Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 from tests.conftest import HowMany
+from tests.marks import slow_after_first
 from tests.stories.subject import Story
 
 FIVE = "a b c d e"
@@ -409,7 +410,7 @@ def test_d1_a_restarted_seed_founds_no_island(into_cut: str) -> None:
         world.well()
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", slow_after_first(range(6)))
 def test_d6_a_view_that_shrinks_in_two_steps_is_no_majority(seed: int) -> None:
     """D6: a pauses, and the cut comes while b waits to down it."""
     dice = random.Random(f"d6 {seed}")
@@ -423,7 +424,7 @@ def test_d6_a_view_that_shrinks_in_two_steps_is_no_majority(seed: int) -> None:
         assert not set("bd") & set(world.living), "two of five live"
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", slow_after_first(range(8)))
 def test_d7_an_action_of_the_leader_that_nobody_heard_of(seed: int) -> None:
     """D7: the leader moves a leaver on, and is cut off, or sleeps, in that moment."""
     with Downing("a b c", seed=seed) as world:
@@ -446,7 +447,7 @@ def test_d7_an_action_of_the_leader_that_nobody_heard_of(seed: int) -> None:
         assert world.log.overlaps() == []
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", slow_after_first(range(3)))
 def test_d7_a_cut_that_falls_on_a_promotion(seed: int) -> None:
     """D7: a and e count; a is back and has just come up, as e has not heard. Each of them would be
     a majority of those that it counts."""
@@ -555,7 +556,7 @@ def test_l5_the_leader_and_another_one_leave() -> None:
         world.well()
 
 
-@pytest.mark.parametrize("nodes", [3, 4, 5, 7])
+@pytest.mark.parametrize("nodes", slow_after_first([3, 4, 5, 7]))
 def test_l6_a_single_crash_ends_no_cluster(how_many: HowMany, nodes: int) -> None:
     """L6, H3: whoever it is, silent or not."""
     for index in range(min(nodes, how_many(short=3, long=nodes))):
@@ -694,7 +695,7 @@ def staggered(world: Downing, minority: str, seed: int) -> None:
                         one, other)  # fmt: skip
 
 
-@pytest.mark.parametrize("minority", ["a b", "d e"])
+@pytest.mark.parametrize("minority", slow_after_first(["a b", "d e"]))
 def test_i88_two_of_five_whose_links_go_one_by_one_never_win(
     how_many: HowMany, minority: str
 ) -> None:
@@ -731,7 +732,7 @@ def test_two_whose_links_went_one_by_one_end_at_last() -> None:
         assert world.living == "c d e"
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", slow_after_first(range(8)))
 def test_d3_a_heal_right_at_the_decision(seed: int) -> None:
     """Review F3: the loser does not resume while the winner has promised."""
     with Downing(seed=seed) as world:
@@ -800,7 +801,7 @@ def test_i103_a_member_that_was_downed_is_no_recovery() -> None:
 # health
 
 
-@pytest.mark.parametrize("nodes", [3, 5, 7])
+@pytest.mark.parametrize("nodes", slow_after_first([3, 5, 7]))
 @pytest.mark.parametrize("trouble", ["none", "stalls", "loss"])
 def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: str) -> None:
     """No contact lost, nobody downed: quiet, with a stall of 1 s of another member each 10 s, and
@@ -882,7 +883,7 @@ def test_an_operator_downs_a_host_that_hears_nothing() -> None:
         assert world.log.overlaps() == []
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", slow_after_first(range(6)))
 def test_losers_that_are_heard_once_more_before_they_die_are_replaced(seed: int) -> None:
     """I-88: a heal long enough to answer a ping, too short to be reachable again."""
     with Downing(seed=seed, into_cut="lost") as world:

@@ -17,6 +17,7 @@ from node.settings import Settings
 from node.supervision import StopReason
 from node.testkit import World
 from node.testkit.stores import SimStore
+from tests.marks import slow_after_first
 
 NAME = "till"
 TTL_S, RETRY_S = 6.0, 2.0
@@ -181,7 +182,7 @@ def test_what_a_lost_lease_leaves_in_the_mailbox_is_handled_by_the_next_instance
         assert all(each.held for each in shop.done)
 
 
-@pytest.mark.parametrize("lost_to", ["the same", "another"])
+@pytest.mark.parametrize("lost_to", slow_after_first(["the same", "another"]))
 def test_order_per_sender_outlasts_a_lost_lease(lost_to: str) -> None:
     """Also where there is no host for long, and where the next one is elsewhere."""
     with Shop(4, strategy="keep-majority") as shop:

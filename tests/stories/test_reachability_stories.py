@@ -19,6 +19,7 @@ from node import Settings
 from node.testkit import check_one_view
 from node.testkit.network import IntoCut
 from node.testkit.stage import Where
+from tests.marks import slow_after_first
 from tests.stories.subject import Story
 from tests.stories.witness import Witness
 
@@ -74,7 +75,7 @@ def links(world: Scene, at: str) -> set[tuple[str, str]]:
 
 
 @pytest.mark.parametrize("into_cut", ["held", "lost"])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_what_one_sends_to_another_does_not_arrive_for_a_minute(
     seed: int, into_cut: IntoCut
 ) -> None:
@@ -91,7 +92,7 @@ def test_what_one_sends_to_another_does_not_arrive_for_a_minute(
         assert not any(links(world, name) for name in ALL)
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 @pytest.mark.parametrize("deaf", [True, False])
 def test_one_that_hears_nobody_or_is_heard_by_nobody_comes_back(seed: int, deaf: bool) -> None:
     """The asymmetric cut of one member against all: it is unreachable, not removed."""
@@ -109,7 +110,7 @@ def test_one_that_hears_nobody_or_is_heard_by_nobody_comes_back(seed: int, deaf:
         assert world.witness.unreachable_max_s(of="abcd", at="abcd") < FLAP_S
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_reachability_need_not_be_transitive(seed: int) -> None:
     """b and c do not reach each other, everybody else reaches both: shown as failing links."""
     with Scene(seed) as world:
@@ -126,7 +127,7 @@ def test_reachability_need_not_be_transitive(seed: int) -> None:
         assert not any(links(world, name) for name in ALL)
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_ring_in_which_each_reaches_its_neighbours_only(seed: int) -> None:
     """Half of all pairs are cut; whoever has to talk does it over others."""
     with Scene(seed) as world:
@@ -139,7 +140,7 @@ def test_a_ring_in_which_each_reaches_its_neighbours_only(seed: int) -> None:
 
 
 @pytest.mark.parametrize("pair", [True, False])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_flapping_link_takes_nobody_out(seed: int, pair: bool) -> None:
     """Five seconds off and five on, ten times: of one pair, or of one member to all."""
     with Scene(seed) as world:
@@ -159,7 +160,7 @@ def test_a_flapping_link_takes_nobody_out(seed: int, pair: bool) -> None:
             assert world.witness.unreachable_max_s(of="e", at="acd") < FLAP_S
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_every_fourth_packet_is_lost_for_a_minute(seed: int) -> None:
     with Scene(seed) as world:
         world.ready()
@@ -173,7 +174,7 @@ def test_every_fourth_packet_is_lost_for_a_minute(seed: int) -> None:
 
 
 @pytest.mark.parametrize("silent", [True, False])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_third_restarts_at_once(seed: int, silent: bool) -> None:
     """Four of twelve, the leader among them; or their hosts, which tell nobody."""
     with Scene(seed, nodes=12) as world:
@@ -187,7 +188,7 @@ def test_a_third_restarts_at_once(seed: int, silent: bool) -> None:
         assert clusters(world) == before
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_third_of_the_processes_of_one_host_restarts_at_once(seed: int) -> None:
     with Scene(seed, nodes=12, one_host=True) as world:
         world.ready()
@@ -199,7 +200,7 @@ def test_a_third_of_the_processes_of_one_host_restarts_at_once(seed: int) -> Non
 
 
 @pytest.mark.parametrize("name", ["a", "d"])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_member_sleeps_for_a_minute(seed: int, name: str) -> None:
     """The leader, or another one: it accuses nobody, and is one of them again soon (I-87)."""
     with Scene(seed) as world:
@@ -229,7 +230,7 @@ def test_one_pause_is_told_once(pause_s: float) -> None:
         assert daemon.counters["pauses"] == 1
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_half_of_the_members_sleep_at_once(seed: int) -> None:
     with Scene(seed) as world:
         world.ready()
@@ -240,7 +241,7 @@ def test_half_of_the_members_sleep_at_once(seed: int) -> None:
 
 
 @pytest.mark.parametrize("sleepers", ["a", "ab", "abc"])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_whoever_was_removed_while_it_slept_stops_and_lets_nobody_in(
     seed: int, sleepers: str
 ) -> None:
@@ -322,7 +323,7 @@ def test_a_wall_clock_that_is_set_changes_nothing_at_all(name: str, hours: int) 
 
 
 @pytest.mark.parametrize("name", ["a", "d"])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_an_hour_is_gone_from_one_nodes_clock(seed: int, name: str) -> None:
     """A host that was suspended, as its clock tells it: taken for a pause, not for silence of all
     the others. (This clock never goes back.)"""
@@ -350,7 +351,7 @@ def test_a_restart_with_a_wrong_wall_clock_joins_all_the_same(hours: int) -> Non
 
 
 @pytest.mark.parametrize("remembers", [True, False])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_seed_restarts_while_it_is_alone(seed: int, remembers: bool) -> None:
     """Its own and only seed, cut off: with its memory it founds nothing. Without, it founds a
     cluster beside the living one, which is told and ends after the heal."""
@@ -384,7 +385,7 @@ def test_a_seed_restarts_while_it_is_alone(seed: int, remembers: bool) -> None:
 
 
 @pytest.mark.parametrize("remembers", [True, False])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_the_only_seed_restarts_where_it_can_reach_the_others(seed: int, remembers: bool) -> None:
     """Nobody else is a seed; those who live ask it who it is, before long."""
     with Scene(seed, nodes=4, seeds="a", watch=False) as world:
@@ -408,7 +409,7 @@ def test_the_only_seed_restarts_where_it_can_reach_the_others(seed: int, remembe
 
 @pytest.mark.parametrize("knows_us", [True, False])
 @pytest.mark.parametrize("same_name", [True, False])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_an_address_goes_to_a_node_of_another_cluster(
     seed: int, same_name: bool, knows_us: bool
 ) -> None:
@@ -520,6 +521,7 @@ def test_two_clusters_of_different_names_leave_each_other_in_peace(mutual: bool)
         assert len(clusters(world)) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "pair"), [(11, "d e"), (59, "a b"), (1010, "d e"), (1019, "a b")])
 def test_two_whose_links_went_one_by_one_give_the_others_up(seed: int, pair: str) -> None:
     """They probe seldom by then and hear each other alone: no word of the one may put off what they

@@ -14,7 +14,7 @@ from node.testkit.sharded import GRACEFUL, ShardedWorld
 from tests.conftest import HowMany
 from tests.marks import slow_after_first
 
-PARTS = 4
+PARTS = 8
 DOWNING = Settings(downing="keep-majority")
 
 

@@ -57,6 +57,7 @@ class Storm(PartitionWorld):
                 self._pause(one, dice.choice([0.6, 2.0, 4.0, 8.0]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest"])
 def test_after_a_storm_one_acts_or_all_have_ended(strategy: str, how_many: HowMany) -> None:
     """I-88, I-89."""
