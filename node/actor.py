@@ -79,13 +79,13 @@ class Actor:
 
     An actor that has ended does not act any more: a coroutine of it that takes longer than the
     stop timeout is cancelled, and one that goes on all the same is abandoned, in the middle of
-    whatever it awaits. This does not reach tasks that user code itself made, with `create_task`
-    or in an executor: keep them in the instance, and cancel and await them in `post_stop`.
+    whatever it awaits. This does not reach threads or background tasks that the actor started:
+    keep them in the instance, and cancel and await them in `post_stop`.
 
-    One of which the cluster runs one, and all below it, begin nothing while their node cannot rule
-    out that another acts in its place (`context.authority`): messages wait, starts too, and a
-    coroutine gets `AuthorityLost` in place of its next step, which is no failure. Neither does this
-    reach what user code makes itself. `post_stop` runs all the same.
+    A singleton, an entity and their children run only while their node can rule out another
+    instance (`context.authority`). Otherwise messages and starts wait, and coroutines are paused
+    together with the tasks they await. If authority does not return in time, these are cancelled
+    with `AuthorityLost`, which is not a failure. `post_stop` runs without authority too.
     """
 
     context: Context

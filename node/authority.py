@@ -2,7 +2,8 @@
 
 Decides: whether user code of a gated actor may begin a step now, and that whoever had to wait goes
 on in order. Does not decide how long the node may act (the shell sets that, from contact with the
-other members) nor what waits and what is lost: that is `node.cell` and `node.pipe`.
+other members) nor what waits and what is lost: that is `node.cell` and
+`node.task_scope`.
 
 A step is what user code runs without giving the loop its turn. The gate is asked with one look at
 the clock before each of them, and needs no event to close: it is closed once `until` has passed,
@@ -20,18 +21,37 @@ from node.errors import AuthorityLost, AuthorityTooShortError
 
 if TYPE_CHECKING:
     from lease import Lease
+    from node.task_scope import Watchdog
 
-LOSSES_MAX = 3  # `AuthorityLost` into one coroutine; then, if it still goes on, it is abandoned
+GRACE_S = 2.0  # of a gate for which no settings give another value
+
+
+class AuthorityCancelled(AuthorityLost, asyncio.CancelledError):
+    """The cancellation of a coroutine whose actor has lost its authority.
+
+    Libraries see a `CancelledError`, and application code can catch it as `AuthorityLost`.
+    """
 
 
 class Gate:
     """Open until `until` (seconds on `clock`; `math.inf`, the start, is no gate at all).
 
     `ready` is the runtime's: it gives a function a turn. `count` adds one to a counter. `longest_s`
-    is for how long fresh proof opens it.
+    is for how long fresh proof opens it. `grace_s` is the time from its closing until another
+    instance can start.
     """
 
-    __slots__ = ("_count", "_held", "_ready", "_waiting", "clock", "longest_s", "until")
+    __slots__ = (
+        "_count",
+        "_held",
+        "_ready",
+        "_waiting",
+        "clock",
+        "grace_s",
+        "longest_s",
+        "until",
+        "watchers",
+    )
 
     def __init__(
         self,
@@ -42,6 +62,8 @@ class Gate:
         self.clock = clock
         self.until = math.inf
         self.longest_s = math.inf
+        self.grace_s = GRACE_S
+        self.watchers: dict[Callable[[], None], None] = {}  # called after each `extend`
         self._waiting: list[tuple[float, asyncio.Future[None]]] = []
         self._ready = ready
         self._count = count
@@ -53,6 +75,8 @@ class Gate:
         When that opens the gate, all that was held gets a turn, in the order in which it was held.
         """
         self.until = until
+        for watcher in list(self.watchers):
+            watcher()
         if self._waiting:
             self._waiting = [each for each in self._waiting if not self._tell(*each)]
         if self._held and self.is_open(self.clock()):
@@ -109,10 +133,11 @@ class Authority:
     that another one does. Others have an authority that is always held (`gate` None).
     """
 
-    __slots__ = ("_gate",)
+    __slots__ = ("_gate", "watchdog")
 
     def __init__(self, gate: Gate | None = None) -> None:
         self._gate = gate
+        self.watchdog: Watchdog | None = None  # set by the first `TaskScope` that uses it
 
     @property
     def token(self) -> int | None:
@@ -176,6 +201,22 @@ class Authority:
     def longest_s(self) -> float:
         """For how long it is held after fresh proof; `math.inf` when it never ends."""
         return math.inf if self._gate is None else self._gate.longest_s
+
+    @property
+    def grace_s(self) -> float:
+        """Seconds from a loss of authority until waiting handlers have been cancelled and their
+        cleanup is over."""
+        return math.inf if self._gate is None else self._gate.grace_s
+
+    def watch(self, moved: Callable[[], None]) -> None:
+        """Call `moved` whenever the gate is extended or closed. Used by the runtime."""
+        if self._gate is not None:
+            self._gate.watchers[moved] = None
+
+    def unwatch(self, moved: Callable[[], None]) -> None:
+        """Undo `watch`."""
+        if self._gate is not None:
+            self._gate.watchers.pop(moved, None)
 
     def hold(self, resume: Callable[[], None]) -> None:
         """As `Gate.hold`. Called by cells and pipes."""
@@ -299,9 +340,14 @@ ALWAYS = Authority()
 
 def lost(path: str) -> AuthorityLost:
     """What is raised in user code that has no authority any more."""
-    return AuthorityLost(
-        f"{path or 'this actor'} has no authority any more: its node has been without contact, and "
-        f"another may act in its place. End this step without acting; await nothing"
+    return AuthorityLost(lost_text(path))
+
+
+def lost_text(path: str) -> str:
+    """Return the message of an `AuthorityLost` for the actor at `path`."""
+    return (
+        f"{path or 'this actor'} has lost its authority, and another instance may take its place: "
+        "release resources and let this exception propagate"
     )
 
 

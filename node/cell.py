@@ -15,10 +15,10 @@ Whatever user code raises is a failure of its actor, also what is no `Exception`
 failure too (`Runtime.actor_failed`). A coroutine that is to stop and takes no notice of being
 cancelled is abandoned: it is never resumed again, so an actor that ended does not act any more.
 
-A gated cell (`authority`) begins no step of user code while it may not act: messages wait where
-they are, a coroutine gets `AuthorityLost` in place of its next step, a start waits. Orders to stop
-and failures of others need no authority, nor does `post_stop`; who is to stop meanwhile handles
-nothing more.
+A gated cell (`authority`) begins no step of user code while it may not act: messages and starts
+wait, and its coroutines are parked and later cancelled (`node.task_scope`). Orders to stop and
+failures of others need no authority, nor does `post_stop`. A cell that is told to stop while it has
+no authority handles no further message.
 
 Budget: a told message costs one append, one dict lookup and one call; an idle cell holds no task,
 no timer and no mailbox; a coroutine costs one task per busy period. Without a gate the gate costs
@@ -42,8 +42,9 @@ from types import CoroutineType
 from typing import TYPE_CHECKING, Any
 
 from node.actor import Actor, Context, Handler, Terminated, Timers, find_handler, handlers_of
+from node.actor_context import run_in, start_task
 from node.ask import LocalAsk
-from node.authority import LOSSES_MAX, Authority, is_loss, lost
+from node.authority import Authority, is_loss, lost
 from node.driving import Abandoned, Failed, cancelled_by_others, drive
 from node.errors import (
     ActorFailedError,
@@ -79,6 +80,9 @@ from node.supervision import (
     restart_delay_s,
     times_failed,
 )
+from node.task_guard import Guard
+from node.task_hook import TaskHook
+from node.task_scope import LOST_AUTHORITY, TaskScope
 
 if TYPE_CHECKING:
     from node.ask import Asker
@@ -153,8 +157,9 @@ class _Gated:
         "held",
         "is_exempt",
         "is_in_coroutine",
+        "is_lost",
         "is_passivated",
-        "losses",
+        "tasks",
     )
 
     def __init__(self, authority: Authority, hand_over: HandOver | None = None) -> None:
@@ -164,7 +169,8 @@ class _Gated:
         self.is_exempt = False  # what runs is `post_stop`
         self.is_in_coroutine = False  # that handles the present message
         self.is_passivated = False  # it said so itself, whatever else ends it
-        self.losses = 0  # how often the coroutine was told that its authority is lost
+        self.is_lost = False  # the last coroutine was cancelled because authority was lost
+        self.tasks: TaskScope | None = None  # created for its first coroutine
 
 
 class Cell:
@@ -213,6 +219,7 @@ class Cell:
         "runtime",
         "state",
         "timers",
+        "variables",
         "watchers",
         "watching",
     )
@@ -245,6 +252,7 @@ class Cell:
         self.mailbox_max = sys.maxsize if mailbox_max is None else mailbox_max
         self.children: dict[str, Cell] | None = None
         self.timers: Timers | None = None
+        self.variables = runtime.context  # `start` gives each instance its own copy
         self.watching: dict[ActorRef[Any], None] | None = None
         self.watchers: dict[tuple[ActorRef[Any], int], int] | None = None  # → number of the watch
         self.on_started: Callable[[], None] | None = None
@@ -280,11 +288,21 @@ class Cell:
     def gate_by(self, authority: Authority, hand_over: HandOver | None) -> None:
         """Act only with this authority. Called before it has begun."""
         self._gated = _Gated(authority, hand_over)
+        TaskHook.of(self.runtime.loop)
 
     @property
     def authority(self) -> Authority | None:
         """Without it no step begins; None: it needs none."""
         return None if self._gated is None else self._gated.authority
+
+    @property
+    def tasks(self) -> TaskScope:
+        """The guarded coroutines of a gated cell."""
+        gated = self._gated
+        assert gated is not None
+        if gated.tasks is None:
+            gated.tasks = TaskScope(self.runtime, gated.authority, self.path, self.cls)
+        return gated.tasks
 
     # Messages in
 
@@ -442,7 +460,7 @@ class Cell:
     def turn(self) -> None:
         """Handle what waits, up to a batch. Called by the runtime's pump."""
         try:
-            coroutine = self._work()
+            coroutine = self.variables.copy().run(Cell._work, self)
         except BaseException:
             self._go_on()
             raise  # to the pump
@@ -502,8 +520,9 @@ class Cell:
     def _begin(self, driver: Coroutine[Any, Any, None]) -> None:
         self._step_at = math.inf
         self._cancels = 0
-        runtime = self.runtime
-        self._task = runtime.loop.create_task(driver, context=runtime.context.copy())
+        self._task = None  # tells the driver that an eager task factory has started it
+        variables = self.variables.copy() if self._after_hook is None else self.variables
+        self._task = start_task(self.runtime.loop, driver, variables)
         if self._has_to_end:
             self._check_stop()
 
@@ -629,9 +648,11 @@ class Cell:
 
     async def _run(self, coroutine: Coroutine[Any, Any, object]) -> None:
         """Drive the coroutines of handlers, one after the other, until the mailbox is empty."""
+        if self._task is None and not await self._deferred(coroutine):
+            return
         mine = self._task
         runtime, gated = self.runtime, self._gated
-        begin_step = runtime.step if gated is None else self._begin_gated_step
+        begin_step = runtime.step
         runtime.step()
         count = 0
         try:
@@ -643,10 +664,11 @@ class Cell:
                 self._cancels = 0
                 if gated is not None:
                     gated.is_in_coroutine = True
+                    self.driven = coroutine = self.tasks.guard(coroutine, self._abandon_lost)
                 result = await drive(self, coroutine, begin_step)
                 if self.driven is not coroutine:
                     break
-                if self._cancels:
+                if (gated is not None and _note_loss(gated, coroutine)) or self._cancels:
                     self._forget_cancel()
                 if type(result) is Failed:
                     self._handler_failed(result.error)
@@ -684,6 +706,11 @@ class Cell:
         finally:
             if self._task is mine:
                 self._task = self.driven = None
+
+    async def _deferred(self, coroutine: Coroutine[Any, Any, object]) -> bool:
+        """Undo an eager start by yielding to the loop. Return whether `coroutine` is still due."""
+        await asyncio.sleep(0)
+        return self.driven is coroutine
 
     def _message(self) -> object:
         current = self.current
@@ -784,7 +811,7 @@ class Cell:
         Else what needs no authority is done, and the rest waits; or nothing of it is handled any
         more, when the actor is to stop.
         """
-        gated.is_in_coroutine, gated.losses = False, 0
+        gated.is_in_coroutine = gated.is_lost = False
         self._pace = 1  # so the gate is asked before the next one too
         while not gated.authority.is_open and self.mailbox:
             first = self.mailbox[0]
@@ -813,18 +840,18 @@ class Cell:
         if go_on is not None:
             go_on()
 
-    def _begin_gated_step(self) -> BaseException | None:
-        """As `Runtime.step`, for the coroutines of a gated cell; see `drive`."""
-        runtime, gated = self.runtime, self._gated
-        assert gated is not None
-        runtime.step()
-        if gated.is_exempt or runtime.looked_at < gated.authority.open_until:
-            return None
-        gated.losses += 1
-        if gated.losses > LOSSES_MAX:
-            self._abandon("having lost its authority", Why.AUTHORITY_LOST)
-            raise Abandoned
-        return lost(self.path)
+    def _abandon_lost(self) -> None:
+        self._abandon(LOST_AUTHORITY, Why.AUTHORITY_LOST)
+
+    def _end_tasks(self, then: Callable[[], None]) -> None:
+        """End the tasks that the instance awaited and left running, then go on."""
+        tasks = None if self._gated is None else self._gated.tasks
+        if tasks is None:
+            then()
+            return
+        tasks.end(self.again_s * CANCELS_MAX, then)
+        if self._is_forced:
+            tasks.end_now()
 
     @property
     def _may_act(self) -> bool:
@@ -870,7 +897,7 @@ class Cell:
         gated = self._gated
         if gated is None or not is_loss(error):
             return False
-        return gated.losses > 0 or not gated.authority.held
+        return gated.is_lost or not gated.authority.held
 
     def _lose(self, during: str) -> None:
         """A step has ended for want of authority."""
@@ -986,13 +1013,16 @@ class Cell:
 
         def post_stop() -> None:
             if actor is None:
-                start_later(None)
+                stopped(None)
             else:
-                self._hook(lambda: actor.post_stop(reason), start_later, is_exempt=True)
+                self._hook(lambda: actor.post_stop(reason), stopped, is_exempt=True)
 
-        def start_later(failure: BaseException | None) -> None:
+        def stopped(failure: BaseException | None) -> None:
             self._report_hook(failure, "post_stop")
             self.actor = None
+            self._end_tasks(start_later)
+
+        def start_later() -> None:
             self.unstash_all()
             self.state = State.BACKOFF
             loop = self.runtime.loop
@@ -1019,16 +1049,18 @@ class Cell:
             self._begin_stop(self._stop_reason)
             return
         if gated is not None:
-            gated.losses = 0
+            gated.is_lost = False
             if not may_act:
                 self._hold(gated, self.start)
                 return
         self.state = State.STARTING
+        runtime = self.runtime
+        variables = self.variables = (runtime.gated_context if gated else runtime.context).copy()
         try:
             # As `cls(*args)`, with the context in place before the constructor runs.
             actor = self.cls.__new__(self.cls, *self.args)
             actor.context = Context(self)
-            _construct(actor)(*self.args)
+            variables.run(_construct(actor), *self.args)
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
             self._fail(error, None)
             return
@@ -1039,7 +1071,7 @@ class Cell:
         if gated is not None and gated.hand_over is not None and gated.hand_over.state is not None:
             state, gated.hand_over.state = gated.hand_over.state, None
             try:
-                actor.restore_from_hand_over(state)
+                variables.run(actor.restore_from_hand_over, state)
             except BaseException as error:  # noqa: BLE001 - user code; supervision decides
                 self._fail(error, None)
                 return
@@ -1076,7 +1108,7 @@ class Cell:
         if self._gated is not None:
             self._gated.is_exempt = is_exempt
         try:
-            result = call()
+            result = run_in(self.variables, call)
         except BaseException as error:  # noqa: BLE001 - user code; `then` decides
             then(error)
             return
@@ -1091,20 +1123,25 @@ class Cell:
             self._begin(self._run_hook(result))
 
     async def _run_hook(self, coroutine: Coroutine[Any, Any, object]) -> None:
+        if self._task is None and not await self._deferred(coroutine):
+            return
         self.runtime.step()
         self._step_at = self.runtime.looked_at
         if not self._may_act:
             coroutine.close()
             self._hook_done(lost(self.path))
             return
+        gated = self._gated
+        if gated is not None and not gated.is_exempt:
+            self.driven = coroutine = self.tasks.guard(coroutine, self._abandon_lost)
         try:
-            gated = self._gated
-            begin_step = self.runtime.step if gated is None else self._begin_gated_step
-            result = await drive(self, coroutine, begin_step)
+            result = await drive(self, coroutine, self.runtime.step)
         except Abandoned:
             return
         if self.driven is not coroutine:
             return
+        if gated is not None:
+            _note_loss(gated, coroutine)
         failure = result.error if type(result) is Failed else None
         if isinstance(failure, asyncio.CancelledError) and not self._is_loss(failure):
             if self._cancels:
@@ -1267,6 +1304,11 @@ class Cell:
             self._check_stop()
             if not self._may_act:
                 self._cut_short()  # all it can still do is to end
+        if self._gated is not None and self._gated.tasks is not None:
+            if self._gated.authority.is_open:
+                self._gated.tasks.wake()  # `on_lease_lost="drain"` has lifted the lease's gate
+            else:
+                self._gated.tasks.cancel_without_authority()
         self._hurry()
 
     def passivate(self) -> None:
@@ -1331,6 +1373,8 @@ class Cell:
             pipe.abandon()
         if self.driven is not None:
             self._abandon()
+        if self._gated is not None and self._gated.tasks is not None:
+            self._gated.tasks.end_now()
         if self.state not in (State.STOPPING, State.STOPPED):
             if self._backoff is not None:
                 self._backoff.cancel()
@@ -1382,10 +1426,13 @@ class Cell:
         actor, reason = self.actor, self._stop_reason
         assert reason is not None
         if actor is None:
-            self._terminated(None)
+            self._end_tasks(lambda: self._terminated(None))
             return
 
         def stopped(error: BaseException | None) -> None:
+            self._end_tasks(lambda: ended(error))
+
+        def ended(error: BaseException | None) -> None:
             if error is None and reason.cause in HANDS_OVER:
                 self._take_state(actor)
             self._terminated(error)
@@ -1399,7 +1446,7 @@ class Cell:
         if gated.hand_over.is_shared:
             return
         try:
-            state = actor.serialize_for_hand_over()
+            state = run_in(self.variables, actor.serialize_for_hand_over)
             if state is not None and not isinstance(state, bytes):
                 raise TypeError(f"it returned {type(state).__name__}, not bytes")
             gated.hand_over.state = state
@@ -1412,6 +1459,7 @@ class Cell:
         if self._stop_check is not None:
             self._stop_check.cancel()
         self._stop_check = self.current = self.actor = self.watching = None
+        self.variables = self.runtime.context  # refs keep the cell alive
         reason = self._stop_reason
         assert reason is not None
         self.runtime.cell_gone(self, reason)
@@ -1475,7 +1523,10 @@ class Cell:
             self.runtime.loop.call_soon(self._cancel_task)
             return
         self._cancels += 1
-        self._task.cancel()
+        if type(self.driven) is Guard:
+            self.driven.stop()
+        else:
+            self._task.cancel()
 
     def _abandon(self, what: str = "being cancelled", why: Why = Why.STOPPED_EARLY) -> None:
         """Give up the coroutine under way: it gets the chance to clean up, and no other."""
@@ -1483,7 +1534,7 @@ class Cell:
         assert task is not None
         assert coroutine is not None
         self._task = self.driven = None
-        self.runtime.abandon(coroutine, self.path, what)
+        run_in(self.variables, self.runtime.abandon, coroutine, self.path, what)
         task.cancel()
         if then is not None:
             self._hook_done(TimeoutError(f"abandoned: it took no notice of {what}"))
@@ -1491,6 +1542,12 @@ class Cell:
         self._stopped_early(why)
         reason = StopReason(StopCause.FAILED, f"its handler took no notice of {what}")
         self._begin_stop(self._stop_reason or reason)
+
+
+def _note_loss(gated: _Gated, finished: Coroutine[Any, Any, object]) -> bool:
+    """Record and return whether the coroutine was cancelled because authority was lost."""
+    gated.is_lost = type(finished) is Guard and finished.is_lost
+    return gated.is_lost
 
 
 def _with_sibling(cause: StopCause, path: str, error: BaseException) -> StopReason:

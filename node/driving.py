@@ -6,12 +6,9 @@ it. Does not decide when to let go: that is `node.cell`, for handlers and hooks,
 
 from __future__ import annotations
 
-import asyncio
 import types
 from collections.abc import Callable, Coroutine, Generator
 from typing import Any, Protocol
-
-from node.errors import AuthorityLost
 
 
 class Failed:
@@ -41,14 +38,13 @@ class Owner(Protocol):
 def drive(
     owner: Owner,
     coroutine: Coroutine[Any, Any, object],
-    begin_step: Callable[[], BaseException | None],
+    begin_step: Callable[[], None],
 ) -> Generator[Any, Any, object]:
     """Await a coroutine of user code, and return its result or what it raised as `Failed`.
 
     Here and nowhere else such a coroutine is resumed, so here it can be left for good: raises
     `Abandoned` instead of resuming one that its owner has given up. Before each step but the first
-    `begin_step` is called; it returns what is to be raised in the coroutine instead, if anything,
-    or raises `Abandoned` itself.
+    `begin_step` is called.
     """
     step: Callable[[Any], Any] = coroutine.send
     value: object = None
@@ -72,27 +68,7 @@ def drive(
             step, value = coroutine.throw, thrown
         if owner.driven is not coroutine:
             raise Abandoned
-        instead = begin_step()
-        if instead is not None:
-            step, value = coroutine.throw, _as_cancellation(coroutine, instead)
-
-
-class _LostInLock(AuthorityLost, asyncio.CancelledError):
-    """What a lock takes for a cancellation, and so lets the next one have what was granted."""
-
-
-_LOCKS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
-
-
-def _as_cancellation(coroutine: object, error: BaseException) -> BaseException:
-    """asyncio's locks expect nothing but cancellations while they wait: after anything else a lock
-    just granted stays so for ever. Elsewhere a cancellation would be too weak: `wait_for` swallows
-    those that come together with a result, and the coroutine would go on."""
-    while coroutine is not None:
-        if getattr(coroutine, "cr_code", None) in _LOCKS:
-            return _LostInLock(str(error))
-        coroutine = getattr(coroutine, "cr_await", None)
-    return error
+        begin_step()
 
 
 def cancelled_by_others() -> RuntimeError:

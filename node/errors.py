@@ -50,8 +50,11 @@ class AuthorityLostError(TenureError):
 
 
 class AuthorityLost(BaseException):
-    """Raised in a coroutine of an actor in place of its next step, and by `Authority.check`: the
-    actor may not act any more. Let it pass; it is no failure of the actor."""
+    """The actor may no longer act. Let this exception propagate; it is not a failure of the actor.
+
+    `Authority.check` raises it. When authority does not return in time, waiting coroutines are
+    cancelled with an exception that is both an `AuthorityLost` and an `asyncio.CancelledError`.
+    """
 
 
 class AuthorityTooShortError(TenureError):

@@ -8,13 +8,17 @@ instance of the actor.
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import inspect
 from collections.abc import Awaitable, Callable, Coroutine
 from typing import TYPE_CHECKING, Any, cast
 
-from node.authority import LOSSES_MAX, Authority, is_loss, lost
+from node.actor_context import start_task
+from node.authority import Authority, is_loss
 from node.driving import Abandoned, Failed, cancelled_by_others, drive
 from node.errors import AuthorityLostError
+from node.task_guard import Guard
+from node.task_scope import LOST_AUTHORITY
 
 if TYPE_CHECKING:
     from node.cell import Cell
@@ -33,7 +37,6 @@ class Pipe:
         "_awaited",
         "_cancels",
         "_cell",
-        "_losses",
         "_opening",
         "_task",
         "_timer",
@@ -67,24 +70,10 @@ class Pipe:
         self.is_done = False
         self.driven: Coroutine[Any, Any, object] | None = None
         self._cancels = 0
-        self._losses = 0  # how often it was told that the authority is lost
         self._opening: asyncio.Future[None] | None = None  # of the gate, which it waits for
         self._timer: asyncio.TimerHandle | None = None
-        runtime = cell.runtime
-        self._task = runtime.loop.create_task(self._run(), context=runtime.context.copy())
-
-    def _begin_step(self) -> BaseException | None:
-        """See `drive`."""
-        runtime = self._cell.runtime
-        runtime.step()
-        authority = self._authority
-        if authority is None or runtime.looked_at < authority.open_until:
-            return None
-        self._losses += 1
-        if self._losses > LOSSES_MAX:
-            self.abandon("having lost its authority")
-            raise Abandoned
-        return lost(self._cell.path)
+        self._task: asyncio.Task[None] | None = None
+        self._task = start_task(cell.runtime.loop, self._run(), contextvars.copy_context())
 
     def look(self) -> None:
         """As `Owner`."""
@@ -101,7 +90,7 @@ class Pipe:
         if self.is_done:
             return
         if self.driven is None:  # not begun; a task cancelled now never runs
-            self._task.cancel()
+            self._cancel_task()
             self._awaited.close()
             self._ended(is_wanted=False)
         elif self._timer is None:
@@ -114,9 +103,9 @@ class Pipe:
         if self.driven is None:
             self.end()
             return
-        self.driven = None
-        self._cell.runtime.abandon(self._awaited, self._cell.path, what)
-        self._task.cancel()
+        coroutine, self.driven = self.driven, None
+        self._cell.runtime.abandon(coroutine, self._cell.path, what)
+        self._cancel_task()
         self._ended(is_wanted=False)
 
     def _cancel(self) -> None:
@@ -124,8 +113,14 @@ class Pipe:
             self.abandon()
             return
         self._cancels += 1
-        self._task.cancel()
+        self._cancel_task()
         self._timer = self._cell.runtime.loop.call_later(self._cell.again_s, self._cancel)
+
+    def _cancel_task(self) -> None:
+        if type(self.driven) is Guard:
+            self.driven.stop()
+        elif self._task is not None:
+            self._task.cancel()
 
     def _ended(self, *, is_wanted: bool) -> None:
         self.is_done = True
@@ -135,23 +130,29 @@ class Pipe:
         self._cell.pipe_ended(self, is_wanted=is_wanted)
 
     async def _run(self) -> None:
+        if self._task is None:  # an eager task factory
+            await asyncio.sleep(0)
+        coroutine = self._awaited
         if self._authority is not None:
             await self._may_begin(self._authority)
-        coroutine = self.driven = self._awaited
-        self._cell.runtime.step()
+            coroutine = self._cell.tasks.guard(coroutine, lambda: self.abandon(LOST_AUTHORITY))
+        self.driven = coroutine
+        runtime = self._cell.runtime
+        runtime.step()
         try:
-            outcome = await drive(self, coroutine, self._begin_step)
+            outcome = await drive(self, coroutine, runtime.step)
         except Abandoned:
             return
         if self.driven is not coroutine:
             return
         self.driven = None
         is_wanted = not self._cancels
+        is_lost = type(coroutine) is Guard and coroutine.is_lost
         if not isinstance(outcome, Failed):
             pass
-        elif isinstance(outcome.error, asyncio.CancelledError) and not self._losses:
+        elif isinstance(outcome.error, asyncio.CancelledError) and not is_lost:
             outcome = Failed(cancelled_by_others())
-        elif self._losses and is_loss(outcome.error):
+        elif is_lost and is_loss(outcome.error):
             self._cell.runtime.count("authority: losses")
             is_wanted = is_wanted and self.on_error is not None
             text = f"{self._cell.path}: its authority was lost during pipe_to_self"

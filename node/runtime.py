@@ -60,6 +60,7 @@ from node.supervision import (
     Supervision,
     failure_text,
 )
+from node.task_hook import IN_GATED_ACTOR
 from node.timer_wheel import TimerWheel
 
 LEVELS_MAX = 32
@@ -109,6 +110,7 @@ class Runtime:
         "_is_pumping",
         "_limiter",
         "_names",
+        "_pump_context",
         "_thread",
         "_thread_checks",
         "_uids",
@@ -121,6 +123,7 @@ class Runtime:
         "entity_of",
         "events",
         "gate",
+        "gated_context",
         "is_idle",
         "looked_at",
         "loop",
@@ -155,8 +158,11 @@ class Runtime:
         self.rng = rng
         self.stop_timeout_s = stop_timeout_s
         self.blocked_after_s = blocked_after_s
-        # In a copy of it, each time, user code runs: nobody's own variables leak into an actor.
+        # Each actor instance starts with a copy of one of these, so no sender's variables reach it.
         self.context = contextvars.copy_context()
+        self.gated_context = self.context.copy()
+        self.gated_context.run(IN_GATED_ACTOR.set, True)
+        self._pump_context = self.context.copy()
         self.events = EventStream()
         self.counters: dict[str, int] = {}
         self.path_handlers: dict[str, PathHandler] = {}
@@ -523,7 +529,7 @@ class Runtime:
         """See to it that the pump will run. Called when `is_idle`, before a turn is queued."""
         if get_ident() != self._thread:
             self.check_thread()
-        self.loop.call_soon(self.pump, context=self.context.copy())
+        self.loop.call_soon(self.pump, context=self._pump_context)
         self.is_idle = False
 
     def check_thread(self) -> None:

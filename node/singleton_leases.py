@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from lease.events import LeaseGranted
 from lease.machine import State
+from lease.settings import CLOCK_RATE_ERROR
 from node.authority import Authority, Gate, LeasedAuthority
 from node.runtime import Runtime
 from singleton.effects import DropLease, WantLease, WatchLease
@@ -42,6 +43,10 @@ class SingletonLeases:
         gate = self._gates[type_name] = Gate(runtime.clock, runtime.ready, runtime.count)
         gate.extend(-math.inf)
         gate.longest_s = runtime.gate.longest_s
+        # Another member can take the lease a margin after this one stops using it, less the drift.
+        gate.grace_s = lease.settings.margin_s - 2 * CLOCK_RATE_ERROR * lease.settings.ttl_s
+        if runtime.gate.longest_s < math.inf:
+            gate.grace_s = min(gate.grace_s, runtime.gate.grace_s)
 
         def told(fact: object) -> None:
             if isinstance(fact, LeaseGranted):

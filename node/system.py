@@ -284,6 +284,7 @@ class ActorSystem:
         if strategy is not None:
             runtime.gate.extend(-math.inf)
             runtime.gate.longest_s = settings.downing_settings().contact_s
+            runtime.gate.grace_s = settings.downing_settings().grace_s
         if isinstance(strategy, LeaseMajority) and settings.lease is None:
             logger.warning("the downing strategy does not fit", extra={"why": NO_LEASE})
         arbiter = self._arbiter = LeaseArbiter(

@@ -21,7 +21,8 @@ from gossip.table import MembershipTable
 from lease.machine import LeaseMachine
 from lease.record import LeaseRecord
 from node.authority import Authority, Gate, LeasedAuthority
-from node.cell import Cell
+from node.task_guard import Guard
+from node.task_scope import TaskScope
 from node.testkit.host import SimStateStore
 from sharding.coordinator import CoordinatorMachine
 from singleton.effects import StopCause
@@ -90,10 +91,14 @@ def _without_lease() -> Patches:
 
 
 def _gate_per_message() -> Patches:
-    def begin_step(self: Cell) -> None:
-        self.runtime.step()
+    return [
+        (TaskScope, "may_step", lambda self, lead_s: True),
+        (TaskScope, "cancel_without_authority", lambda self: None),
+    ]
 
-    return [(Cell, "_begin_gated_step", begin_step)]
+
+def _ungated_children() -> Patches:
+    return [(Guard, "claim", lambda self, child: None)]
 
 
 def _candidate_answers() -> Patches:
@@ -173,6 +178,7 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "found-by-seeds-only": ("a restarted process asks its seeds alone", _found_by_seeds_only),
     "no-gate": ("user code is never held", _no_gate),
     "gate-per-message": ("a coroutine that was begun is never held", _gate_per_message),
+    "ungated-children": ("the tasks that a handler awaits are not gated", _ungated_children),
     "candidate-answers": (
         "a candidate answers whoever asks, and goes on with what it was answered",
         _candidate_answers,

@@ -39,6 +39,7 @@ from node.testkit.partition import (
     _task,
 )
 from node.testkit.stage import SimNode
+from node.testkit.subject import work_in_tasks
 from sharding.events import ShardsMoved, TermBegan
 from sharding.settings import shard_of
 
@@ -159,9 +160,8 @@ class Cart(Actor):
     @on(Stroll)
     async def stroll(self, stroll: Stroll) -> None:
         """Act again and again."""
-        for _ in range(stroll.resumes):
-            self._life.step("resume")
-            await asyncio.sleep(0.02)
+        turn = len(self._book.log.steps)  # varies, and is the same in each run of a seed
+        await work_in_tasks(self._life.step, stroll.resumes, 0.02, turn)
 
     def post_stop(self, reason: StopReason) -> None:
         """The clean-up is no act."""

@@ -2,7 +2,7 @@
 
 It writes to a `StepLog` outside of every node, so what the checkers read is what user code did,
 not what the framework believes. Its kinds of user code are those a real one has: a plain handler, a
-coroutine that resumes many times, a timer, a child with a timer of its own.
+coroutine that works in child tasks, a timer, a child with a timer of its own.
 """
 
 from __future__ import annotations
@@ -35,6 +35,30 @@ class _Tick:
     kind: str
 
 
+async def work_in_tasks(
+    step: Callable[[str], None], resumes: int, pause_s: float, turn: int
+) -> None:
+    """Record `resumes` steps, `pause_s` apart. `turn` selects the way in which they are awaited."""
+
+    async def work() -> None:
+        for _ in range(resumes):
+            step("resume")
+            await asyncio.sleep(pause_s)
+
+    match turn % 5:
+        case 0:
+            await work()
+        case 1:
+            await asyncio.gather(work())
+        case 2:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(work())
+        case 3:
+            await asyncio.wait_for(work(), 3600.0)
+        case _:
+            await asyncio.wait([asyncio.create_task(work())])
+
+
 class Subject(Actor):
     """Steps at start, at each `Work`, each resume of a `Toil`, each `tick_s`, and in its child.
 
@@ -44,6 +68,7 @@ class Subject(Actor):
     def __init__(self, log: StepLog, subject: str = "subject", tick_s: float = 1.0) -> None:
         self._life = log.begin(subject)
         self._tick_s = tick_s
+        self._toils = 0
 
     def pre_start(self) -> None:
         """Begin to act."""
@@ -61,9 +86,8 @@ class Subject(Actor):
     @on(Toil)
     async def toil(self, order: Toil) -> int:
         """Act again and again."""
-        for _ in range(order.resumes):
-            self._life.step("resume")
-            await asyncio.sleep(order.pause_s)
+        self._toils += 1
+        await work_in_tasks(self._life.step, order.resumes, order.pause_s, self._toils)
         return self._life.number
 
     @on(_Tick)

@@ -25,7 +25,7 @@ from hypothesis import strategies as st
 
 from node import AuthorityLost, AuthorityLostError, DeadActorError
 from node.actor import Actor, Terminated, on
-from node.authority import LOSSES_MAX, Gate
+from node.authority import Gate
 from node.cell import Cell
 from node.ref import ActorRef
 from node.runtime import Runtime
@@ -39,7 +39,9 @@ from node.supervision import (
     StopReason,
     Supervision,
 )
+from node.task_guard import CANCELS_MAX
 from node.testkit import World
+from node.testkit.sabotage import sabotage
 from tests.conftest import loop_name
 from tests.node.stage import Add, Greet, Pair, Stage
 
@@ -423,10 +425,10 @@ def test_a_coroutine_is_not_resumed_without_authority() -> None:
     assert stage.take() == ["next"]  # the same instance goes on
 
 
-def test_a_gate_asked_per_message_only_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_gate_asked_per_message_only_is_found() -> None:
     """The test above can fail: this is the fault it is for."""
-    monkeypatch.setattr(Cell, "_begin_gated_step", lambda self: self.runtime.step())
-    assert steps_after_the_loss(Gated()) == ["add 1.1", "add 1.2", "clean 1"]
+    with sabotage("gate-per-message"):
+        assert steps_after_the_loss(Gated()) == ["add 1.1", "add 1.2", "clean 1"]
 
 
 def test_one_that_awaits_while_the_gate_was_closed_never_hears_of_it() -> None:
@@ -484,7 +486,7 @@ def test_not_even_one_that_ignores_its_close_goes_on() -> None:
     stage.take()
     stage.shut()
     stage.run_for(100.0)
-    told = ["AuthorityLost"] * LOSSES_MAX + ["GeneratorExit"]
+    told = ["AuthorityCancelled"] * CANCELS_MAX + ["GeneratorExit"]
     assert stage.take() == [*told, "post_stop, held: False"]
     stage.open()
     stage.run_for(100.0)
@@ -515,7 +517,7 @@ def test_one_that_takes_no_notice_hears_it_again_and_is_abandoned(
     stage.take()
     stage.shut()
     stage.run_for(100.0)
-    assert stage.take() == ["lost"] * LOSSES_MAX + ["post_stop, held: False"]
+    assert stage.take() == ["lost"] * CANCELS_MAX + ["post_stop, held: False"]
     assert letters(stage) == ["AUTHORITY_LOST"]
     assert "took no notice of having lost its authority" in caplog.text
     assert "took no notice of having lost its authority" in str(stage.ends[0])
@@ -797,7 +799,7 @@ def test_a_loss_that_ends_after_the_gate_has_opened_is_still_one() -> None:
     stage.settle()
     stage.take()
     stage.shut()
-    stage.run_for(2.0)
+    stage.run_for(1.5)
     stage.open()
     tidied.set_result(None)
     stage.settle()
@@ -1273,7 +1275,7 @@ def test_a_pipe_that_takes_no_notice_is_abandoned(survives: type[BaseException])
     stage.shut()
     stage.run_for(60.0)
     close = ["GeneratorExit"] if survives is BaseException else []
-    assert stage.log == ["AuthorityLost"] * LOSSES_MAX + close
+    assert stage.log == ["AuthorityCancelled"] * CANCELS_MAX + close
     assert stage.runtime.counters["abandoned coroutines"] == 1
     stage.log.append("release")
     for left in stage.runtime._abandoned:
@@ -1316,7 +1318,7 @@ def test_a_node_that_stood_still_begins_nothing_before_it_is_extended() -> None:
         world.run_for(s=0.5)
         assert len(steps) > 10
         world.pause(0, s=5.0)
-        world.run_for(s=5.5)
+        world.run_for(s=7.0)
         before = len(steps)
         assert all(now < ends[0] for now, text in steps if not text.startswith("clean"))
         world.run_for(s=1.0)

@@ -85,7 +85,7 @@ def test_all_that_is_named_exists(page: dict[str, Any]) -> None:
     """Names of errors, directives and events in the text are importable from `node`."""
     import node
 
-    words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", PAGE)) - {"Shop"}
+    words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", PAGE)) - {"Shop", "None"}
     assert words >= {"AllForOne", "LoopBlocked", "RandomChoice"}
     assert words <= set(node.__all__)
 

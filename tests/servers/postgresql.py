@@ -39,6 +39,11 @@ class Postgresql:
         self._run("pg_ctl", "-D", str(self._data), "-w", "-m", "immediate", "stop")
         self._folder.cleanup()
 
+    @property
+    def host(self) -> str:
+        """The directory of the server's socket, which clients take as the host."""
+        return str(self._socket)
+
     def ask(self, sql: str, **variables: object) -> list[str]:
         """What psql prints for this text, line by line, without headings."""
         words = [f"--set={name}={value}" for name, value in variables.items()]

@@ -54,6 +54,7 @@ FOUND_BY = {
     "found-by-seeds-only": 2,
     "no-gate": 9,
     "gate-per-message": 186,
+    "ungated-children": 186,
     "candidate-answers": 101,
     "digest-without-reachability": 20,
     "nonce-per-process": 15,

@@ -1,0 +1,329 @@
+"""A coroutine wrapper that checks an actor's authority before each step.
+
+A `Guard` stands between an asyncio task and its coroutine. While the gate is closed, it keeps what
+the task was woken with and makes the task wait on a future of its own: the task is *parked*. The
+only steps it lets through then are the delivery of a cancellation and the cleanup that follows.
+
+Handlers, hooks and pipes of a gated actor have a guard from the start. So has every task that the
+actor's code creates (`node.task_hook`), but that guard does nothing until a guarded coroutine
+*claims* the task by awaiting it. `node.task_scope` decides when guards are cancelled and closed.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Coroutine, Generator, Iterator
+from typing import TYPE_CHECKING, Any, cast
+
+from node import frames, httpcore_pools
+from node.authority import AuthorityCancelled, lost_text
+from node.errors import AuthorityLost
+
+if TYPE_CHECKING:
+    from node.task_hook import TaskHook
+    from node.task_scope import TaskScope
+
+GUARD_ATTRIBUTE = "_tenure_guard"
+CANCELS_MAX = 3
+"""How often a coroutine that swallows cancellations is cancelled before it is left parked."""
+LEAD_S = 0.005
+"""A task is parked this much earlier than the task that awaits it.
+
+Otherwise the gate could close between a child's return and its parent's next step, and cancelling
+the parent would drop the result, which may be a connection taken from a pool.
+"""
+
+
+class Guard(Coroutine[Any, Any, Any]):
+    """Wraps one coroutine. Attributes that it lacks, such as `cr_frame`, are the coroutine's."""
+
+    __slots__ = (
+        "_cancelled_stack",
+        "_cancelling",
+        "_cancels",
+        "_children",
+        "_hook",
+        "_is_cleaning_up",
+        "_is_closed",
+        "_is_helper",
+        "_lead_s",
+        "_parked",
+        "_pending",
+        "_pools",
+        "abandon",
+        "coroutine",
+        "is_doomed",
+        "is_lost",
+        "origin",
+        "parent",
+        "scope",
+        "task",
+    )
+
+    def __init__(
+        self, coroutine: Coroutine[Any, Any, Any], hook: TaskHook, origin: TaskScope | None
+    ) -> None:
+        self.coroutine = coroutine
+        self.origin = origin  # the scope whose code created the task, if known
+        self.scope: TaskScope | None = None  # the scope that gates it; None while unclaimed
+        self.task: asyncio.Task[Any] | None = None  # None once the coroutine has finished
+        self.parent: Guard | None = None  # the guard that claimed it
+        self.abandon: Callable[[], None] | None = None  # how the owner of a root gives it up
+        self.is_doomed = False  # it was cancelled or is about to be
+        self.is_lost = False  # the reason for that is lost authority
+        self._hook = hook
+        self._children: dict[Guard, None] | None = None
+        self._lead_s = 0.0
+        self._parked: asyncio.Future[None] | None = None
+        self._pending: BaseException | None = None  # to be thrown when it is resumed
+        self._cancelling: int | None = None  # `Task.cancelling()` when doomed, until delivery
+        self._cancels = 0  # cancellations delivered
+        self._cancelled_stack: list[frames.Call] | None = None
+        self._pools: httpcore_pools.Interrupted | None = None
+        self._is_cleaning_up = False
+        self._is_helper = False  # it was claimed by cleanup code
+        self._is_closed = False
+
+    # The coroutine protocol
+
+    def send(self, value: object = None, /) -> Any:
+        """Run the next step, or park the task."""
+        return self._step(None)
+
+    __next__ = send
+
+    def throw(self, error: Any, value: Any = None, traceback: Any = None, /) -> Any:
+        """Raise `error` in the coroutine, or park the task and raise it later."""
+        if isinstance(error, type):
+            error = value if isinstance(value, BaseException) else error()
+        return self._step(error)
+
+    def close(self) -> None:
+        """Close the coroutine. It is never resumed, even if it ignores `GeneratorExit`."""
+        self._is_closed = True
+        try:
+            self.coroutine.close()
+        finally:
+            self._finish()
+
+    def __await__(self) -> Generator[Any, Any, Any]:
+        return cast(Generator[Any, Any, Any], self)
+
+    def __iter__(self) -> Guard:
+        return self
+
+    def __getattr__(self, name: str) -> Any:
+        if name == "cr_suspended" and self._parked is not None:
+            return True  # anyio does not cancel a task that looks as if it has not started
+        return getattr(self.coroutine, name)
+
+    def _step(self, error: BaseException | None) -> Any:
+        if self._is_closed:
+            raise asyncio.CancelledError
+        if self._parked is not None:
+            error = self._pending if error is None else error
+            self._parked = self._pending = None
+        if self.scope is None and self.origin is not None:
+            self.origin.prepare_for_closed_gate()
+        scope = self.scope
+        if scope is not None:
+            if self._cancelling is not None and not self.awaits_cancellation:
+                error = self._cancellation(scope, error)
+            elif not scope.may_step(self._lead_s) and not self._may_clean_up:
+                return self._park(scope, error)
+        hook = self._hook
+        outer, hook.current = hook.current, self
+        try:
+            awaited = self.coroutine.send(None) if error is None else self.coroutine.throw(error)
+        except BaseException as ending:
+            self._finish()
+            if self.is_lost and _is_only_cancellation(ending):
+                raise AuthorityCancelled(*_cancellation_args(ending, scope)) from None
+            raise
+        finally:
+            hook.current = outer
+            error = None  # its traceback refers to this frame
+        if awaited is not None and type(awaited) is not asyncio.Future:
+            self._claim_future(awaited)
+        if self._cancelled_stack is not None and scope is not None:
+            self._check_cleanup(scope, self._cancelled_stack)
+        return awaited
+
+    def _finish(self) -> None:
+        task, self.task = self.task, None
+        if task is not None:
+            self._hook.detach(task, self)
+        parent = self.parent
+        if parent is not None and parent._children is not None:
+            parent._children.pop(self, None)
+        if self.is_doomed and self._children is not None and not self._hook.loop.is_closed():
+            # `wait`, `as_completed` and `shield` do not pass a cancellation on.
+            for child in list(self._children):
+                if child.awaits_cancellation:
+                    child.cancel()
+        if self._pools:
+            self._free_pools()
+        self._is_cleaning_up = self.is_doomed and self._may_clean_up  # for its remaining helpers
+        self.parent = self.abandon = self._cancelled_stack = self._cancelling = None
+        if self.scope is not None:
+            self.scope.remove(self)
+
+    # Parking
+
+    def _park(self, scope: TaskScope, error: BaseException | None) -> asyncio.Future[None]:
+        self._pending = error
+        parked = self._parked = scope.park()
+        parked._asyncio_future_blocking = True  # as `Future.__await__` does
+        return parked
+
+    def wake(self) -> None:
+        """Let a parked task check the gate again."""
+        if self._parked is not None and not self._parked.done():
+            self._parked.set_result(None)
+
+    # Claiming
+
+    def claim(self, child: Guard) -> None:
+        """Gate `child` like this guard until the child finishes."""
+        if child.parent is self or child.task is None or child.abandon is not None:
+            return
+        if child.scope not in (None, self.scope) or any(child is each for each in self._lineage()):
+            return
+        if child.parent is not None and child.parent._children is not None:
+            child.parent._children.pop(child, None)
+        child.parent = self
+        if self._children is None:
+            self._children = {}
+        self._children[child] = None
+        if self.scope is not None and child.scope is None:
+            for guard in child.subtree():
+                parent = guard.parent or self
+                guard._lead_s = min(parent._lead_s + LEAD_S, 10 * LEAD_S)
+                guard._is_helper = self._may_clean_up
+                guard.is_doomed = self.is_doomed
+                self.scope.add(guard)
+
+    def _claim_future(self, future: object) -> None:
+        child = guard_of(future)
+        if child is not None:
+            self.claim(child)
+        elif type(future).__name__ == "_GatheringFuture":
+            for each in getattr(future, "_children", ()):
+                self._claim_future(each)
+
+    def _lineage(self) -> Iterator[Guard]:
+        guard: Guard | None = self
+        while guard is not None:
+            yield guard
+            guard = guard.parent
+
+    def subtree(self) -> list[Guard]:
+        """Return this guard and all that it has claimed, directly or not, parents first."""
+        found = [self]
+        for guard in found:  # grows while it is read; `claim` rules out cycles
+            found.extend(guard._children or ())
+        return found
+
+    # Cancelling
+
+    @property
+    def is_outermost(self) -> bool:
+        """True if no running guard has claimed this one."""
+        return self.parent is None or self.parent.task is None
+
+    @property
+    def awaits_cancellation(self) -> bool:
+        """True if it is doomed and its task has not been cancelled since."""
+        task, before = self.task, self._cancelling
+        return task is not None and before is not None and task.cancelling() <= before
+
+    @property
+    def _may_clean_up(self) -> bool:
+        guard: Guard | None = self
+        while guard is not None and not guard._is_cleaning_up:
+            guard = guard.parent if guard._is_helper else None
+        return guard is not None
+
+    def doom(self, *, is_lost: bool) -> None:
+        """Let the task's next cancellation through the gate, whoever requests it."""
+        self.is_doomed = True
+        self.is_lost = self.is_lost or is_lost
+        if self.task is not None and self._cancelling is None and not self._may_clean_up:
+            self._cancelling = self.task.cancelling()
+
+    def cancel(self) -> None:
+        """Cancel the task."""
+        if self.task is not None:
+            self.task.cancel(lost_text(self.scope.path) if self.is_lost and self.scope else None)
+
+    def stop(self) -> None:
+        """Cancel the task and what it has claimed, because the actor is stopping or restarting."""
+        scope = self.scope
+        assert scope is not None
+        if not scope.authority.is_open:
+            scope.cancel_without_authority()
+            return
+        scope.claim_local_tasks(self.subtree())
+        for guard in self.subtree():
+            guard.doom(is_lost=False)
+        self.cancel()
+
+    def _cancellation(self, scope: TaskScope, error: BaseException | None) -> BaseException:
+        """Return the exception that delivers the cancellation, whatever woke the task."""
+        self._cancelling = None
+        self._cancels += 1
+        self._is_cleaning_up = True
+        stack = self._cancelled_stack = frames.stack_of(self.coroutine)
+        self._pools = (self._pools or []) + httpcore_pools.interrupted_pools(stack)
+        if not self.is_lost:
+            return asyncio.CancelledError() if error is None else error
+        # anyio recognizes its own cancellations by their message. It must be able to absorb them
+        # in the children of a task group, and must not absorb the one for the outermost task.
+        error = AuthorityCancelled(*_cancellation_args(None if self.is_outermost else error, scope))
+        frames.keep_wait_for_from_swallowing(stack, error)
+        return error
+
+    def _check_cleanup(self, scope: TaskScope, stack: list[frames.Call]) -> None:
+        """Gate the coroutine again if it has swallowed its cancellation."""
+        if frames.is_cleaning_up(self.coroutine, stack, scope.application):
+            return
+        self._cancelled_stack, self._is_cleaning_up = None, False
+        self._free_pools()
+        subtree = self.subtree()
+        for guard in subtree:
+            guard._is_helper = False
+        if scope.authority.is_open:
+            self._cancels = 0
+        elif self._cancels < CANCELS_MAX and not scope.is_overdue:
+            for guard in subtree:
+                guard.doom(is_lost=True)
+            self.cancel()
+
+    def _free_pools(self) -> None:
+        pools, self._pools = self._pools, None
+        if pools and not self._hook.loop.is_closed():
+            httpcore_pools.free_slots(pools, self._hook.loop)
+
+    def interrupt_cleanup(self) -> None:
+        """Cancel the task again if it is cleaning up, so that outer `finally` blocks get to run."""
+        if self._may_clean_up:
+            self.cancel()
+
+
+def guard_of(task: object) -> Guard | None:
+    """Return the guard of a task's unfinished coroutine, if it has one."""
+    guard: Guard | None = getattr(task, GUARD_ATTRIBUTE, None)
+    return guard
+
+
+def _is_only_cancellation(error: BaseException) -> bool:
+    """True for a cancellation that has lost its `AuthorityLost` type, or was put into a group."""
+    if isinstance(error, BaseExceptionGroup):
+        return error.split((AuthorityLost, asyncio.CancelledError))[1] is None
+    return isinstance(error, asyncio.CancelledError) and not isinstance(error, AuthorityLost)
+
+
+def _cancellation_args(error: BaseException | None, scope: TaskScope | None) -> tuple[object, ...]:
+    if isinstance(error, asyncio.CancelledError) and error.args:
+        return error.args
+    return (lost_text("" if scope is None else scope.path),)
