@@ -44,7 +44,7 @@ from node.errors import MessageError
 from node.messages import message_class, wire_name
 from node.ref import ActorRef
 from node.schema import Large, schema_of
-from node.shapes import Shape
+from node.shapes import SHAPES, Shape
 from node.streams import PARTS_MAX
 
 REF_CODE = 1
@@ -334,7 +334,9 @@ def message_from(tag: str, body: object, shape: Shape | None = None) -> object:
     cls = message_class(tag)
     if cls is None:
         raise MessageError(f"no message type {tag!r} is known here; import its module on this node")
-    return schema_of(cls).unpack(body) if shape is None else shape.read(body, cls)
+    if shape is None or shape.data == SHAPES[cls]:
+        return schema_of(cls).unpack(body)
+    return shape.read(body, cls)
 
 
 def is_path(path: str) -> bool:
@@ -367,4 +369,5 @@ def envelope_of(raw: object) -> Envelope | None:
         return None
     if sender is not None and not isinstance(sender, ActorRef):
         return None
-    return Envelope(known, path, uid, sender, corr, tag, body, hops)
+    # The generated constructor is a Python function, and costs as much as the checks above.
+    return tuple.__new__(Envelope, (known, path, uid, sender, corr, tag, body, hops))

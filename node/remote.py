@@ -292,8 +292,8 @@ class Remote:
         else:
             sender = self._answers_to(None)
         tag, body, shape = _content(delivery, large=_takes_large(link))
-        envelope = Envelope(
-            kind, delivery.path, delivery.uid, sender, corr, tag, body, delivery.hops
+        envelope = tuple.__new__(  # skips the generated constructor, a Python function
+            Envelope, (kind, delivery.path, delivery.uid, sender, corr, tag, body, delivery.hops)
         )
         payload = self._encode(open_link, envelope, shape)
         if open_link is None:
@@ -432,24 +432,24 @@ class Remote:
         else:
             schema.check(value)
             shape = SHAPES[schema]
-            if link is not None and self._send_short_reply(link, corr, schema, value):
+            if link is not None and self._send_short_reply(link, corr, schema, shape, value):
                 return
             body = [schema.pack_with_large(value) if _takes_large(link) else schema.pack(value)]
         envelope = Envelope(Kind.REPLY, TEMP, 0, None, corr, tag, body, 0)
         self._post(node, envelope, (_ANSWERED, value), shape)
 
     def _send_short_reply(
-        self, link: DataLink, corr: int, schema: ValueSchema, value: object
+        self, link: DataLink, corr: int, schema: ValueSchema, shape: bytes, value: object
     ) -> bool:
         """The usual case of an answer; False when it needs the general form."""
         if not link.takes_short:
             return False
         codec = self._codec
-        shape = self._shape_field(link, SHAPES[schema])
+        field = self._shape_field(link, shape)
         try:
             packed = schema.pack_with_large(value)
             payload = codec.pack(
-                (SHORT_REPLY, corr, packed) if shape is None else (SHORT_REPLY, corr, packed, shape)
+                (SHORT_REPLY, corr, packed) if field is None else (SHORT_REPLY, corr, packed, field)
             )
         except (TypeError, ValueError, OverflowError) as error:
             codec.take_parts()
@@ -744,9 +744,10 @@ class Remote:
         """An answer that has to be unpacked."""
         schema = ask.schema
         try:
-            ask.complete(
-                schema.unpack(packed) if shape is None else shape.read_value(packed, schema)
-            )
+            if shape is None or shape.data == SHAPES[schema]:
+                ask.complete(schema.unpack(packed))
+            else:
+                ask.complete(shape.read_value(packed, schema))
         except MessageError as error:
             ask.fail(ActorFailedError("MessageError", str(error)))
             self._refused("unreadable answer", str(error))
