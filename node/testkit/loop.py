@@ -15,6 +15,7 @@ import heapq
 import math
 import socket
 import sys
+import threading
 from asyncio import events
 from collections import deque
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
@@ -110,6 +111,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         self._timer_order = count()
         self._cancelled_timers = 0
         self._stepping = False
+        self._thread = threading.get_ident()
         self._now = -math.inf
         self._due_at = math.inf
         self._muted = False
@@ -233,6 +235,7 @@ class SimLoop(asyncio.AbstractEventLoop):
             now = timers[0][0]
         self._now = now
         self._stepping = True
+        self._thread = threading.get_ident()
         previous = events._get_running_loop()  # a reader that frees a full link steps its sender
         events._set_running_loop(self)
         sys.set_asyncgen_hooks(finalizer=self._generator_finalizer)
@@ -393,8 +396,9 @@ class SimLoop(asyncio.AbstractEventLoop):
     # -- state
 
     def is_running(self) -> bool:
-        """True while a callback of this loop runs."""
-        return self._stepping
+        """True while a callback of this loop runs, and always on another thread than the one that
+        drives the world, so that a call from there raises `WrongThreadError`."""
+        return self._stepping or threading.get_ident() != self._thread
 
     def is_closed(self) -> bool:
         """True after `close`."""

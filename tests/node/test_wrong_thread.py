@@ -8,6 +8,7 @@ import threading
 import pytest
 
 from node import Actor, ActorSystem, Ask, Pool, RoundRobin, Router, WrongThreadError, message
+from node.testkit import World
 
 
 @message("threads.count", entity_id="key")
@@ -166,6 +167,13 @@ async def test_actor_context_refuses():
         other = system.spawn(Counter)
         assert await system.spawn(Offloader).ask(Count(1), 30) == 7
         assert await other.ask(Count(0)) == 0
+
+
+def test_testkit_probe_refuses():
+    with World(seed=1) as world:
+        probe = world.probe()
+        asyncio.run(assert_refused(sends({"probe": probe.ref})))
+        probe.expect_none(within_s=1)
 
 
 def test_former_thread_is_refused_after_the_loop_moved_to_another():
