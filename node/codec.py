@@ -33,6 +33,7 @@ Budget: `bench messaging`, rows remote_*; one reused packer and unpacker per nod
 from __future__ import annotations
 
 import enum
+import math
 from collections.abc import Callable
 from itertools import chain
 from typing import Any, NamedTuple
@@ -125,15 +126,18 @@ class Codec:
         taken, self.taken = self.taken, []
         return taken
 
-    def encode(self, envelope: Envelope, shape: int | bytes | None = None) -> bytes:
-        """Serialize an envelope in the general form, followed by `shape` if there is one.
+    def encode(
+        self, envelope: Envelope, shape: bytes | None = None, field: int | bytes | None = None
+    ) -> bytes:
+        """Serialize an envelope in the general form.
 
+        `shape` describes its body. `field`, if given, is appended to refer the peer to that shape.
         Raises `MessageError`, naming the limit, for an envelope that a receiver would reject.
         """
         if len(envelope.path) > PATH_MAX:
             check_path(envelope.path)
         try:
-            payload = self.pack(envelope if shape is None else (*envelope, shape))
+            payload = self.pack(envelope if field is None else (*envelope, field))
         except (TypeError, ValueError, OverflowError) as error:
             self.taken = []
             raise unpackable(envelope.tag or "answer", error) from error
@@ -141,9 +145,13 @@ class Codec:
         if self.taken or size > self.envelope_bytes_max:
             self.check_size(envelope.tag or "answer", payload)
         # Every item takes at least one byte, so a smaller payload cannot exceed the limit.
-        if size > ITEMS_MAX and _longest(envelope.body) > ITEMS_MAX:
-            self.taken = []
-            raise _too_many_items(envelope)
+        if size > ITEMS_MAX:
+            # The shape saves a scan of items that cannot be collections. An answer without a tag
+            # is wrapped in one more list.
+            levels = math.inf if shape is None else Shape(shape).collection_levels()
+            if _longest(envelope.body, levels + (not envelope.tag)) > ITEMS_MAX:
+                self.taken = []
+                raise _too_many_items(envelope)
         return payload
 
     def check_size(self, tag: str, payload: bytes) -> None:
@@ -284,8 +292,8 @@ def unpackable(tag: str, error: Exception) -> MessageError:
     return MessageError(f"{tag}: cannot be encoded ({error})")
 
 
-def _longest(value: object) -> int:
-    """The length of the longest list or map in a packed value, searched level by level."""
+def _longest(value: object, levels: float = math.inf) -> int:
+    """The length of the longest list or map in the first `levels` levels of a packed value."""
     longest = 0
     level: list[Any] = [value]
     while True:
@@ -294,6 +302,9 @@ def _longest(value: object) -> int:
             return longest
         level = [item for item in level if type(item) in containers]
         longest = max(longest, max(map(len, level)))
+        levels -= 1
+        if levels <= 0:
+            return longest
         level = list(chain.from_iterable(x.values() if isinstance(x, dict) else x for x in level))
 
 

@@ -311,18 +311,18 @@ class Remote:
 
     def check(self, delivery: Delivery) -> None:
         """Raise the `MessageError` that `send` would raise for a message that is buffered first."""
-        tag, body, _ = _content(delivery, large=True)
+        tag, body, shape = _content(delivery, large=True)
         sender = delivery.sender or self._answers_to(None)
         # The numbers are not known yet, so this takes the widest of each.
         widest = Envelope(Kind.ASK, delivery.path, delivery.uid, sender, 2**63, tag, body, HOPS_MAX)
-        self._codec.encode(widest, SHAPES_MAX)
+        self._codec.encode(widest, shape, SHAPES_MAX)
         self._codec.take_parts()
 
     def _encode(self, link: DataLink | None, envelope: Envelope, shape: bytes | None) -> bytes:
         """Serialize an envelope in general form for `link`; None if it is not going to be sent."""
         if link is None or shape is None:
-            return self._codec.encode(envelope)
-        payload = self._codec.encode(envelope, self._shape_field(link, shape))
+            return self._codec.encode(envelope, shape)
+        payload = self._codec.encode(envelope, shape, self._shape_field(link, shape))
         if len(payload) > V2_ENVELOPE_BYTES_MAX and link.version < 3:
             self._codec.take_parts()
             raise MessageError(

@@ -28,6 +28,7 @@ docs/messaging.md states the evolution rules that `Shape.read` implements.
 from __future__ import annotations
 
 import enum
+import math
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeVar
@@ -276,8 +277,8 @@ def _wire(value: Any) -> type | int:
 class Shape:
     """A writer's shape, as returned by `describe`. It is parsed only if it differs from ours.
 
-    Both methods take a value as msgpack read it, and raise only `MessageError`, also when the shape
-    or the value is corrupt.
+    The read methods take a value as msgpack read it. They raise only `MessageError`, also when the
+    shape or the value is corrupt.
     """
 
     __slots__ = ("_root", "data")
@@ -309,10 +310,33 @@ class Shape:
         except MessageError as error:
             raise MessageError(f"cannot read the {schema.where}: {error}") from error
 
+    def collection_levels(self) -> float:
+        """How many levels of a packed value can hold a collection of unbounded length.
+
+        For example, 0 for `int`, 1 for `list[int]`, and infinity for `Any`.
+        """
+        try:
+            return _collection_levels(self._parsed(), {})
+        except (MessageError, RecursionError):
+            return math.inf
+
     def _parsed(self) -> _Type:
         if self._root is None:
             self._root = _parse(self.data)
         return self._root
+
+
+def _collection_levels(written: _Type, known: dict[_Type, float]) -> float:
+    if written is _ANY or written.form in ("enum", "literal"):
+        return math.inf if written is _ANY else 0
+    if written not in known:
+        known[written] = math.inf  # the result if the type contains itself
+        parts = written.parts if written.choices is None else written.choices.values()
+        inner = max((_collection_levels(part, known) for part in parts), default=0)
+        if written.form in ("class", "fixed", "tagged", "pairs") and inner:
+            inner += 1  # a list of fixed length wraps the parts
+        known[written] = inner + (written.form in ("list", "tuple", "set", "frozenset", *_DICTS))
+    return known[written]
 
 
 def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:

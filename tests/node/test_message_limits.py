@@ -14,6 +14,7 @@ from node import (
     Ask,
     MessageError,
     Settings,
+    codec,
     message,
 )
 from node.ask import LocalAsk
@@ -21,7 +22,8 @@ from node.codec import ITEMS_MAX, V2_ENVELOPE_BYTES_MAX
 from node.mailbox import Delivery
 from node.schema import answer_schema
 from node.testkit import World
-from tests.node.stage import Pair
+from tests.node.releases import releases
+from tests.node.stage import B, Pair
 
 MIB = 1024 * 1024
 
@@ -119,6 +121,41 @@ def test_collection_limit_is_exact_and_names_the_field(world):
         world.run(ref.ask(Carry(numbers=(0,) * (ITEMS_MAX + 1))), node="a")
     with pytest.raises(MessageError, match=r"limits\.carry, field value: .* 1048577 items"):
         world.run(ref.ask(Carry(dict.fromkeys(range(ITEMS_MAX + 1)))), node="a")
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value"),
+    [
+        ("set[int]", "set(many)"),
+        ("list[list[int]]", "[[], many]"),
+        ("tuple[int, list[int]]", "(1, many)"),
+        ("dict[str, list[int]]", "{'k': many}"),
+        ("dict[float, list[int]]", "{1.5: many}"),
+        ("dict[float, int]", "dict.fromkeys(many, 0)"),
+        ("dict[tuple[int, ...], int]", "{tuple(many): 0}"),
+        ("list[Box] | None", "[Box(many)]"),
+        ("list[Box | set[int]]", "[Box(many)]"),
+    ],
+)
+def test_long_collection_is_found_wherever_its_type_allows_one(monkeypatch, annotation, value):
+    monkeypatch.setattr(codec, "ITEMS_MAX", 100)
+    with releases() as registry:
+        app = registry.load(
+            f"""
+            @message("limits.box")
+            class Box: items: list[int]
+            @message("limits.typed")
+            class Typed(Ask[{annotation}]): value: {annotation}
+            many = list(range(1000, 1101))
+            value = {value}
+            """
+        )
+    pair = Pair(3)
+    pair.runtime.remote._short_bytes_max = 100
+    with pytest.raises(MessageError, match="101 items"):
+        pair.to_far("/user/x").tell(app.Typed(app.value))
+    with pytest.raises(MessageError, match="101 items"):
+        pair.runtime.remote.send_reply(B, 1, app.Typed, app.value)
 
 
 @pytest.mark.parametrize("name", [*TOO_MUCH, "typed int"])

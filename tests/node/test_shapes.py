@@ -187,6 +187,12 @@ def test_invalid_former_fields_are_reported(former):
         convert(pay(f"{BASE}; __former_fields__ = {former}"), "Pay(1, 2)", pay(BASE))
 
 
+def test_named_tuple_can_declare_a_rename():
+    old = pay("x: P", "class P(NamedTuple): a: int; b: int")
+    new = pay("x: P", "class P(NamedTuple): c: int; a: int; __former_fields__ = {'b': 'c'}")
+    check(old, "Pay(P(a=1, b=2))", new, "Pay(P(a=1, c=2))")
+
+
 class Colour(enum.Enum):
     BLUE = 1
     RED = 2
