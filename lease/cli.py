@@ -134,9 +134,9 @@ def _parser() -> argparse.ArgumentParser:
     parser = _Parser(
         prog="python -m lease",
         description="Look at leases, hold one, give one back.",
-        epilog="URL: sqlite:///var/lib/app/leases.db, etcd://host:port[,host:port], "
-        "kubernetes://namespace. Exit codes: 0; 1 the lease says no; 2 usage; 69 the store does "
-        "not answer.",
+        epilog="URL: sqlite:///var/lib/app/leases.db, postgresql://user@host/database, "
+        "etcd://host:port[,host:port], kubernetes://namespace. Exit codes: 0; 1 the lease says "
+        "no; 2 usage; 69 the store does not answer.",
         allow_abbrev=False,
     )
     commands = parser.add_subparsers(metavar="COMMAND", required=True, parser_class=_Parser)

@@ -16,7 +16,7 @@ from lease.store import LeaseStore
 
 _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
-    "etcd://host:port[,host:port…], kubernetes://namespace"
+    "postgresql://host/database, etcd://host:port[,host:port…], kubernetes://namespace"
 )
 _ETCD_PARAMETERS = ("ca_file", "cert_file", "key_file", "password_file", "prefix", "tls")
 _KUBERNETES_PARAMETERS = ("ca_file", "server", "token_file")
@@ -37,6 +37,7 @@ def from_url(url: str) -> LeaseStore:
     """The store that `url` names; nothing is opened yet.
 
     `memory:` is another, empty store with each call: hand the object on to share it.
+    `postgresql://` and `postgres://` are libpq connection URIs, with the extra parameter `schema=`.
     `sqlite:///x` and `sqlite:////x` are the same absolute file, `sqlite:x` is relative to the
     working directory. `etcd://[user[:password]@]host:port[,host:port…]` takes `prefix=`,
     `password_file=`, and for TLS `ca_file=`, `cert_file=` with `key_file=`, or `tls=true` for the
@@ -55,6 +56,8 @@ def from_url(url: str) -> LeaseStore:
             return MemoryStore(wall_clock=time.time)
         case "sqlite":
             return SqliteStore(sqlite_path(url))
+        case "postgresql" | "postgres":
+            return _postgresql(url)
         case "etcd":
             return _etcd(etcd_place(url))
         case "kubernetes":
@@ -119,6 +122,15 @@ def etcd_place(url: str) -> EtcdPlace:
         password=given,
         ssl_context=context,
     )
+
+
+def _postgresql(url: str) -> LeaseStore:
+    from lease.postgresql import PostgresqlStore
+
+    try:
+        return PostgresqlStore(url)
+    except ValueError as error:
+        raise ValueError(f"{shown(url)}: {error}") from None
 
 
 def _etcd(place: EtcdPlace) -> LeaseStore:

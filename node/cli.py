@@ -102,7 +102,8 @@ HELP: dict[str, tuple[str, str]] = {
     "down_all_when_unstable_s": ("S", "down everything when a view does not settle (off)"),
     "lease": (
         "URL",
-        "the store of leases: sqlite:///var/lib/x.db, etcd://host:port, kubernetes://namespace",
+        "the lease store: sqlite:///var/lib/x.db, postgresql://user@host/database, "
+        "etcd://host:port or kubernetes://namespace",
     ),
     "lease_ttl_s": ("S", "a holder that crashed is respected for so long (15)"),
     "acquire_retry_interval_s": ("S", "a lease that somebody holds is asked for so often (5)"),

@@ -2,7 +2,7 @@
 
 Decides what can be remembered (which ids, how many) and which store a URL means. Does not decide
 which entities are remembered, nor when they are started again. Here are the contract and the store
-for tests; the others are `node.remembered_sqlite` and `node.remembered_etcd`.
+for tests; the others are in `node.remembered_sqlite`, `_postgresql` and `_etcd`.
 
 A store remembers sets, not history: it does not know which home of a shard wrote last. An update
 that ended as unknown may be carried out late, also after one that came later. What that costs is
@@ -35,7 +35,7 @@ SETTING = "remember_entities"
 
 _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
-    "etcd://host:port[,host:port…]/prefix"
+    "postgresql://host/database, etcd://host:port[,host:port…]/prefix"
 )
 
 
@@ -178,10 +178,10 @@ def text_of(raw: bytes) -> str:
 def entity_store_of(url: str, *, key: str = SETTING) -> EntityStore:
     """The store that `url` names; nothing is opened yet.
 
-    `memory:` is another, empty store with each call. `sqlite:` and `etcd:` are those of leases
-    (`lease.urls`), and may be the very same file or prefix; the prefix of etcd may also stand
-    behind the endpoints, `etcd://host:port/prefix`. Raises `SettingsError` when there is no such
-    store, or it cannot work; it names `key`.
+    `memory:` is another, empty store with each call. `sqlite:`, `postgresql:` and `etcd:` URLs are
+    the same as for leases (`lease.urls`), and both may share a file, schema or prefix. The etcd
+    prefix may also be the path: `etcd://host:port/prefix`. Raises `SettingsError`, naming `key`,
+    if the URL is invalid.
     """
     try:
         return _store_of(url)
@@ -203,6 +203,10 @@ def _store_of(url: str) -> EntityStore:
             from node.remembered_sqlite import SqliteEntityStore
 
             return SqliteEntityStore(sqlite_path(url))
+        case "postgresql" | "postgres":
+            from node.remembered_postgresql import PostgresqlEntityStore
+
+            return PostgresqlEntityStore(url)
         case "etcd":
             from node.remembered_etcd import EtcdEntityStore  # most nodes need no HTTP client
 

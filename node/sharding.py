@@ -135,7 +135,7 @@ class Sharding:
         `Settings.stop_timeout_s`. What an entity asks another of its shard meanwhile is answered;
         one that waits for an answer by way of another shard waits until it is cancelled.
 
-        remember: a store, or its URL (`sqlite:///file`, `etcd://host:port/prefix`), that keeps
+        remember: a store, or its URL (`sqlite:`, `postgresql:` or `etcd:`), that keeps
         which entities live: they are built again wherever their shard goes, without a message, and
         only `self.context.passivate()` ends them and takes them out of the store. So `idle_s` is
         ignored then, and `entities_max` refused.

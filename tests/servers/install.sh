@@ -2,7 +2,7 @@
 # Find or install the programs that the optional tests need, and print their paths.
 #
 #   tests/servers/install.sh [--find] NAME...
-#   NAME: etcd, kube-apiserver, postgresql, iproute2, python3.13
+#   NAME: etcd, kube-apiserver, postgresql, pgbouncer, iproute2, python3.13
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -20,6 +20,7 @@ candidates() {
   case $1 in
     etcd | kube-apiserver) command -v "$1" || echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
+    pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     iproute2) command -v ip ;;
     python3.13)
       command -v python3.13 || true
@@ -64,7 +65,7 @@ install() {
     etcd) if conda_client >/dev/null; then from_conda_forge etcd etcd; else from_debian etcd-server; fi ;;
     kube-apiserver) from_conda_forge kube-apiserver 'kubernetes-server=1.34' ;;
     python3.13) from_conda_forge python3.13 'python=3.13' ;;
-    postgresql | iproute2) from_debian "$1" ;;
+    postgresql | pgbouncer | iproute2) from_debian "$1" ;;
   esac
 }
 
@@ -75,8 +76,8 @@ if [ "${1:-}" = --find ]; then
 fi
 for name in "$@"; do
   case $name in
-    etcd | kube-apiserver | postgresql | iproute2 | python3.13) ;;
-    *) fail "unknown program '$name': expected etcd, kube-apiserver, postgresql, iproute2 or python3.13" ;;
+    etcd | kube-apiserver | postgresql | pgbouncer | iproute2 | python3.13) ;;
+    *) fail "unknown program '$name': expected etcd, kube-apiserver, postgresql, pgbouncer, iproute2 or python3.13" ;;
   esac
   locate "$name" && continue
   $find_only && exit 1

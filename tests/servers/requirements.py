@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bench import programs
 from bench.gossip.namespaces import can_make_networks
-from tests.servers import postgresql
+from tests.servers import pgbouncer, postgresql
 
 
 def missing(name: str) -> str | None:
@@ -13,6 +13,7 @@ def missing(name: str) -> str | None:
         return None if can_make_networks() else "network namespaces need root and iproute2"
     if name == "postgresql":
         absent = [] if postgresql.find_programs() else ["postgresql"]
+        absent += [] if pgbouncer.find_program() else ["pgbouncer"]
     else:
         needed = ["etcd", "kube-apiserver"] if name == "kubernetes" else ["etcd"]
         absent = [program for program in needed if programs.find(program) is None]

@@ -1,0 +1,1 @@
+"""Tests of the PostgreSQL stores, which share one server per test process."""

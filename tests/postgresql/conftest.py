@@ -1,0 +1,68 @@
+"""One server and one PgBouncer per test process, and a new schema for each test."""
+
+from __future__ import annotations
+
+import os
+import secrets
+
+import pytest
+import pytest_asyncio
+
+from lease import from_url
+from tests.servers.pgbouncer import PgBouncer
+from tests.servers.postgresql import Postgresql
+
+
+@pytest.fixture(autouse=True)
+def _clean_environment(monkeypatch):
+    for name in [name for name in os.environ if name.startswith("PG")]:
+        monkeypatch.delenv(name)
+
+
+@pytest.fixture(scope="session")
+def server():
+    with Postgresql(tcp=True) as started:
+        yield started
+
+
+@pytest.fixture(scope="session")
+def pooler(server):
+    with PgBouncer(server) as started:
+        yield started
+
+
+@pytest.fixture
+def schema():
+    return f"test_{secrets.token_hex(4)}"
+
+
+@pytest.fixture
+def url(server, schema):
+    return server.url(f"schema={schema}")
+
+
+@pytest.fixture
+def pooled_url(server, pooler, schema):
+    return server.url(f"schema={schema}", port=pooler.port)
+
+
+@pytest.fixture
+def sql(server, schema):
+    """Run SQL as the superuser in the test's schema."""
+    return lambda text, **variables: server.ask(
+        f"\\connect app\nSET search_path = {schema};\n{text}", **variables
+    )
+
+
+@pytest_asyncio.fixture
+async def open_store():
+    """Open stores that are closed when the test ends."""
+    stores = []
+
+    def open_one(url, factory=from_url):
+        stores.append(factory(url))
+        return stores[-1]
+
+    yield open_one
+    for store in stores:
+        await store.close()
