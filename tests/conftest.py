@@ -29,6 +29,7 @@ LOOPS: dict[str, Callable[[], asyncio.AbstractEventLoop]] = {
 
 SERVERS = ("etcd", "kubernetes", "postgresql", "namespaces")
 
+_LOOP_NAME = os.environ.get("TENURE_TEST_LOOP", "uvloop")
 _running: list[pytest.Item] = []
 
 
@@ -41,7 +42,7 @@ class HowMany(Protocol):
 
 def loop_name() -> str:
     """The loop of this run; a wrong name is an error, never quietly the other loop."""
-    name = os.environ.get("TENURE_TEST_LOOP", "uvloop")
+    name = _LOOP_NAME
     if name not in LOOPS:
         raise pytest.UsageError(f"TENURE_TEST_LOOP={name!r} is none of {sorted(LOOPS)}")
     if _running and not _running[-1].get_closest_marker("real_loop"):
@@ -132,10 +133,15 @@ def pytest_collection():
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item):
-    """Let `loop_name` see which test is running."""
+    """Let `loop_name` see which test is running, and hide TENURE_TEST_LOOP from the test.
+
+    A member that inherited the variable would reject it as an unknown setting.
+    """
     _running.append(item)
     try:
-        return (yield)
+        with pytest.MonkeyPatch.context() as patch:
+            patch.delenv("TENURE_TEST_LOOP", raising=False)
+            return (yield)
     finally:
         _running.pop()
 

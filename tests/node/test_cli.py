@@ -144,11 +144,9 @@ def test_a_wrong_call_is_one_line_and_exit_code_2(
     arguments: list[str],
     text: str,
     capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
     root_logger: None,
 ) -> None:
     """What, why, what to do; no traceback for a user's mistake."""
-    monkeypatch.delenv("TENURE_TEST_LOOP", raising=False)
     assert cli.main(arguments) == 2
     lines = capsys.readouterr().err.splitlines()
     assert len(lines) == 1
