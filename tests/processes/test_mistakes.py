@@ -153,8 +153,10 @@ def test_files_that_cannot_be_used(members: Members, tmp_path: Path) -> None:
     ends_with(members, 2, f"http_token_file={none!r} cannot be read", arguments=arguments)
 
 
-def test_a_damaged_state_file_only_warns(members: Members, tmp_path: Path) -> None:
-    """What was remembered is a help, not a condition."""
+def test_a_damaged_state_file_blocks_bootstrap_until_found_is_given(
+    members: Members, tmp_path: Path
+) -> None:
+    """The previous cluster may still be running, and the member cannot tell where."""
     port = free_port()
     state_dir = tmp_path / "state"
     arguments = ["--state-dir", str(state_dir)]
@@ -165,8 +167,12 @@ def test_a_damaged_state_file_only_warns(members: Members, tmp_path: Path) -> No
     assert members.wait_end(first) == 0
     file.write_text("{")
     second = members.start("b", port=port, arguments=arguments)
-    members.wait_all_up([second])
-    assert "the remembered members cannot be read" in second.log()
+    members.wait("it explains why it waits", lambda: "unreadable" in second.log())
+    assert "the state file cannot be used" in second.log()
+    members.end(second, signal.SIGTERM)
+    members.wait_end(second)
+    assert "founded" not in second.log()
+    members.wait_all_up([members.start("c", port=port, arguments=[*arguments, "--found"])])
 
 
 def test_variables_of_a_kubernetes_service(
