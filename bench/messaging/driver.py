@@ -159,7 +159,8 @@ class Driver:
 
         async def asker(place: int) -> None:
             count = 0
-            while perf_counter() < end_at:
+            # At least one, even if the process was preempted for the whole of `for_s`.
+            while not count or perf_counter() < end_at:
                 await ask()
                 count += 1
             counts[place] = count
@@ -196,7 +197,7 @@ class Driver:
         place = 0
         begun_at = perf_counter()
         end_at = begun_at + for_s
-        while perf_counter() < end_at:
+        while not self._told or perf_counter() < end_at:
             if awaited:
                 for message in windows[place]:
                     await tell(message)

@@ -89,6 +89,10 @@ async def test_a_true_side_has_figures(kind: type[InMemory]) -> None:
             assert figures["n"] <= after.asks - before.asks
         else:
             assert figures["n"] == after.tells - before.tells
+    for _ in range(NUMBERS):  # a busy machine sends few messages in one row
+        if side.ledger.tells > NUMBERS:
+            break
+        await drive.run("tell_100", FOR_S)
     assert side.ledger.tells > NUMBERS
     assert side.ledger.misplaced == 0
 

@@ -80,6 +80,7 @@ class TestKubernetesStore(_Contract):
 class TestFakeKubernetesStore(_Contract):
     """As fast as it gets: three processes race, since one process serves all."""
 
+    ttl_s = 3.0  # a renewal times out after an eighth of this, and may need a TLS handshake
     racers = 3
     race_rounds = 20
     fake: FakeApiServer

@@ -387,7 +387,9 @@ async def test_on_a_real_loop_a_blocking_handler_is_reported_and_timers_go_on() 
             end_s = time.monotonic() + message
             while time.monotonic() < end_s:
                 pass
+            handled.append(message)
 
+    handled: list[float] = []
     loop = asyncio.get_running_loop()
     runtime = Runtime(loop=loop, clock=time.monotonic, rng=random.Random(1), blocked_after_s=0.03)
     blocked: list[LoopBlocked] = []
@@ -397,7 +399,7 @@ async def test_on_a_real_loop_a_blocking_handler_is_reported_and_timers_go_on() 
         ref.tell(0.005)
     turns = 0
     ref.tell(0.05)
-    while not any(event.took_s >= 0.05 for event in blocked):
+    while len(handled) < 21 or not any(event.took_s >= 0.05 for event in blocked):
         turns += 1
         await asyncio.sleep(0)
     assert turns >= 10
