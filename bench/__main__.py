@@ -2,7 +2,8 @@
 
 smoke exits 0 also when targets are missed, 1 when a count does not add up. messaging exits 0 when
 all targets are met, 1 when one is missed, 3 when something has no figure. gossip (simulate or
-processes), partition, lease, failover and sharding exit as smoke does. 2 is a wrong call.
+processes), partition, lease, failover and sharding exit as smoke does. lease-load exits 1 when a
+lease is lost. 2 is a wrong call.
 
 Results are written only to the paths given with `--json`, `--results` or `--out`.
 """
@@ -18,6 +19,7 @@ from bench import report, smoke
 from bench.failover import command as failover
 from bench.gossip import command as gossip
 from bench.lease import command as lease
+from bench.lease import load as lease_load
 from bench.messaging import command as messaging
 from bench.partition import command as partition
 from bench.sharding import command as sharding
@@ -45,6 +47,9 @@ def main() -> int:
     lease.add_arguments(
         benches.add_parser("lease", help="a lease: its cost, takeovers, pauses, outages")
     )
+    lease_load.add_arguments(
+        benches.add_parser("lease-load", help="many leased singletons: count the lost leases")
+    )
     failover.add_arguments(
         benches.add_parser("failover", help="each level of protection against each fault")
     )
@@ -64,6 +69,8 @@ def main() -> int:
         return failover.run(arguments)
     if arguments.bench == "lease":
         return lease.run(arguments)
+    if arguments.bench == "lease-load":
+        return lease_load.run(arguments)
     if arguments.bench == "sharding":
         return sharding.run(arguments)
     settings, rows = smoke.run(quick=arguments.quick)

@@ -117,7 +117,7 @@ class PostgresqlClient:
             if state == _NO_PRIVILEGE:
                 reason += (
                     f"; role {self._dsn.user!r} needs CREATE on schema {self._dsn.schema!r} until "
-                    "the tenure tables exist, then SELECT, INSERT, UPDATE and DELETE on them"
+                    "the tenure tables exist, then the grants listed in docs/postgresql.md"
                 )
             raise self._unavailable(reason) from None
         if self._warning is not None:
@@ -181,8 +181,7 @@ class PostgresqlClient:
             port=port,
             user=self._dsn.user,
             database=self._dsn.database,
-            password=given.get("password"),
-            passfile=given.get("passfile"),
+            password=self._dsn.password(host, port) or "",
             ssl=_system_context(tls) if tls.get("sslrootcert") == "system" else None,
             server_settings=settings,
             target_session_attrs="read-write",

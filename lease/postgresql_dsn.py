@@ -58,6 +58,7 @@ _CHOICES = {
     "sslnegotiation": ("postgres", "direct"),
     "target_session_attrs": ("any", "primary", "read-write"),
 }
+_PASSFILE_FIELD = re.compile(r"((?:\\.|[^:\\])*):")
 _ENCODE = "percent-encode @ / ? & % in the user name and password"
 
 
@@ -78,6 +79,29 @@ class Dsn:
         hosts = ",".join(sorted({f"{_canonical(host)}:{port}" for host, port in self.hosts}))
         schema = "" if self.schema == "public" else f"?schema={self.schema}"
         return f"postgresql://{hosts}/{quote(self.database, safe='')}{schema}"
+
+    def password(self, host: str, port: int) -> str | None:
+        """Return the configured password, or the first match in the password file.
+
+        asyncpg's own reader does not unescape `\\:` in a password.
+        """
+        if "password" in self.parameters:
+            return self.parameters["password"]
+        file = Path(self.parameters.get("passfile") or os.path.expanduser("~/.pgpass"))
+        try:
+            if not file.is_file() or file.stat().st_mode & 0o077:
+                return None
+            lines = file.read_text("utf-8", "replace").splitlines()
+        except OSError:
+            return None
+        names = (host, "localhost") if host.startswith("/") else (host,)
+        wanted = (names, (str(port),), (self.database,), (self.user,))
+        for line in lines:
+            fields = [re.sub(r"\\(.)", r"\1", each) for each in _PASSFILE_FIELD.findall(f"{line}:")]
+            matches = (field in ("*", *each) for field, each in zip(fields, wanted, strict=False))
+            if len(fields) > 4 and all(matches):
+                return str(fields[4])
+        return None
 
     def __repr__(self) -> str:
         return f"Dsn({self.identity!r})"

@@ -1,6 +1,6 @@
 """`python -m bench lease`: what a lease costs, and what becomes of it when things fail.
 
-Decides what is measured and how; the store is whatever `--store` names, and it has to run already.
+`--store` names a kind of store to start (`bench.lease.servers`) or the URL of a running one.
 Holder and successor are processes of their own (`bench.lease.contender`), stopped and killed by
 real signals; what was handled, and when, is what the holder itself wrote.
 """
@@ -26,6 +26,7 @@ from pathlib import Path
 from typing import Any
 
 from bench import pages, report
+from bench.lease import servers
 from bench.lease.outages import NotPossibleError, Outage, outage_of
 from bench.report import Row
 from lease import Lease, LeaseRecord, LeaseSettings, LeaseStore, from_url
@@ -46,8 +47,8 @@ PAUSE_TTLS = 3
 """A pause lasts until another one has it, at most so long."""
 QUICK_ROUNDS = 2
 
-ACQUIRE_MS = {"sqlite": 2.0, "etcd": 5.0, "kubernetes": 12.0}
-AFTER_EXPIRY_S = {"sqlite": 0.3, "etcd": 0.7, "kubernetes": 0.3}
+ACQUIRE_MS = {"sqlite": 2.0, "postgresql": 5.0, "etcd": 5.0, "kubernetes": 12.0}
+AFTER_EXPIRY_S = {"sqlite": 0.3, "postgresql": 0.3, "etcd": 0.7, "kubernetes": 0.3}
 AFTER_RELEASE_MS = {"sqlite": 50.0, "etcd": 50.0}
 REQUESTS_PER_TTL = 4.0
 
@@ -165,10 +166,7 @@ class Contender:
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """The flags of this bench."""
-    parser.add_argument(
-        "--store", required=True, metavar="URL",
-        help="for example sqlite:///tmp/l.db, etcd://127.0.0.1:2379, kubernetes://namespace?…",
-    )  # fmt: skip
+    parser.add_argument("--store", required=True, metavar="STORE", help=servers.STORE_HELP)
     parser.add_argument("--ttl-s", type=float, default=3.0, metavar="S", help="of the lease (3)")
     parser.add_argument("--rounds", type=int, default=50, metavar="N", help="of each fault (50)")
     parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
@@ -181,11 +179,19 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Measure all; the exit code is 1 when counts do not add up."""
     try:
-        from_url(arguments.store)
+        if arguments.store not in servers.KINDS:
+            from_url(arguments.store)
         LeaseSettings(name="bench", owner="bench", ttl_s=arguments.ttl_s)
     except ValueError as error:
         print(f"bench lease: {error}", file=sys.stderr)
         return 2
+    kind = servers.kind_of(arguments.store)
+    store_flag = kind if arguments.store in servers.KINDS else f"{kind}:…"
+    with servers.store_url(arguments.store) as url:
+        return _run(argparse.Namespace(**{**vars(arguments), "store": url}), kind, store_flag)
+
+
+def _run(arguments: argparse.Namespace, kind: str, store_flag: str) -> int:
     rounds = QUICK_ROUNDS if arguments.quick else arguments.rounds
     samples = Samples()
     name = f"bench-{secrets.token_hex(4)}"
@@ -207,8 +213,7 @@ def run(arguments: argparse.Namespace) -> int:
             notes.append(f"No outages: {error}.")
         else:
             notes.append(_outages(outage, arguments, name, min(rounds, 50), samples, folder))
-    rows = _rows(samples, arguments.store, arguments.ttl_s)
-    kind = arguments.store.partition(":")[0]
+    rows = _rows(samples, kind, arguments.ttl_s)
     report.draw(f"bench lease, {kind}, ttl {arguments.ttl_s:g} s", rows)
     print("\n".join(notes))
     settings = {"store": kind, "ttl_s": arguments.ttl_s, "rounds": rounds}
@@ -218,7 +223,7 @@ def run(arguments: argparse.Namespace) -> int:
     if arguments.results is not None:
         quick = " --quick" if arguments.quick else ""
         command = (
-            f"python -m bench lease --store {kind}:… --ttl-s {arguments.ttl_s:g} --rounds "
+            f"python -m bench lease --store {store_flag} --ttl-s {arguments.ttl_s:g} --rounds "
             f"{rounds}{quick}"
         )
         cell = f"{kind}, ttl {arguments.ttl_s:g} s"
@@ -406,8 +411,7 @@ def _outages(
     return f"An outage lasts {outage_s:.2f} s: ttl − margin − one renewal − 1 s."
 
 
-def _rows(samples: Samples, url: str, ttl_s: float) -> list[Row]:
-    kind = url.partition(":")[0]
+def _rows(samples: Samples, kind: str, ttl_s: float) -> list[Row]:
     about = {
         "acquire_ms": ("ms", ACQUIRE_MS.get(kind), "free → held"),
         "renew_ms": ("ms", None, "a proof by a round trip"),

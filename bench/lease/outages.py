@@ -15,6 +15,7 @@ from typing import Any, Protocol, TypeVar
 from urllib.parse import urlsplit
 
 from bench.relays import Relays
+from lease.postgresql_dsn import SCHEMES, parse_dsn
 
 T = TypeVar("T")
 
@@ -120,6 +121,12 @@ def outage_of(url: str) -> Outage:
         store = from_url(url)
         assert isinstance(store, SqliteStore)
         return LockedFile(url, store.path)
+    if scheme in SCHEMES:
+        places = list(parse_dsn(url).hosts)
+        if any(host != "127.0.0.1" for host, _ in places):
+            raise NotPossibleError("the proxy needs a PostgreSQL server on 127.0.0.1")
+        port_is = "&port=" if "?" in url else "?port="
+        return Proxies(url, places, lambda url, ports: url + port_is + ",".join(map(str, ports)))
     if scheme == "etcd":
         hosts = url.removeprefix("etcd://").partition("?")[0].rpartition("@")[2].split(",")
         places = [_place(f"//{host}") for host in hosts]

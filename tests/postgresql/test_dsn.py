@@ -1,0 +1,117 @@
+"""Connection URIs: resolution, identity and errors. Nothing here opens a connection."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import traceback
+
+import pytest
+
+from lease import from_url
+from lease.postgresql_dsn import parse_dsn
+from node.errors import SettingsError
+from node.remembered import entity_store_of
+from node.settings import Settings
+
+
+@pytest.mark.parametrize(
+    ("identity", "urls"),
+    [
+        (
+            "postgresql://db:5432/app",
+            [
+                "postgresql://db/app",
+                "postgres://u:p%40ss@DB.:5432/%61pp?sslmode=require&schema=public",
+                "postgresql://app@db",
+                "postgresql:///?host=db&port=5432&dbname=app&password=x",
+                "postgresql://other/x?host=db&dbname=app",
+            ],
+        ),
+        (
+            "postgresql://a:5432,b:6432/app",
+            ["postgresql://b:6432,a/app", "postgresql:///app?host=a,b&port=5432,6432"],
+        ),
+        (
+            "postgresql://localhost:5432/app",
+            ["postgresql://localhost/app", "postgresql://127.0.0.1/app", "postgres://[0::1]/app"],
+        ),
+        (
+            "postgresql://%2Frun%2Fpg:5433/app",
+            ["postgresql://%2Frun%2Fpg:5433/app", "postgresql://:5433/app?host=/run//pg/"],
+        ),
+        (
+            "postgresql://db:5432/app?schema=jobs",
+            [
+                "postgresql://db/app?schema=jobs",
+                "postgresql://db/app?options=-c%20search_path%3DJobs,public",
+            ],
+        ),
+    ],
+)
+def test_identity_ignores_credentials_and_spelling(identity, urls):
+    assert {from_url(url).identity for url in urls} == {identity}
+    assert {entity_store_of(url).identity for url in urls} == {identity}
+
+
+def test_url_overrides_service_which_overrides_environment(monkeypatch, tmp_path):
+    (tmp_path / "services").write_text("[jobs]\nport=2\ndbname=service\npassword=a%b\n")
+    variables = {"HOST": "env", "PORT": "1", "DATABASE": "env", "SERVICE": "jobs"}
+    for name, value in {**variables, "SERVICEFILE": str(tmp_path / "services")}.items():
+        monkeypatch.setenv(f"PG{name}", value)
+    dsn = parse_dsn("postgresql:///url")
+    assert (dsn.identity, dsn.parameters["password"]) == ("postgresql://env:2/url", "a%b")
+    with pytest.raises(ValueError, match="service 'other' is not defined"):
+        parse_dsn("postgresql://?service=other")
+
+
+@pytest.mark.parametrize(
+    ("url", "message"),
+    [
+        ("postgresql:db", "expected postgresql://"),
+        ("postgresql://u:SECRET@db/app?sslmod=require", "unsupported parameter 'sslmod'"),
+        ("postgresql://u:SECRET@db/app?sslmode=yes", "value of sslmode"),
+        ("postgresql://u:SECRET@db/app?channel_binding=require", "value of channel_binding"),
+        ("postgresql://u:SECRET@db/app?target_session_attrs=standby", "expected any, primary"),
+        ("postgresql://u:SECRET@db/app?sslrootcert=/no/such/file", "cannot read sslrootcert"),
+        ("postgresql://u:SECRET@db/app?sslrootcert=system&sslmode=prefer", "requires sslmode"),
+        ("postgresql://u:SECRET@db/app?schema=a%22b", "invalid schema"),
+        ("postgresql://u:SECRET@db/app?connect_timeout=soon", "invalid connect_timeout"),
+        ("postgresql://u:SECRET@db:65536/app", "invalid port"),
+        ("postgresql://u:SECRET@db/app?port=1,2", "2 ports for 1 hosts"),
+        ("postgresql://u:SECRET/x@db/app", "percent-encode"),
+        ("postgresql://u:SECRET?x@db/app", "percent-encode"),
+        ("postgresql://u:1?SECRET=x@db/app", "percent-encode"),
+        ("postgresql://u:SECRET%zz@db/app", "percent-encoding in password"),
+        ("postgresql://u:SECRET%ff@db/app", "percent-encoding in password"),
+        ("postgresql://u:SECRET", "invalid address"),
+        ("postgresql://db/app?password=a&SECRET=b", "unsupported parameter"),
+    ],
+)
+def test_invalid_url_is_explained_without_its_password(url, message):
+    for build in (from_url, entity_store_of, lambda url: Settings(lease=url)):
+        with pytest.raises((ValueError, SettingsError), match=message) as caught:
+            build(url)
+        assert "SECRET" not in "".join(traceback.format_exception(caught.value))
+
+
+def test_a_security_variable_that_cannot_be_honoured_is_rejected(monkeypatch):
+    monkeypatch.setenv("PGREQUIREAUTH", "scram-sha-256")
+    with pytest.raises(ValueError, match="PGREQUIREAUTH is not supported"):
+        from_url("postgresql://db/app")
+
+
+def test_repr_has_no_password():
+    url = "postgresql://u:SECRET@db/app?sslpassword=SECRET"
+    assert "SECRET" not in repr([parse_dsn(url), vars(from_url(url)), vars(entity_store_of(url))])
+
+
+def test_missing_asyncpg_names_the_extra(monkeypatch):
+    monkeypatch.setitem(sys.modules, "asyncpg", None)
+    with pytest.raises(ValueError, match=r"pip install 'tenure\[postgresql\]'"):
+        from_url("postgresql://db/app")
+
+
+def test_asyncpg_is_imported_only_for_a_postgresql_store():
+    code = "import sys, lease.postgresql, node.remembered; assert 'asyncpg' not in sys.modules"
+    subprocess.run([sys.executable, "-c", code], check=True, timeout=60)

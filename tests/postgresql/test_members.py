@@ -1,0 +1,70 @@
+"""Real member processes and the command line on a PostgreSQL store."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import subprocess
+import sys
+
+import pytest
+
+from bench.processes import ROOT, Members
+from node.history import boottime_s
+from tests.conftest import loop_name
+from tests.processes.test_lease import ask
+from tests.processes.test_processes import Supervised
+
+pytestmark = pytest.mark.postgresql
+
+TTL_S = 5.0
+
+
+def test_a_singleton_fails_over_after_its_ttl(url, server, schema, tmp_path):
+    flags = ("--protection", "downing+lease", "--lease", url, "--lease-ttl-s", str(TTL_S))
+    with Members(tmp_path, loop=loop_name()) as members:
+        three = members.start_three(http=True, arguments=flags)
+        members.wait_all_up(three)
+        members.wait(
+            "an agreed view",
+            lambda: all(ask(one, "/cluster")["downing"]["agreed_members"] == 3 for one in three),
+        )
+        host = members.host_of("counter")
+        (before,) = ask(host, "/leases")
+        assert before["store"] == f"postgresql://localhost:{server.port}/app?schema={schema}"
+        killed_s = members.end(host, signal.SIGKILL)
+        (started,) = members.host_of("counter", but=[host]).seen("started", singleton="counter")
+        assert started.at_s - killed_s > TTL_S / 2
+        assert int(started.token) > int(before["token"])
+        shown = subprocess.run(
+            [sys.executable, "-m", "lease", "show", url, before["name"], "--json"],
+            capture_output=True, text=True, timeout=60, check=True,
+        ).stdout  # fmt: skip
+        assert str(json.loads(shown)["token"]) == started.token
+        assert "s3cret" not in shown + "".join(member.log() for member in three)
+
+
+def test_the_crash_guard_releases_a_lease_through_pgbouncer(pooled_url, tmp_path):
+    flags = ("--protection", "downing+lease", "--lease", pooled_url, "--lease-ttl-s", "300")
+    three = Supervised(tmp_path, 3, *flags)
+    try:
+        host = three.until_up()
+        three.wait("the first start", lambda: three.events(0, "started"))
+        killed_s = boottime_s()
+        os.kill(three.pid(host), signal.SIGKILL)
+        _, successor = three.wait("a takeover", lambda: three.events(killed_s, "started")[0])
+        assert successor != host
+    finally:
+        three.end()
+    assert "s3cret" not in three.log.read_text()
+
+
+def test_the_load_benchmark_counts_renewals_and_losses(url, tmp_path):
+    result = tmp_path / "result.json"
+    flags = ["--store", url, "--singletons", "10", "--duration-s", "3", "--ttl-s", "6"]
+    command = [sys.executable, "-m", "bench", "lease-load", *flags, "--json", result]
+    subprocess.run(command, cwd=ROOT, check=True, timeout=240)
+    values = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
+    assert (values["leases_lost"], values["leases_not_held"]) == (0, 0)
+    assert values["renewals"] > 0
