@@ -23,7 +23,7 @@ import math
 from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import Any
 
-from downing.absence import Absence
+from downing.crashes import Crashes, can_prove_crashes
 from downing.messages import ContactAck, ContactPing, Grant
 from downing.settings import DowningSettings
 from downing.strategies import Strategy
@@ -40,8 +40,11 @@ class Contact:
     """Pings and grants of one node.
 
     send: takes the effects, in order. `until` is the result; `base` the members of the last
-    converged view; `given` when each process got its last grant from us; `dead_side` members
-    that may have downed us before they crashed: with any, the base stays what it is for ever.
+    converged view; `given` when each process got its last grant from us.
+
+    The base does not change once `crashes` finds that crashed members may have downed this one.
+    With `verifies_crashes` it also waits for `crashes_verified` after a member crashed without a
+    valid grant, because under `lease-majority` a single member can down all others.
     """
 
     def __init__(
@@ -49,6 +52,8 @@ class Contact:
         strategy: Strategy,
         settings: DowningSettings,
         send: Callable[[Send], None],
+        *,
+        verifies_crashes: bool = False,
     ) -> None:
         self.until = -math.inf
         self.arbiter_until = -math.inf
@@ -56,8 +61,9 @@ class Contact:
         self.base_digest = 0
         self.given: dict[NodeId, float] = {}
         self.refusals: dict[NodeId, Grant] = {}
-        self.dead_side: frozenset[NodeId] = frozenset()
-        self._absence = Absence(strategy, settings.contact_s)
+        self.crashes = Crashes(strategy)
+        self._verifies_crashes = verifies_crashes
+        self._expects_proofs = False  # then grants are needed to outlive a crash
         self._strategy = strategy
         self._settings = settings
         self._send = send
@@ -86,12 +92,11 @@ class Contact:
         """Ask on, or no more. all_members: not only enough for contact, because somebody is
         unreachable and all have to be known."""
         was_active = self._is_active
-        self._is_active = wanted or all_members or self._absence.is_out_of_touch(now)
+        self._is_active = wanted or all_members or self._expects_proofs
         hurries = all_members and not self._asks_all
         self._asks_all = all_members
         if not self._is_active:
             self._next_at = self._relay_at = math.inf
-            self._absence.rest()
         elif not was_active or hurries:
             self.hurry(now)
 
@@ -101,21 +106,18 @@ class Contact:
             last = self._sent_at.get(self._seq, -math.inf)
             self._next_at = min(self._next_at, max(now, last + HURRY_GAP_S))
 
-    def paused(self, gap_s: float, now: float) -> None:
-        """This process did not run for so long: ask at once."""
-        self._absence.paused(self._targets, gap_s)
-        self.hurry(now)
-
     def view_changed(self, view: MembershipView, now: float) -> None:
         """Another view; one that all have agreed on is the new base."""
         before = self._view
         self._view = view
-        if before is not None and not self.dead_side:
-            self.dead_side = self._absence.dead_side(before, view, self.base or (), now)
+        is_same = before is not None and before.members == view.members
+        if before is not None and not is_same:
+            self.crashes.members_changed(before, view, self._grantors(before, now))
         if view.agreed:
             self.take_base()
-        if before is not None and before.members == view.members:
+        if is_same:
             return
+        self._expects_proofs = can_prove_crashes(view.members)
         self._targets = [
             member.id
             for member in view.members
@@ -131,15 +133,34 @@ class Contact:
                 del self.given[node]
         self.hurry(now)
 
+    def _grantors(self, view: MembershipView, now: float) -> Collection[NodeId]:
+        """The members that cannot have downed us yet: all of them while we hold the arbiter."""
+        if self.arbiter_until > now:
+            return view.by_id.keys()
+        return {node for node, at in self._granted.items() if not self._is_over(at, now)}
+
+    @property
+    def unverified(self) -> frozenset[NodeId]:
+        """Crashed members that may have downed us, until the lease store shows otherwise."""
+        return self.crashes.unvouched if self._verifies_crashes else frozenset()
+
+    def crashes_verified(self, members: frozenset[NodeId], now: float) -> None:
+        """The lease store shows that these crashed members did not down us."""
+        self.crashes.unvouched -= members
+        if self._view is not None and self._view.agreed:
+            self.take_base()
+        self.refresh(now)
+        self.hurry(now)
+
     def take_base(self) -> None:
         """The present view was seen converged, by us or by who told us."""
         assert self._view is not None
-        if self.dead_side:
+        if self.crashes.may_have_downed_us or self.unverified:
             return
-        self._absence.agreed()
         if self.base_digest != self._view.members_digest or self.base is None:
             self.base_digest = self._view.members_digest
             self.base = counted(self._view.members)
+            self.crashes.rebase(self.base)
 
     def tick(self, now: float) -> None:
         """Begin the next round; repeat what is unanswered through others."""
@@ -164,7 +185,6 @@ class Contact:
             oldest = next(iter(self._sent_at))
         self._is_full = False
         self._asked = tuple(self._chosen())
-        self._absence.asked(self._asked, now)
         for node in [n for n, at in self._granted.items() if self._is_over(at, now)]:
             del self._granted[node]
         ping = ContactPing(self._seq, self.base_digest)
@@ -220,8 +240,6 @@ class Contact:
             return False
         self._hear_base(ack.base_digest)
         self._acked[sender] = max(sent_at, self._acked.get(sender, -math.inf))
-        if ack.grant in (Grant.GIVEN, Grant.UNREACHABLE):
-            self._absence.heard(sender, sent_at, now)
         if ack.grant is Grant.GIVEN:
             self.refusals.pop(sender, None)
             self._granted[sender] = max(sent_at, self._granted.get(sender, -math.inf))

@@ -64,6 +64,14 @@ class ArbiterExtended:
     until: float
 
 
+@dataclass(frozen=True, slots=True)
+class DownedListUpdated:
+    """Reply to `request`. If `lists_us`, this member is on the list and nothing was added."""
+
+    request: UpdateDownedList
+    lists_us: bool
+
+
 # orders
 
 
@@ -107,6 +115,17 @@ class WatchArbiter:
 @dataclass(frozen=True, slots=True)
 class ReleaseArbiter:
     """The lease is needed no more."""
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateDownedList:
+    """Read the lease store's list of downed members and add `add` to it; retry until it works.
+
+    `crashed` are members whose crash was known before this request.
+    """
+
+    add: frozenset[NodeId] = frozenset()
+    crashed: frozenset[NodeId] = frozenset()
 
 
 # facts, inside Publish

@@ -15,10 +15,11 @@ marked down, which nobody can undo. Who has promised about the leader itself is 
 
 **Losing.** Each node of a losing side goes by its own timer. For this question the unknown count
 as lost: after `down_after_s` during which this side would have lost all the time, the node ends.
-It ends at once when members that may have downed it are proven dead (`downing.absence`).
+It exits at once when members that may have downed it are proven dead (`downing.crashes`).
 
 **An arbiter** (lease-majority): one contender per side, its leader, asks the lease. Granted, the
-side lives; denied, all of it end; unknown, nobody acts, nobody ends, and it is asked again.
+side lives; denied, all of it end; unknown, nobody acts, nobody ends, and it is asked again. The
+winner adds members to the store's list of downed members before it marks them down.
 
 **Orders.** A member that an operator wants down, or that is doomed but reachable, is told to stop
 in order, and is marked down when it has said that nothing unique runs there any more, or when
@@ -41,6 +42,7 @@ from downing.events import (
     AskArbiter,
     ContactChanged,
     ContactWanted,
+    DownedListUpdated,
     DowningDecided,
     DowningDoubted,
     DowningUnsettled,
@@ -50,6 +52,7 @@ from downing.events import (
     NothingRuns,
     ReleaseArbiter,
     SetContact,
+    UpdateDownedList,
     WatchArbiter,
 )
 from downing.messages import (
@@ -95,7 +98,8 @@ class DowningMachine:
     """One per node. `handle` and `tick` return effects in order, `deadline` is the next tick.
 
     strategy: None at level none, where only orders are carried out. seen_by: the members known to
-    hold our very view, as of now. Peers' faults are counted in `ignored`, never raised.
+    hold our very view, as of now. has_store: the driver has a lease store and answers
+    `UpdateDownedList`. Peers' faults are counted in `ignored`, never raised.
     """
 
     def __init__(
@@ -104,6 +108,8 @@ class DowningMachine:
         strategy: Strategy | None,
         settings: DowningSettings,
         seen_by: Callable[[], frozenset[NodeId]],
+        *,
+        has_store: bool = False,
     ) -> None:
         self.self_id = self_id
         self.strategy = strategy
@@ -112,8 +118,13 @@ class DowningMachine:
         self.counters: Counter[str] = Counter(dict.fromkeys(COUNTED_FROM_0, 0))
         self._seen_by = seen_by
         self._out: list[object] = []
+        self._keeps_list = has_store and isinstance(strategy, LeaseMajority)
+        self._listed: dict[NodeId, bool] = {}  # members sent to the list; True once stored
+        self._verifying: frozenset[NodeId] = frozenset()
         # Level none acts without contact, and decides nothing: any strategy will do.
-        self._contact = Contact(strategy or DownAll(), settings, self._out.append)
+        self._contact = Contact(
+            strategy or DownAll(), settings, self._out.append, verifies_crashes=self._keeps_list
+        )
         self._promises = Promises(settings)
         self._round: Round | None = None
         self._round_number = 0
@@ -164,6 +175,7 @@ class DowningMachine:
             ArbiterDenied: self._on_denied,
             ArbiterUnknown: self._on_unknown,
             ArbiterExtended: self._on_extended,
+            DownedListUpdated: self._on_list_updated,
         }
         self._readers: dict[type, Callable[..., None]] = {
             ContactPing: self._on_ping,
@@ -205,6 +217,11 @@ class DowningMachine:
         """Processes that will be down: promised about, ordered, or told by others."""
         return frozenset(self._promises.made) | self._confirmed_doom()
 
+    @property
+    def may_be_downed(self) -> bool:
+        """True while the lease store has yet to show that crashed members did not down this one."""
+        return bool(self._contact.unverified)
+
     # events
 
     def _take_view(self, view: MembershipView, now: float) -> None:
@@ -221,15 +238,24 @@ class DowningMachine:
         members = view.by_id
         down = {node for node, member in members.items() if member.status >= Status.DOWN}
         self._promises.forget(down | view.gone.keys())
-        for table in (self._reminded, self._ordered, self._wanted_down, self._stop_told_at):
+        tables: tuple[dict[NodeId, Any], ...] = (
+            self._reminded, self._ordered, self._wanted_down, self._stop_told_at, self._listed,
+        )  # fmt: skip
+        for table in tables:
             for node in [n for n in table if n not in members or members[n].status >= Status.DOWN]:
                 table.pop(node)
         self._stopped.intersection_update(members)
         if self.strategy is not None:
             self._follow_reachability(view, before, now)
-            if dead := self._contact.dead_side:
-                self._end(DOWNED_EXIT, f"downed: {_addresses(dead)} ended while this node was out "
-                          "of touch with them, and were enough to have downed it")  # fmt: skip
+            self._review_crashes()
+
+    def _review_crashes(self) -> None:
+        if gone := self._contact.crashes.may_have_downed_us:
+            self._end(DOWNED_EXIT, f"downed: {_addresses(gone)} ended while this member had no "
+                      "contact with them, and may have downed it before")  # fmt: skip
+        elif self._contact.unverified - self._verifying:
+            self._verifying = self._contact.unverified
+            self._out.append(UpdateDownedList(crashed=self._verifying))
 
     def _follow_reachability(
         self, view: MembershipView, before: MembershipView | None, now: float
@@ -282,7 +308,7 @@ class DowningMachine:
         self._whole_since += event.gap_s
         if self._lose_since < math.inf:
             self._lose_since = now if restart else self._lose_since + event.gap_s
-        self._contact.paused(event.gap_s, now)
+        self._contact.hurry(now)
 
     def _on_wanted(self, event: ContactWanted, now: float) -> None:
         self._wanted = event.wanted
@@ -507,6 +533,15 @@ class DowningMachine:
         self._arbiter_asked = False
         self._arbiter_said = f"does not answer ({event.why})"
         self._arbiter_at = now + self.settings.arbiter_retry_s
+
+    def _on_list_updated(self, event: DownedListUpdated, now: float) -> None:
+        if event.lists_us:
+            self._end(DOWNED_EXIT, "downed: the lease store lists this member as downed")
+            return
+        for node in event.request.add & self._listed.keys():
+            self._listed[node] = True
+        if event.request.crashed:
+            self._contact.crashes_verified(event.request.crashed, now)
 
     # what follows from what is known
 
@@ -867,7 +902,13 @@ class DowningMachine:
         known = self._known(now)
         side = self._side(known)
         self._round.ask(side, sorted(node for node in side if node in known), now)
-        return frozenset(self._round.may_mark(self._promises.made, self._wins, now))
+        silent = self._round.may_mark(self._promises.made, lambda by: self._wins(by, now), now)
+        if not self._keeps_list:
+            return frozenset(silent)
+        if self._contact.arbiter_until > now and (add := subjects.difference(self._listed)):
+            self._listed.update(dict.fromkeys(add, False))
+            self._out.append(UpdateDownedList(add=add))
+        return frozenset(node for node in silent if self._listed.get(node))
 
     def _side(self, known: Collection[NodeId]) -> list[NodeId]:
         """Everybody else who counts and is with us, also one that only a record calls away.
@@ -886,11 +927,16 @@ class DowningMachine:
             and (member.id not in self._lost or member.id in known)
         ]
 
-    def _wins(self, promisers: Collection[NodeId]) -> bool:
+    def _wins(self, promisers: Collection[NodeId], now: float) -> bool:
         """True when those that promised, and we, are a side that lives."""
+        assert self._view is not None
+        members = self._view.by_id
+        if all(members[node].status > Status.UP for node in (self.self_id, *promisers)):
+            # The other side removes leaving members without a vote, so they cannot decide alone.
+            return False
         if isinstance(self.strategy, LeaseMajority):
             # Without the arbiter's word only one that stops by itself is downed.
-            return self._arbiter_held
+            return self._arbiter_held and self._contact.arbiter_until > now
         return self._contact.survives({*promisers, self.self_id})
 
     def _tell_to_stop(self, subjects: Collection[NodeId], now: float) -> None:
@@ -1052,8 +1098,10 @@ class DowningMachine:
         words = f"downing {_addresses(self._round.subjects)}"
         if silent:
             return f"{words}: waiting for the promise of {_addresses(silent)}"
-        if not self._wins(self._side(self._known(now))):
+        if not self._wins(self._side(self._known(now)), now):
             return f"{words}: this side would not survive by {self.strategy}"
+        if not all(self._listed.values()):
+            return f"{words}: waiting for the lease store to record it"
         return f"{words}: waiting until their last grants are over"
 
     def _explain_contact(self, now: float) -> str:
@@ -1064,6 +1112,8 @@ class DowningMachine:
             return f"held for another {until - now:.1f} s"
         if self._contact.base is None:
             return "no converged view was seen yet"
+        if crashed := self._contact.unverified:
+            return f"waiting for the lease store: {_addresses(crashed)} may have downed this member"
         missing = list(self._contact.missing(now))
         refused = [
             f"{node.address} ({grant.name.lower()})"

@@ -387,8 +387,8 @@ class LeaseMajority(Strategy):
         return _is_whole(counted(electorate), present)
 
     def may_have_won(self, electorate: Iterable[Member], side: Collection[NodeId]) -> bool:
-        """Half of the counted. Fewer can win too, but to expect that would end a whole cluster
-        whenever one member hangs and is killed."""
+        """Half of the counted. Fewer can win too, which the store's list of downed members shows.
+        This count also covers winners of release 0.1, which do not write that list."""
         voters = counted(electorate)
         return 2 * len(_among(voters, side)) >= len(voters) > 0
 

@@ -92,6 +92,7 @@ from gossip.reachability import Record
 from gossip.remembering import MemberList
 from gossip.seeking import Seeker
 from gossip.settings import GossipSettings
+from gossip.survivors import SurvivorSearch
 
 CLOSE_DELAY_S = 1.0
 BLOCKED_REPEAT_S = 60.0
@@ -135,6 +136,7 @@ class GossipMachine:
         self._dissolvers: set[NodeId] = set()
         self._convergence = Convergence(ground)
         self._patience = Patience(ground)
+        self._survivors = SurvivorSearch(ground)
         self._told_gone: dict[NodeId, float] = {}
         self._told_again: dict[NodeId, float] = {}
         self._closing: dict[NodeId, float] = {}
@@ -235,6 +237,7 @@ class GossipMachine:
             self._admission.deadline,
             self._hearsay.deadline,
             self._convergence.deadline,
+            self._survivors.deadline,
             self._gossip_at,
             self._leave_by,
             self._vote_by if self._leave_by == math.inf else math.inf,
@@ -944,6 +947,8 @@ class GossipMachine:
             return
         self._spread(ground.table.tombstones.get(node, tombstone), origin)
         self._buried_at[node] = now
+        if not tombstone.cause.is_proof:
+            self._survivors.member_removed(now)
         if was_member is None:
             return
         self._authority.forget(node)
@@ -1033,6 +1038,8 @@ class GossipMachine:
         for tenant in self._admission.tick(now):
             self._superseded(tenant, now)
         self._admission.island_tick(self._seeker.outside_addresses, now)
+        for node in self._survivors.due(now):
+            self._admission.ask_who(node)
         if now >= self._gossip_at:
             self._gossip_tick(now)
         self._convergence.tick(now)

@@ -5,7 +5,8 @@ Decides nothing: it carries the question to the lease store and the answers back
 by `node.daemon`.
 
 The lease lasts as long as a view must be stable before it is decided on: whoever held it and
-crashed holds it no more when the others ask.
+crashed holds it no more when the others ask. A grant is passed on only after the store's list of
+downed members (`node.downed_list`) has shown that this member was not downed earlier.
 """
 
 from __future__ import annotations
@@ -14,8 +15,8 @@ import asyncio
 import contextlib
 import logging
 import math
-from collections.abc import Callable
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Coroutine
+from typing import TYPE_CHECKING, Any
 
 from downing.events import (
     ArbiterDenied,
@@ -23,7 +24,9 @@ from downing.events import (
     ArbiterGranted,
     ArbiterUnknown,
     AskArbiter,
+    DownedListUpdated,
     ReleaseArbiter,
+    UpdateDownedList,
     WatchArbiter,
 )
 from gossip.membership import NodeId
@@ -36,6 +39,7 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 CLOSE_TIMEOUT_S = 2.0
+LIST_RETRY_S = 0.5
 
 
 class LeaseArbiter:
@@ -64,6 +68,10 @@ class LeaseArbiter:
         self._attempt = 0  # the question that is open, 0 for none
         self._keeper: LeaseKeeper | None = None
         self._is_silent = False  # the store, and the log says so
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._check: asyncio.Task[None] | None = None  # reads the list after an acquisition
+        self._is_checked = False  # since the lease was last acquired
+        self._valid_until = -math.inf
 
     def watch(self, effect: WatchArbiter) -> None:
         """Look who holds it, before it is asked."""
@@ -84,17 +92,74 @@ class LeaseArbiter:
     def release(self, effect: ReleaseArbiter) -> None:
         """Give it back."""
         self._attempt = 0
+        self._forget_check()
         if self._keeper is not None:
             self._keeper.unwant()
 
+    def update_list(self, effect: UpdateDownedList) -> None:
+        """Read and extend the list of downed members; the reply is an event."""
+
+        async def update() -> None:
+            self.feed(DownedListUpdated(effect, await self._is_listed(effect.add)))
+
+        self._spawn(update())
+
     async def close(self) -> None:
         """Release it."""
+        for task in self._tasks:
+            task.cancel()
         keeper, self._keeper = self._keeper, None
         if keeper is not None:
             with contextlib.suppress(Exception):  # its ttl ends it as well
                 async with asyncio.timeout(CLOSE_TIMEOUT_S):
                     await keeper.release()
             await keeper.close()
+
+    def _spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        task = self._loop.create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return task
+
+    async def _is_listed(self, add: frozenset[NodeId] = frozenset()) -> bool:
+        """Update the list, retrying until the store replies or this member exits."""
+        from node.downed_list import update_downed_list  # imports the lease package
+
+        assert self._leases is not None
+        while True:
+            try:
+                async with asyncio.timeout(self._ttl_s):
+                    is_listed = await update_downed_list(
+                        self._leases.store(), self._cluster_name, self._self_id, sorted(add)
+                    )
+            except Exception as error:  # noqa: BLE001 - a custom store may raise anything
+                self._say(answers=False, why=f"{type(error).__name__}: {error}")
+                await asyncio.sleep(LIST_RETRY_S)
+            else:
+                self._say(answers=True, why="")
+                return is_listed
+
+    def _acquired(self, valid_until: float) -> None:
+        self._valid_until = valid_until
+        if self._check is None:
+            self._check = self._spawn(self._check_list())
+
+    async def _check_list(self) -> None:
+        is_listed = await self._is_listed()
+        self._check = None
+        if is_listed:
+            assert self._keeper is not None
+            self._keeper.unwant()
+            self.feed(DownedListUpdated(UpdateDownedList(), lists_us=True))
+        elif self._attempt:
+            self._is_checked = True
+            self._answer(ArbiterGranted(self._attempt, self._valid_until))
+
+    def _forget_check(self) -> None:
+        self._is_checked = False
+        if self._check is not None:
+            self._check.cancel()
+            self._check = None
 
     def _open(self) -> LeaseKeeper | None:
         if self._keeper is None and self._leases is not None:
@@ -117,7 +182,7 @@ class LeaseArbiter:
         return self._keeper
 
     def _answer(self, answer: ArbiterGranted | ArbiterDenied | ArbiterUnknown) -> None:
-        if self._attempt == answer.attempt:
+        if self._attempt and self._attempt == answer.attempt:
             self._attempt = 0
             self.feed(answer)
 
@@ -127,11 +192,13 @@ class LeaseArbiter:
         attempt = self._attempt
         match fact:
             case told.LeaseGranted() if attempt:
-                self._answer(ArbiterGranted(attempt, fact.valid_until))
+                self._acquired(fact.valid_until)
             case told.StoreAnswers():
                 self._say(answers=fact.answers, why=fact.why)
             case told.LeaseRenewed():
-                self.feed(ArbiterExtended(fact.valid_until))
+                self._valid_until = fact.valid_until
+                if self._is_checked:
+                    self.feed(ArbiterExtended(fact.valid_until))
             case told.LeaseDenied() if attempt:
                 assert self._keeper is not None
                 self._keeper.unwant()
@@ -143,7 +210,9 @@ class LeaseArbiter:
                 self._answer(ArbiterUnknown(attempt, why))
             case told.LeaseLost():
                 logger.warning("the lease of downing was lost", extra={"why": fact.why})
+                self._forget_check()
                 self.feed(ArbiterExtended(-math.inf))
+                self._answer(ArbiterUnknown(attempt, f"the lease was lost: {fact.why}"))
 
     def _say(self, *, answers: bool, why: str) -> None:
         if answers == self._is_silent:

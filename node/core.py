@@ -19,6 +19,7 @@ from downing.events import (
     ArbiterGranted,
     ArbiterUnknown,
     ContactWanted,
+    DownedListUpdated,
     DownRequested,
     MarkDown,
     NoteDoomed,
@@ -128,6 +129,7 @@ READERS: dict[type, tuple[str, ...]] = {
     ArbiterDenied: (DOWNING,),
     ArbiterUnknown: (DOWNING,),
     ArbiterExtended: (DOWNING,),
+    DownedListUpdated: (DOWNING,),
     StartRequested: (SINGLETON,),
     StopRequested: (SINGLETON,),
     MoveRequested: (SINGLETON,),
@@ -345,7 +347,7 @@ class NodeCore:
 
     def _split(self, frame: PeerFrame, now: float) -> None:
         """Membership reads its messages first, so that the others meet the newest view."""
-        if self._has_exited:
+        if self._has_exited or self.downing.may_be_downed:
             # Who ends speaks for no cluster: a smaller part would stop for its sake, and a joiner
             # would carry its view on.
             of_outsiders = (WhoAreYou, JoinRequest, JoinConfirm)

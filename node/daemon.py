@@ -15,7 +15,7 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Protocol
 
-from downing.events import AskArbiter, ReleaseArbiter, SetContact, WatchArbiter
+from downing.events import AskArbiter, ReleaseArbiter, SetContact, UpdateDownedList, WatchArbiter
 from gossip.effects import Paused, Publish, Send
 from gossip.events import (
     CloseLinks,
@@ -143,6 +143,9 @@ class Arbiter(Protocol):
     def release(self, effect: ReleaseArbiter) -> None:
         """Give it back."""
 
+    def update_list(self, effect: UpdateDownedList) -> None:
+        """Read and extend the list of downed members."""
+
 
 class Daemon:
     """Drives one node's core.
@@ -216,6 +219,7 @@ class Daemon:
             AskArbiter: arbiter.ask,
             WatchArbiter: arbiter.watch,
             ReleaseArbiter: arbiter.release,
+            UpdateDownedList: arbiter.update_list,
             StartInstance: host.start_instance,
             StopInstance: host.stop_instance,
             RouteSingleton: host.route,

@@ -278,7 +278,10 @@ class ActorSystem:
             agreement=settings.agreement(),
         )
         strategy = settings.strategy()
-        downing = DowningMachine(self_id, strategy, settings.downing_settings(), gossip.seen_by)
+        downing = DowningMachine(
+            self_id, strategy, settings.downing_settings(), gossip.seen_by,
+            has_store=settings.lease is not None,
+        )  # fmt: skip
         core = self._core = NodeCore(gossip, downing, rng)
         runtime = self._runtime = self._make_runtime(loop, environment, self_id)
         if strategy is not None:

@@ -648,7 +648,7 @@ def prove(side: Driven, names: str) -> None:
     side.go(1.0)
 
 
-@pytest.mark.parametrize("absence", ["none", "pause", "unanswered", "unreachable"])
+@pytest.mark.parametrize("lapse", ["none", "pause", "unanswered", "unreachable", "never asked"])
 @pytest.mark.parametrize(
     ("strategy", "dead", "were_a_side"),
     [
@@ -662,18 +662,20 @@ def prove(side: Driven, names: str) -> None:
     ],
 )
 def test_a_side_that_died_unheard_may_have_downed_us(
-    absence: str, strategy: str, dead: str, were_a_side: bool
+    lapse: str, strategy: str, dead: str, were_a_side: bool
 ) -> None:
     """I-88: the proof tells that they ended, not what they decided before."""
-    side = Driven("a b c", strategy=strategy, wanted=absence == "unanswered")
+    side = Driven("a b c", strategy=strategy, wanted=lapse != "never asked")
+    side.go(1.0)
     side.silent = set(dead.split())
-    if absence == "unreachable":
+    if lapse == "unreachable":
         side.see("a c | b" if dead == "b" else "a | b c")
-    side.go(3.5 if absence == "unanswered" else 1.0)
-    if absence == "pause":
+    side.go(3.0 if lapse in ("unanswered", "unreachable") else 1.0)
+    if lapse == "pause":
+        side.now += 3.0
         side.handle(Paused(3.0))
     prove(side, dead)
-    assert side.has_ended is (were_a_side and absence != "none")
+    assert side.has_ended is (were_a_side and lapse != "none")
     side.handle(ContactWanted(True))
     side.go(1.0)
     assert (side.contact_s > 0) is not side.has_ended

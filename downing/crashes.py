@@ -1,0 +1,99 @@
+"""Decide whether this member may continue after members were removed by crash evidence.
+
+Crash evidence removes a member without a vote. It proves that the process ended, but not what the
+process decided before: crashed members may have downed this member and admitted successors that it
+has never heard of.
+
+A valid grant rules that out, because a member is marked down only after the grants of the members
+that decide it have expired. So this member continues only if it still has contact when it learns of
+the crash, or if the missing members were too few to down it. Silence never counts as evidence.
+
+`downing.contact` supplies the grants and acts on the result. `gossip` decides what proves a crash.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+from downing.strategies import Strategy
+from downing.view import counted
+from gossip.membership import Cause, Member, MembershipView, NodeId, Status
+
+
+class Crashes:
+    """The members that departed since the base, the last view that all members agreed on.
+
+    Attributes:
+        may_have_downed_us: if not empty, this member must exit.
+        unvouched: the members that crashed without a valid grant to this member.
+    """
+
+    def __init__(self, strategy: Strategy) -> None:
+        self.may_have_downed_us: frozenset[NodeId] = frozenset()
+        self.unvouched: frozenset[NodeId] = frozenset()
+        self._strategy = strategy
+        self._has_base = False
+        # Another member may use any view that we held since the base as its own base.
+        self._electorates: dict[frozenset[NodeId], tuple[Member, ...]] = {}
+        self._departed: set[NodeId] = set()
+        self._any_crashed = False
+        self._any_silent = False
+
+    def rebase(self, base: tuple[Member, ...]) -> None:
+        """Start again from a view that all members agreed on."""
+        self._has_base = True
+        self._electorates = {_ids(base): base}
+        self._departed.clear()
+        self._any_crashed = self._any_silent = False
+        self.unvouched = frozenset()
+
+    def members_changed(
+        self, before: MembershipView, view: MembershipView, grantors: Collection[NodeId]
+    ) -> None:
+        """Review a change of members. `grantors` gave grants that are still valid."""
+        electorate = counted(before.members)
+        self._electorates[_ids(electorate)] = electorate
+        departed = _departures(before, view)
+        if not departed or self.may_have_downed_us:
+            return
+        crashed = {node for node, cause in departed.items() if cause is Cause.CRASHED}
+        self.unvouched |= crashed.difference(grantors)
+        self._departed.update(departed)
+        self._any_crashed |= bool(crashed)
+        self._any_silent |= any(node not in grantors for node in departed)
+        if not self._has_base:
+            # A joiner cannot tell whether the member that admitted it had been downed.
+            self.may_have_downed_us = self.unvouched
+        elif self._any_crashed and self._any_silent and self._lacks_contact(view, grantors):
+            self.may_have_downed_us = frozenset(self._departed)
+
+    def _lacks_contact(self, view: MembershipView, grantors: Collection[NodeId]) -> bool:
+        """True if the departed were a quorum of some electorate and our grantors are not."""
+        ours = {*grantors, view.self_id}
+        return any(
+            self._strategy.may_have_won(electorate, self._departed)
+            and not self._strategy.survives(electorate, ours)
+            for electorate in self._electorates.values()
+        )
+
+
+def can_prove_crashes(members: Iterable[Member]) -> bool:
+    """True if two members share a kernel and a PID or network namespace."""
+    known = [member for member in members if member.boot_id and member.status < Status.DOWN]
+    by_pid_ns = {(member.boot_id, member.pid_ns) for member in known}
+    by_net_ns = {(member.boot_id, member.net_ns) for member in known}
+    return min(len(by_pid_ns), len(by_net_ns)) < len(known)
+
+
+def _departures(before: MembershipView, view: MembershipView) -> dict[NodeId, Cause]:
+    """The voting members of `before` that are down or removed in `view`, with the cause."""
+    found = {}
+    for member in before.members:
+        after = view.by_id.get(member.id)
+        if member.counts and (after is None or after.status >= Status.DOWN):
+            found[member.id] = after.cause if after else view.gone.get(member.id, Cause.NONE)
+    return found
+
+
+def _ids(members: Iterable[Member]) -> frozenset[NodeId]:
+    return frozenset(member.id for member in members)
