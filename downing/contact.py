@@ -63,7 +63,7 @@ class Contact:
         self.refusals: dict[NodeId, Grant] = {}
         self.crashes = Crashes(strategy)
         self._verifies_crashes = verifies_crashes
-        self._expects_proofs = False  # then grants are needed to outlive a crash
+        self._expects_proofs = False  # crashes can be proven, so a standby member needs grants too
         self._strategy = strategy
         self._settings = settings
         self._send = send

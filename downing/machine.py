@@ -21,6 +21,9 @@ It exits at once when members that may have downed it are proven dead (`downing.
 side lives; denied, all of it end; unknown, nobody acts, nobody ends, and it is asked again. The
 winner adds members to the store's list of downed members before it marks them down.
 
+**Failed links.** When two reachable members cannot reach each other directly for a long time, the
+decider downs one of them (`downing.links`).
+
 **Orders.** A member that an operator wants down, or that is doomed but reachable, is told to stop
 in order, and is marked down when it has said that nothing unique runs there any more, or when
 promises have made it silent. Without a strategy (level none) there are orders alone.
@@ -55,10 +58,12 @@ from downing.events import (
     UpdateDownedList,
     WatchArbiter,
 )
+from downing.links import LinkReports, OwnLinks
 from downing.messages import (
     ContactAck,
     ContactPing,
     Grant,
+    LinkFailed,
     OrderDown,
     PromiseDown,
     ProposeDown,
@@ -79,7 +84,7 @@ from downing.strategies import (
 )
 from downing.view import COUNTED, PartitionView
 from gossip.effects import Paused, PeerMessage, Publish, Send
-from gossip.events import Exit
+from gossip.events import Exit, LinkChanged
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 
 DOWNED_EXIT = 10
@@ -88,10 +93,8 @@ UNSETTLED_AFTER = 4  # times down_after_s
 REMINDERS_MIN = 2
 COUNTED_FROM_0 = ("contact-gained", "contact-lost", "rounds", "unsettled")
 """There from the start, so that an alarm sees the first one."""
-RELAYABLE = (ContactPing, ContactAck, ProposeDown, PromiseDown)
-MESSAGES = (
-    ContactPing, ContactAck, ProposeDown, PromiseDown, OrderDown, StopOrder, Stopped, SideLost,
-)  # fmt: skip
+RELAYABLE = (ContactPing, ContactAck, ProposeDown, PromiseDown, StopOrder, Stopped, LinkFailed)
+MESSAGES = (*RELAYABLE, OrderDown, SideLost)
 
 
 class DowningMachine:
@@ -126,6 +129,9 @@ class DowningMachine:
             strategy or DownAll(), settings, self._out.append, verifies_crashes=self._keeps_list
         )
         self._promises = Promises(settings)
+        self._links = OwnLinks()
+        self._link_reports = LinkReports(settings)
+        self._link_verdict: Proposal | None = None
         self._round: Round | None = None
         self._round_number = 0
         self._view: MembershipView | None = None
@@ -164,10 +170,15 @@ class DowningMachine:
         self._doubted: tuple[Member, ...] | None = None  # the base that this is about
         self._ending = ""
         self._due = math.inf
-        self._handlers: dict[type, Callable[..., None]] = {
+        self._handlers = self._event_handlers()
+        self._readers = self._message_handlers()
+
+    def _event_handlers(self) -> dict[type, Callable[..., None]]:
+        return {
             MembershipView: self._take_view,
             PeerMessage: self._on_message,
             Paused: self._on_pause,
+            LinkChanged: lambda event, now: self._links.probed(event.peer, directly=event.works),
             ContactWanted: self._on_wanted,
             DownRequested: self._on_request,
             NothingRuns: self._on_nothing_runs,
@@ -177,7 +188,9 @@ class DowningMachine:
             ArbiterExtended: self._on_extended,
             DownedListUpdated: self._on_list_updated,
         }
-        self._readers: dict[type, Callable[..., None]] = {
+
+    def _message_handlers(self) -> dict[type, Callable[..., None]]:
+        return {
             ContactPing: self._on_ping,
             ContactAck: self._on_ack,
             ProposeDown: self._on_proposal,
@@ -186,6 +199,7 @@ class DowningMachine:
             StopOrder: self._on_stop_order,
             Stopped: self._on_stopped,
             SideLost: self._on_side_lost,
+            LinkFailed: self._on_link_failed,
         }
 
     # the machine's door
@@ -245,6 +259,7 @@ class DowningMachine:
             for node in [n for n in table if n not in members or members[n].status >= Status.DOWN]:
                 table.pop(node)
         self._stopped.intersection_update(members)
+        self._links.keep_only(members.keys() - down)
         if self.strategy is not None:
             self._follow_reachability(view, before, now)
             self._review_crashes()
@@ -316,7 +331,7 @@ class DowningMachine:
     def _on_nothing_runs(self, event: NothingRuns, now: float) -> None:
         self._all_stopped = True
         if self._told_to_stop_by is not None:
-            self._out.append(Send(self._told_to_stop_by, Stopped()))
+            self._send(self._told_to_stop_by, Stopped())
 
     # messages
 
@@ -342,7 +357,10 @@ class DowningMachine:
     def _on_ack(self, sender: NodeId, ack: ContactAck, via: NodeId | None, now: float) -> None:
         if not self._contact.answered(sender, ack, now):
             self.ignored["ack unasked"] += 1
-        elif ack.grant is Grant.PROMISED:
+            return
+        if self._links.answered(sender, ack.seq, via):
+            self._report_link(sender, now)
+        if ack.grant is Grant.PROMISED:
             self._refused_for_good(now)
 
     def _refused_for_good(self, now: float) -> None:
@@ -436,6 +454,45 @@ class DowningMachine:
             if len(by) >= REMINDERS_MIN or node in doubted or node in self._promises.made
         )
 
+    # failed links
+
+    def _send(self, to: NodeId, message: object) -> None:
+        """Send a message, through another member if the direct link has failed."""
+        self._out.append(Send(to, message, via=self._links.helper_for(to)))
+
+    def _report_link(self, peer: NodeId, now: float) -> None:
+        decider = self._decider
+        if decider == self.self_id:
+            self._on_link_failed(self.self_id, LinkFailed(peer), None, now)
+        elif decider is not None:
+            self._send(decider, LinkFailed(peer))
+
+    def _on_link_failed(
+        self, sender: NodeId, report: LinkFailed, via: NodeId | None, now: float
+    ) -> None:
+        view, strategy = self._view, self.strategy
+        assert view is not None
+        ends = sorted({sender, report.peer})
+        alive = {member.id for member in view.members if member.status < Status.DOWN}
+        if strategy is None or not self._leads or len(alive.intersection(ends)) != 2:
+            self.ignored["link report"] += 1
+            return
+        is_lasting = self._link_reports.reported(sender, report.peer, now)
+        # One decision at a time: a partition or a pending downing may resolve the link as well.
+        if not is_lasting or self._lost or self._subjects() or self._ending:
+            return
+        end = self._link_reports.end_to_down(
+            ends, view, lambda node: strategy.survives(view.members, alive - {node})
+        )
+        kind = ProposalKind.DOWN_INDIRECTLY_CONNECTED
+        why = f"the link between {ends[0].address} and {ends[1].address} keeps failing"
+        self._link_verdict = Proposal(kind, kind, (end,), why)
+        self._decided(self._link_verdict)
+        if end == self.self_id:
+            self._end(DOWNED_EXIT, f"downed: {why}")
+        else:
+            self._promise([end], now)
+
     # orders of an operator
 
     def _on_request(self, event: DownRequested, now: float) -> None:
@@ -469,7 +526,7 @@ class DowningMachine:
             return
         self._told_to_stop_by = sender
         if self._all_stopped:
-            self._out.append(Send(sender, Stopped()))
+            self._out.append(Send(sender, Stopped(), via=via))
         code = BY_OPERATOR_EXIT if order.by_operator else DOWNED_EXIT
         self._end(code, f"downed: told by {sender.address}: {order.reason[:500]}")
 
@@ -556,7 +613,10 @@ class DowningMachine:
             if self.strategy is not None:
                 self._doubt()
                 all_members = (
-                    bool(self._pending) or self._round is not None or now < self._doubtful_until
+                    bool(self._pending)
+                    or self._round is not None
+                    or now < self._doubtful_until
+                    or self._links.needs_pings
                 )
                 self._contact.ask(now, wanted=self._wanted, all_members=all_members)
                 self._contact.tick(now)
@@ -955,13 +1015,14 @@ class DowningMachine:
             self._stop_told_at.setdefault(node, now)
             by_operator = node in self._ordered
             reason = "an operator ordered it" if by_operator else self._why_down(node)
-            self._out.append(Send(node, StopOrder(by_operator, reason)))
+            self._send(node, StopOrder(by_operator, reason))
         if fresh or now >= self._stop_at:
             self._stop_at = now + self.settings.ack_timeout_s
 
     def _why_down(self, node: NodeId) -> str:
-        if self._proposal is not None and node in self._proposal.downed:
-            return self._proposal.why
+        for verdict in (self._proposal, self._link_verdict):
+            if verdict is not None and node in verdict.downed:
+                return verdict.why
         return "the members promised it while it was unreachable"
 
     def _remind(self, now: float) -> None:

@@ -1,7 +1,7 @@
 """Control messages of downing and contact, as they travel. Tags are given in `node.wire`.
 
-Sent and read by `downing.machine`. Pings, proposals and their answers may come through another
-member (`gossip.messages.Relay`).
+Sent and read by `downing.machine`. Those in its `RELAYABLE` may come through another member
+(`gossip.messages.Relay`).
 """
 
 from __future__ import annotations
@@ -80,3 +80,10 @@ class SideLost:
     """From the contender of a side to the side: the arbiter decided for another one."""
 
     reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class LinkFailed:
+    """To the decider, once per ping round: the sender reaches `peer` only through other members."""
+
+    peer: NodeId

@@ -34,6 +34,7 @@ from gossip.events import (
     Dialled,
     Exit,
     LeaveRequested,
+    LinkChanged,
     LinkLost,
     MembersDoomed,
     MembersDowned,
@@ -122,6 +123,7 @@ READERS: dict[type, tuple[str, ...]] = {
     Paused: (GOSSIP, DOWNING, EVERY_SINGLETON),
     MembershipView: (DOWNING, EVERY_SINGLETON, EVERY_REGION),
     PeerMessage: (SINGLETON,),  # or DOWNING, REGION, COORDINATOR, by the message
+    LinkChanged: (DOWNING,),
     ContactWanted: (DOWNING,),
     DownRequested: (DOWNING,),
     NothingRuns: (DOWNING,),
@@ -513,8 +515,8 @@ class NodeCore:
     def _take(self, effects: Iterable[object]) -> None:
         for effect in effects:
             match effect:
-                case Publish(fact=MembershipView() as view):
-                    self._inbox.append(view)
+                case Publish(fact=MembershipView() | LinkChanged() as fact):
+                    self._inbox.append(fact)
                     self._out.append(effect)
                 case SingletonReleased():
                     if self._released is not None:

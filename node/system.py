@@ -278,10 +278,7 @@ class ActorSystem:
             agreement=settings.agreement(),
         )
         strategy = settings.strategy()
-        downing = DowningMachine(
-            self_id, strategy, settings.downing_settings(), gossip.seen_by,
-            has_store=settings.lease is not None,
-        )  # fmt: skip
+        downing = self._make_downing(gossip)
         core = self._core = NodeCore(gossip, downing, rng)
         runtime = self._runtime = self._make_runtime(loop, environment, self_id)
         if strategy is not None:
@@ -360,6 +357,16 @@ class ActorSystem:
             pid_ns=host.pid_ns,
             pid=host.pid,
             start_ticks=host.start_ticks,
+        )
+
+    def _make_downing(self, gossip: GossipMachine) -> DowningMachine:
+        settings = self.settings
+        return DowningMachine(
+            gossip.self_id,
+            settings.strategy(),
+            settings.downing_settings(),
+            gossip.seen_by,
+            has_store=settings.lease is not None,
         )
 
     def _make_runtime(

@@ -69,6 +69,7 @@ TAGS: dict[int, type] = {
     53: d.StopOrder,
     54: d.Stopped,
     55: d.SideLost,
+    56: d.LinkFailed,
     64: h.AskReport,
     65: h.Report,
     66: h.TermRefused,

@@ -61,6 +61,11 @@ KINDS = (
 )  # fmt: skip
 """What a run is about; each draws its own details."""
 
+ONE_HOST_SHARE = 0.2
+"""The share of runs in which all members share a host, whose kernel proves crashes."""
+ONE_HOST_KINDS = ("replaced", "replaced", "group crash", "crashes in turn")
+"""Half of those runs draw from these kinds, and the other half from the usual ones."""
+
 
 @dataclass(slots=True)
 class Run:
@@ -133,9 +138,15 @@ class PartitionWorld(World):
         dice = self.dice = random.Random(f"partition {seed}")
         count = dice.randint(3, 7) if nodes is None else nodes
         kind = dice.choice(self.kinds)
+        layout = random.Random(f"layout {seed}")
+        one_host = layout.random() < ONE_HOST_SHARE
+        if one_host and layout.random() < 0.5:
+            kind = layout.choice(ONE_HOST_KINDS)
         seeds = dice.randint(1, min(3, count))
         spare = " ".join(NAMES[count : count + 2])
         self.told = Run(seed, kind, count)
+        if one_host:
+            self.told.covered.add("one host")
         self.log: StepLog
         self._strategy = settings.strategy()
         self.core = list(NAMES[:count])
@@ -144,6 +155,7 @@ class PartitionWorld(World):
         self._healed = False
         self._hosts_before: set[int] = set()
         self._of_role: tuple[str, ...] = ()
+        self._joins_through: tuple[str, ...] = ()  # more seeds, once the first ones are replaced
         self.store = SimStore(self, seed) if leased else None
         self._ttl_s = settings.lease_ttl_s if leased else 0.0
         # A store may be away for 25 s, a write land 20 s late, and pin the lease for a ttl then.
@@ -165,6 +177,7 @@ class PartitionWorld(World):
             setup=self._set_up,
             seeds=" ".join(NAMES[:seeds]),
             absent=spare,
+            one_host=one_host,
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
         )
         self.log = StepLog(self)
@@ -175,12 +188,19 @@ class PartitionWorld(World):
         settings = super().settings_of(where)
         if self[where].name in self._of_role:
             settings = dataclasses.replace(settings, roles=(ROLE,))
+        if self._joins_through:
+            seeds = dict.fromkeys((*settings.seeds, *self._joins_through))
+            settings = dataclasses.replace(settings, seeds=tuple(seeds))
         return settings
 
     def start(self, where: Where | Iterable[Where]) -> None:
         """As everywhere; when, is remembered."""
         super().start(where)
         self._started_at = self.now
+
+    def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
+        """Kill processes. On a shared host a crash is never silent."""
+        super().crash(where, silent=silent and not self.one_host)
 
     def _set_up(self, system: ActorSystem) -> None:
         ref = self._start_subject(system)
@@ -782,6 +802,71 @@ class PartitionWorld(World):
         if self.timeline.run(self.now + 1.0, self._has_two_candidates):
             self.told.covered.add("two candidates")
         self._wait(5.0, 20.0)
+        self._take_seats()
+
+    def _do_replaced(self) -> None:
+        """Members are downed while they are isolated or paused. Joiners then replace the members
+        that downed them, which crash, so the downed ones see only proven crashes."""
+        dice = self.dice
+        standbys = self._others(self.host)
+        among = standbys if dice.random() < 0.7 else self.core
+        absent = self._some(1, (len(self.core) - 1) // 2, among)
+        rest = self._others(*absent)
+        self._joins_through = tuple(self[name].address for name in rest)
+        self._split(absent)
+        if dice.random() < 0.4:
+            pause_s = self._draw_pause_s()
+            for name in absent:
+                self._pause(name, pause_s)
+        for name in absent if dice.random() < 0.8 else ():
+            self._order_down(name, rest[0])
+        self._wait_for_members(rest[0], rest)
+        for name in self.spare:
+            self._start_yet(name)
+        self._wait_for_members(rest[0], [*rest, *self.spare])
+        gap_s = dice.choice([0.0, 0.05, 0.3, 2.0])
+        for name in rest:
+            self.run_for(s=gap_s)
+            self._crash_yet(name)
+        self.told.covered.add("members replaced")
+        self._joins_through = tuple(self[name].address for name in self.spare)
+        self._wait(5.0, 25.0)
+        self._take_seats()
+
+    def _wait_for_members(self, name: str, members: Sequence[str]) -> None:
+        """Wait up to 15 s until `name` has an agreed view of exactly these members, all up."""
+
+        def is_agreed() -> bool:
+            view = self[name].view
+            if view is None or not view.agreed:
+                return False
+            return sorted(member.name for member in counted(view.members)) == sorted(members)
+
+        self.timeline.run(self.now + 15.0, is_agreed)
+
+    def _do_group_crash(self) -> None:
+        """Up to all members but one are killed at once. Some of them may hang first."""
+        group = self._some(1, len(self.core) - 1, self.core)
+        if self.dice.random() < 0.5:
+            for name in self._some(1, len(group), group):
+                self._pause(name, 20.0)
+            self.run_for(s=self.dice.uniform(0.0, 6.0))
+        else:
+            self._spared = {name: self[name].starts for name in self._others(*group)}
+        for name in group:
+            self._crash_yet(name)
+        self._wait(3.0, 15.0)
+        self._spared = {}
+        self._take_seats()
+
+    def _do_crashes_in_turn(self) -> None:
+        """Members are killed one after another. No other member may exit because of it."""
+        self._spared = {name: self[name].starts for name in self.core}
+        for name in self._some(1, len(self.core) - 1, self.core):
+            self._crash_yet(name)
+            self.run_for(s=self.dice.choice([0.0, 0.001, 0.1, 1.0, 4.0]))
+        self._wait(3.0, 10.0)
+        self._spared = {}
         self._take_seats()
 
     def _has_two_candidates(self) -> bool:

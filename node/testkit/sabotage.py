@@ -12,11 +12,13 @@ import math
 from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
+import downing.contact
 from downing.contact import Contact
+from downing.crashes import Crashes
 from downing.machine import DowningMachine
 from downing.settings import DowningSettings
 from gossip.lineage import Memory
-from gossip.membership import Member, NodeId
+from gossip.membership import Member, MembershipView, NodeId
 from gossip.table import MembershipTable
 from lease.machine import LeaseMachine
 from lease.record import LeaseRecord
@@ -44,7 +46,7 @@ def sabotage(name: str) -> Iterator[None]:
             setattr(owner, attribute, value)
 
 
-Patches = list[tuple[type, str, Any]]
+Patches = list[tuple[object, str, Any]]
 
 
 def _no_contact() -> Patches:
@@ -66,6 +68,25 @@ def _no_joint() -> Patches:
 
 def _no_quiet() -> Patches:
     return [(DowningSettings, "quiet_needed_s", property(lambda self: 0.0))]
+
+
+def _crash_is_a_vote() -> Patches:
+    return [(Crashes, "members_changed", lambda self, before, view, grantors: None)]
+
+
+def _silence_is_contact() -> Patches:
+    # A member that hosts nothing sends no pings, and trusts every member that seems reachable.
+    grantors = Contact._grantors
+
+    def or_reachable(self: Contact, view: MembershipView, now: float) -> Collection[NodeId]:
+        if self._is_active:
+            return grantors(self, view, now)
+        return view.by_id.keys() - view.unreachable
+
+    return [
+        (Contact, "_grantors", or_reachable),
+        (downing.contact, "can_prove_crashes", lambda members: False),
+    ]
 
 
 def _found_by_seeds_only() -> Patches:
@@ -175,6 +196,11 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "no-contact": ("whatever is unique acts without contact", _no_contact),
     "no-joint": ("only the present view is counted, not the last converged one", _no_joint),
     "no-quiet": ("nobody waits until the last grants are over", _no_quiet),
+    "crash-is-a-vote": ("a member continues after any proven crash", _crash_is_a_vote),
+    "silence-is-contact": (
+        "after a proven crash, a member that hosts nothing assumes that it had contact",
+        _silence_is_contact,
+    ),
     "found-by-seeds-only": ("a restarted process asks its seeds alone", _found_by_seeds_only),
     "no-gate": ("user code is never held", _no_gate),
     "gate-per-message": ("a coroutine that was begun is never held", _gate_per_message),

@@ -693,6 +693,16 @@ def test_an_answer_from_before_a_pause_says_nothing_of_the_pause() -> None:
     assert side.has_ended
 
 
+@pytest.mark.parametrize(("picture", "marked"), [("a- b | c", "c"), ("a- b- | c", "")])
+def test_members_that_are_all_leaving_down_no_other_member(picture: str, marked: str) -> None:
+    """The isolated member removes them without a vote and continues."""
+    side = Driven("a b c")
+    side.see(picture)
+    side.order("c")
+    side.go(4.0)
+    assert side.marked == marked
+
+
 def test_under_a_lease_those_of_the_role_are_not_enough_for_contact() -> None:
     """I-96: a side without the role asks for the lease as well, and may get it."""
     side = Driven("a* b* c", strategy=f"{LEASE}:role=core", wanted=True)

@@ -260,14 +260,14 @@ def test_a_host_in_a_losing_side_of_two_is_replaced_within_15_s() -> None:
             assert world.log.overlaps() == []
 
 
-def test_i85_only_the_link_between_host_and_leader_is_cut_and_nothing_happens() -> None:
-    """I-85, H4: others reach both; contact and promises go through them."""
+def test_i85_a_failed_link_between_host_and_leader_does_not_suspend_the_host() -> None:
+    """I-85, H4: for the first 20 s; others reach both, and contact goes through them."""
     with Downing() as world:
         host = world.apart()
         contacts = len(world.facts(ContactChanged))
         steps = len(world.log.instances)
         world.cut(host, from_="a")
-        world.run_for(s=60)
+        world.run_for(s=20)
         assert world.living == FIVE
         assert len(world.facts(ContactChanged)) == contacts
         assert len(world.log.instances) == steps
@@ -278,13 +278,13 @@ def test_i85_only_the_link_between_host_and_leader_is_cut_and_nothing_happens() 
 
 @pytest.mark.parametrize("nodes", [4, 7])
 def test_h4_a_host_cut_from_all_but_one_goes_on(nodes: int) -> None:
-    """H4a: through the one that it reaches."""
+    """H4a: through the one that it reaches, until its links count as failed."""
     with Downing(nodes) as world:
         host = world.ready()
         contacts = len(world.facts(ContactChanged))
         keeps = world.younger(host)[1]
         world.cut(host, from_=[name for name in world.younger(host) if name != keeps])
-        world.run_for(s=60)
+        world.run_for(s=20)
         assert len(world.facts(ContactChanged)) == contacts
         assert len(world.log.instances) == 1
         assert world.now - world.last_step(host) < 1

@@ -51,6 +51,8 @@ FOUND_BY = {
     "no-contact": 9,
     "no-joint": 245,
     "no-quiet": 43,
+    "crash-is-a-vote": 62,
+    "silence-is-contact": 62,
     "found-by-seeds-only": 2,
     "no-gate": 9,
     "gate-per-message": 186,

@@ -12,6 +12,7 @@ import pytest
 
 from node import Settings
 from node.testkit.checkers import overlaps
+from node.testkit.partition import PartitionWorld
 from node.testkit.stores import SimStore
 from node.testkit.subject import Subject, Work
 from tests.stories.test_downing_stories import Downing
@@ -185,3 +186,23 @@ def test_downed_member_stops_after_a_long_partition_although_it_knows_no_member(
         world.until_gone("c", within_s=15)
         assert world.living == "d e"
         assert len(world.hosts) == 1
+
+
+class LeaseMajorityWorld(PartitionWorld):
+    def __init__(self, seed):
+        super().__init__(seed, Settings(downing=LEASE, lease="sqlite:///simulated.db"))
+        self.arbiter = SimStore(self, seed)
+
+    def settings_of(self, where):
+        node = self[where]
+        node.environment = dataclasses.replace(
+            node.environment, open_store=lambda url: self.arbiter.door(node.name)
+        )
+        return super().settings_of(where)
+
+
+@pytest.mark.slow
+def test_random_faults_under_lease_majority(how_many):
+    for seed in range(50, 50 + how_many(short=15, long=500)):
+        with LeaseMajorityWorld(seed) as world:
+            assert world.run_scenario().violations == [], f"seed {seed}"

@@ -1,0 +1,112 @@
+"""Detect failed links between members that are otherwise reachable, and choose an end to down.
+
+The failure detector does not call such members unreachable, because indirect probes succeed. Actor
+messages are never relayed, though, so the two ends cannot exchange them. Each end reports the link
+to the decider, which downs one end once the link has failed for long enough.
+
+Both classes are driven by messages and have no timers. Part of `downing.machine`.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection
+from dataclasses import dataclass
+
+from downing.settings import DowningSettings
+from downing.view import age_key
+from gossip.membership import MembershipView, NodeId
+
+WATCH_AFTER_ROUNDS = 3
+REPORT_AFTER_ROUNDS = 10
+DOWN_AFTER = 4  # times down_after_s
+REPORTS_MAX = 4096
+
+
+@dataclass(slots=True)
+class _Detour:
+    """Consecutive ping rounds that a peer answered only through another member."""
+
+    rounds: int
+    seq: int
+    helper: NodeId
+
+
+@dataclass(slots=True)
+class _Report:
+    first_at: float
+    last_at: float
+
+
+class OwnLinks:
+    """The state of this member's direct links, as contact pings show it."""
+
+    def __init__(self) -> None:
+        self._probed_indirectly: set[NodeId] = set()
+        self._detours: dict[NodeId, _Detour] = {}
+
+    @property
+    def needs_pings(self) -> bool:
+        """True while a link appears to have failed."""
+        return bool(self._probed_indirectly) or any(
+            detour.rounds >= WATCH_AFTER_ROUNDS for detour in self._detours.values()
+        )
+
+    def probed(self, peer: NodeId, *, directly: bool) -> None:
+        """The failure detector started or stopped reaching `peer` only through other members."""
+        if directly:
+            self._probed_indirectly.discard(peer)
+        else:
+            self._probed_indirectly.add(peer)
+
+    def answered(self, peer: NodeId, seq: int, via: NodeId | None) -> bool:
+        """Note a reply to a ping. Return True if the link should be reported now."""
+        if via is None:
+            self._detours.pop(peer, None)
+            return False
+        detour = self._detours.setdefault(peer, _Detour(0, 0, via))
+        if seq <= detour.seq:
+            return False
+        detour.rounds, detour.seq, detour.helper = detour.rounds + 1, seq, via
+        return detour.rounds >= REPORT_AFTER_ROUNDS
+
+    def helper_for(self, peer: NodeId) -> NodeId | None:
+        """A member that can relay to `peer`, or None if the direct link works."""
+        detour = self._detours.get(peer)
+        return detour.helper if detour and detour.rounds >= WATCH_AFTER_ROUNDS else None
+
+    def keep_only(self, members: Collection[NodeId]) -> None:
+        """Forget every other peer."""
+        self._probed_indirectly.intersection_update(members)
+        self._detours = {peer: each for peer, each in self._detours.items() if peer in members}
+
+
+class LinkReports:
+    """The failed links that members have reported to this member as the decider."""
+
+    def __init__(self, settings: DowningSettings) -> None:
+        self._expiry_s = settings.contact_s
+        self._patience_s = DOWN_AFTER * settings.down_after_s
+        self._reports: dict[frozenset[NodeId], _Report] = {}
+
+    def reported(self, one: NodeId, other: NodeId, now: float) -> bool:
+        """Note a report. Return True if the link has been reported without a break long enough."""
+        self._reports = {
+            link: each
+            for link, each in self._reports.items()
+            if now < each.last_at + self._expiry_s
+        }
+        link = frozenset((one, other))
+        if link not in self._reports and len(self._reports) >= REPORTS_MAX:
+            return False
+        report = self._reports.setdefault(link, _Report(now, now))
+        report.last_at = now
+        return now >= report.first_at + self._patience_s
+
+    def end_to_down(
+        self, ends: Collection[NodeId], view: MembershipView, can_spare: Callable[[NodeId], bool]
+    ) -> NodeId:
+        """Prefer the end that the strategy can spare, then the one with more failed links, then
+        the younger one. A restarted member is the youngest, so it does not displace its peer."""
+        failed = Counter(end for link in self._reports for end in link)
+        return max(ends, key=lambda end: (can_spare(end), failed[end], age_key(view.by_id[end])))
