@@ -23,9 +23,9 @@ from gossip.table import MembershipTable
 from lease.machine import LeaseMachine
 from lease.record import LeaseRecord
 from node.authority import Authority, Gate, LeasedAuthority
+from node.state_dir import MemoryStateStore
 from node.task_guard import Guard
 from node.task_scope import TaskScope
-from node.testkit.host import SimStateStore
 from sharding.coordinator import CoordinatorMachine
 from singleton.effects import StopCause
 from singleton.machine import CANDIDATE, SingletonMachine
@@ -90,7 +90,7 @@ def _silence_is_contact() -> Patches:
 
 
 def _found_by_seeds_only() -> Patches:
-    return [(SimStateStore, "recall", lambda self: Memory())]
+    return [(MemoryStateStore, "recall", lambda self: Memory())]
 
 
 def _no_gate() -> Patches:
