@@ -13,6 +13,7 @@ import asyncio
 import importlib
 import json
 import math
+import random
 import ssl
 from collections.abc import Callable
 from typing import Any
@@ -23,10 +24,14 @@ from lease.postgresql_dsn import Dsn
 from lease.postgresql_schema import Schema
 
 RECONNECT_INTERVAL_S = 0.1
+REJECTED_INTERVAL_S = 1.0
+"""The longest wait after a server rejects a login, which costs it a process each time."""
+CLOSE_TIMEOUT_S = 1.0
 IDLE_MAX_S = 60.0
 """A connection unused for this long is replaced, because a firewall may have dropped it."""
 
 _MISSING = ("42883", "42P01", "3F000")  # undefined procedure, table, schema
+_REJECTED = ("28", "3D", "53")  # error classes: credentials, database name, too many connections
 _READ_ONLY = "25006"
 _NO_PRIVILEGE = "42501"
 
@@ -55,7 +60,7 @@ class PostgresqlClient:
         self._warning: str | None = None
         self._host = 0  # the index of the host to try first
         self._used_at = -math.inf
-        self._attempted_at = -math.inf
+        self._connect_at = -math.inf
         self._closed = False
 
     async def connect(self) -> None:
@@ -88,12 +93,19 @@ class PostgresqlClient:
         """Close the connection. Calls in progress and later calls fail."""
         self._closed = True
         self._disconnect()
-        if self._connecting is not None and self._connecting.cancel():
+        if self._connecting is not None and not self._connecting.done():
+            # asyncpg closes a cancelled TLS handshake gracefully, which can outlast the event loop.
+            try:
+                await asyncio.wait([self._connecting], timeout=CLOSE_TIMEOUT_S)
+            finally:
+                self._connecting.cancel()
+                self._disconnect()
             await asyncio.wait([self._connecting])
+        await asyncio.sleep(0)  # the transport closes its socket in the next iteration
 
     async def _call(self, query: str, arguments: tuple[object, ...]) -> Any:
         connection = self._connection
-        if connection is None:
+        if connection is None or self._closed:
             raise self._unavailable("the connection was closed")
         self.requests += 1
         self._used_at = boot_time_s()
@@ -146,10 +158,12 @@ class PostgresqlClient:
     async def _connect(self) -> str | None:
         """Try each host once. Returns None on success, otherwise the reasons."""
         self._disconnect()
-        await asyncio.sleep(max(0.0, self._attempted_at + RECONNECT_INTERVAL_S - boot_time_s()))
-        self._attempted_at = boot_time_s()
+        await asyncio.sleep(max(0.0, self._connect_at - boot_time_s()))
+        self._connect_at = boot_time_s() + RECONNECT_INTERVAL_S
         hosts, failures = self._dsn.hosts, []
         for _ in hosts:
+            if self._closed:
+                return "it was closed by this process"
             host, port = hosts[self._host % len(hosts)]
             try:
                 connection = await self._open(host, port)
@@ -159,6 +173,8 @@ class PostgresqlClient:
                 reason = "the server is a standby or read-only"
             except Exception as error:  # noqa: BLE001 - asyncpg's errors have no common base class
                 reason = _describe(error)
+                if str(getattr(error, "sqlstate", "")).startswith(_REJECTED):
+                    self._connect_at = boot_time_s() + random.uniform(0.5, 1) * REJECTED_INTERVAL_S
             else:
                 connection.add_log_listener(self._on_notice)
                 self._connection, self._statements = connection, {}

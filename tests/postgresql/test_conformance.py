@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 
 import pytest
 
@@ -17,11 +18,14 @@ from tests.postgresql.requests import eventually
 
 pytestmark = pytest.mark.postgresql
 
+# The repeat on the stock event loop leaves out PgBouncer, which does not depend on the loop.
+ROUTES = ["url"] if os.environ.get("TENURE_TEST_LOOP") == "asyncio" else ["url", "pooled_url"]
+
 
 class Connected:
     """Runs each test of a contract on both routes to the server."""
 
-    @pytest.fixture(autouse=True, params=["url", "pooled_url"], ids=["direct", "pgbouncer"])
+    @pytest.fixture(autouse=True, params=ROUTES)
     def _connected(self, request, server, sql, tmp_path):
         self.server, self.sql = server, sql
         self.url = request.getfixturevalue(request.param)

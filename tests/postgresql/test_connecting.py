@@ -9,10 +9,11 @@ import traceback
 import pytest
 
 from bench.ports import free_port
-from lease import LeaseUnavailableError, postgresql_tables
+from lease import LeaseUnavailableError, from_url, postgresql_tables
+from lease.host_clock import boot_time_s
 from node import remembered_postgresql
 from node.remembered import entity_store_of
-from tests.postgresql.requests import acquire, renew
+from tests.postgresql.requests import acquire, renew, until
 from tests.servers.postgresql import PASSWORD
 from tests.style.pages import page
 
@@ -24,6 +25,15 @@ async def test_wrong_password_is_reported_but_not_shown(url, open_store):
     with pytest.raises(LeaseUnavailableError, match="password authentication failed") as caught:
         await store.read("job")
     assert "WRONGSECRET" not in "".join(traceback.format_exception(caught.value))
+
+
+async def test_a_rejected_login_is_retried_after_a_pause(url, open_store):
+    store = open_store(f"{url}&dbname=missing")
+    began_s = boot_time_s()
+    for _ in range(2):
+        with pytest.raises(LeaseUnavailableError, match='database "missing" does not exist'):
+            await store.read("job")
+    assert boot_time_s() - began_s > 0.45
 
 
 async def test_environment_password_file_and_socket_reach_the_same_lease(
@@ -145,3 +155,20 @@ async def test_any_text_can_be_stored_in_a_latin1_database(server, schema, url, 
     )
     assert [await store.read(name) for name in names] == held
     assert "at most 256 characters" in str(too_long)
+
+
+async def test_closing_at_any_moment_leaves_no_task_or_connection(url, schema, sql):
+    before = asyncio.all_tasks()
+    for number, delay_s in enumerate((0, 0.001, 0.003, 0.01, 0.03, 0.1)):
+        store = from_url(f"{url}&application_name={schema}")
+        requests = asyncio.gather(
+            acquire(store, f"job-{number}"), store.changed("job", "1"), return_exceptions=True
+        )
+        await asyncio.sleep(delay_s)
+        await store.close()
+        errors = [each for each in await requests if isinstance(each, BaseException)]
+        assert all(isinstance(error, LeaseUnavailableError) for error in errors), errors
+        assert asyncio.all_tasks() <= before
+    await until(
+        lambda: not sql(f"SELECT 1 FROM pg_stat_activity WHERE application_name='{schema}'")
+    )

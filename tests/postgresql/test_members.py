@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import os
 import signal
@@ -10,9 +11,14 @@ import sys
 
 import pytest
 
+from bench.ports import free_port
 from bench.processes import ROOT, Members
+from examples.carts import AddItem, Cart
+from node import ActorSystem
 from node.history import boottime_s
+from node.remembered import entity_store_of
 from tests.conftest import loop_name
+from tests.postgresql.requests import PATIENCE_S
 from tests.processes.test_lease import ask
 from tests.processes.test_processes import Supervised
 
@@ -58,6 +64,29 @@ def test_the_crash_guard_releases_a_lease_through_pgbouncer(pooled_url, tmp_path
     finally:
         three.end()
     assert "s3cret" not in three.log.read_text()
+
+
+async def test_a_remembered_entity_starts_in_a_new_cluster_without_a_message(url, open_store):
+    started = asyncio.Queue()
+
+    class Reporting(Cart):
+        def __init__(self, cart_id):
+            super().__init__(cart_id)
+            started.put_nowait(cart_id)
+
+    store = open_store(url, entity_store_of)
+    for is_first in (True, False):
+        port = free_port()
+        async with ActorSystem(port=port, seeds=[f"127.0.0.1:{port}"]) as system:
+            carts = system.cluster.sharding.start(
+                type_name="cart", actor=Reporting, shard_count=1, remember=url
+            )
+            async with asyncio.timeout(PATIENCE_S):
+                if is_first:
+                    carts.tell(AddItem("c-1", "book"))
+                assert await started.get() == "c-1"
+                while not await store.load("cart", 0):
+                    await asyncio.sleep(0.02)
 
 
 def test_the_load_benchmark_counts_renewals_and_losses(url, tmp_path):
