@@ -26,8 +26,8 @@ class Connected:
     """Runs each test of a contract on both routes to the server."""
 
     @pytest.fixture(autouse=True, params=ROUTES)
-    def _connected(self, request, server, sql, tmp_path):
-        self.server, self.sql = server, sql
+    def _connected(self, request, server, schema, sql, tmp_path):
+        self.server, self.schema, self.sql = server, schema, sql
         self.url = request.getfixturevalue(request.param)
         (tmp_path / "url").write_text(self.url)  # for the processes that a test starts
 
@@ -45,6 +45,13 @@ class TestLeaseStore(Connected, LeaseStoreContract):
 
     async def delete_record(self, name):
         await asyncio.to_thread(self.sql, "DELETE FROM tenure_leases WHERE name = :'n'", n=name)
+
+    async def edit_metadata(self, name):
+        edit = "ALTER TABLE tenure_leases ADD note text; UPDATE tenure_leases SET note = 'ours'"
+        await asyncio.to_thread(self.sql, edit)
+
+    async def back_up(self):
+        assert "tenure_leases" in await asyncio.to_thread(self.server.dump, self.schema)
 
     async def damage_record(self, name):
         damage = (

@@ -106,6 +106,11 @@ class Postgresql:
         self.crash()
         self.start()
 
+    def dump(self, schema: str) -> str:
+        """Return what pg_dump writes for a schema of the database `app`."""
+        address = ("-h", str(self._socket), "-p", str(self.port))
+        return self._run("pg_dump", *address, "-n", schema, "app")
+
     def _make_certificate(self, stem: str, name: str) -> None:
         key = self._socket / f"{stem}.key"
         subprocess.run(
