@@ -9,6 +9,7 @@ import contextlib
 import json
 import os
 import signal
+import ssl
 import subprocess
 import time
 import urllib.error
@@ -24,7 +25,7 @@ READY_S = 30.0
 
 class EtcdServer:
     """One member of an etcd cluster; `prefix` goes before its command where it runs on another
-    host, whose `address` it listens on."""
+    host, whose `address` it listens on. With `tls`, a client context, it serves https."""
 
     def __init__(
         self,
@@ -35,10 +36,12 @@ class EtcdServer:
         *,
         address: str = "127.0.0.1",
         prefix: Sequence[str] = (),
+        tls: ssl.SSLContext | None = None,
     ) -> None:
         self.name = name
         self.client_port = client_port
-        self.url = f"http://{address}:{client_port}"
+        self.tls = tls
+        self.url = f"{'http' if tls is None else 'https'}://{address}:{client_port}"
         self.peer_url = f"http://{address}:{peer_port}"
         self.process: subprocess.Popen[bytes] | None = None
         self._prefix = prefix
@@ -84,7 +87,9 @@ class EtcdServer:
     def healthy(self) -> bool:
         """It answers, and has a leader."""
         try:
-            with urllib.request.urlopen(f"{self.url}/health", timeout=1.0) as answer:
+            with urllib.request.urlopen(
+                f"{self.url}/health", timeout=1.0, context=self.tls
+            ) as answer:
                 return b'"true"' in answer.read()
         except (OSError, urllib.error.URLError):
             return False
@@ -106,10 +111,17 @@ class EtcdServer:
 class EtcdCluster:
     """`size` members in `folder`. Used as a context, or with `start` and `stop`."""
 
-    def __init__(self, folder: Path, size: int = 1, options: Sequence[str] = ()) -> None:
+    def __init__(
+        self,
+        folder: Path,
+        size: int = 1,
+        options: Sequence[str] = (),
+        *,
+        tls: ssl.SSLContext | None = None,
+    ) -> None:
         ports = free_ports(2 * size)
         self.servers = [
-            EtcdServer(folder, f"e{index}", ports[2 * index], ports[2 * index + 1])
+            EtcdServer(folder, f"e{index}", ports[2 * index], ports[2 * index + 1], tls=tls)
             for index in range(size)
         ]
         self._options = options

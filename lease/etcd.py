@@ -19,18 +19,22 @@ from __future__ import annotations
 
 import base64
 import binascii
+import contextlib
 import json
 import math
 import ssl
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
+from lease.credentials import SecretFile, TlsFiles
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.etcd_client import NOT_FOUND, REQUEST_TIMEOUT_S, EtcdClient, RefusedError, text
 from lease.host_clock import boot_time_s
+from lease.http_pool import Priority
 from lease.record import LeaseRecord, trusted_ttl_s
+from lease.shared_watch import SharedWatch
 from lease.store import LeaseStore
 
 SERVER_LEASE_TTLS = 3
@@ -56,10 +60,7 @@ class _ServerLease:
 class EtcdStore(LeaseStore):
     """Leases in the etcd behind `endpoints` (`http://host:port` or `https://host:port`).
 
-    Another endpoint is asked when one does not answer. `user` and `password` go together.
-    `ssl_context` is for https; None takes the system's authorities. `request_timeout_s` bounds one
-    request over all endpoints; `requests` counts them, but for watches. Raises ValueError when the
-    arguments cannot work.
+    `lease.etcd_client.EtcdClient` describes the arguments. Raises ValueError when they cannot work.
     """
 
     poll_interval_s: ClassVar[float] = 1.0
@@ -70,9 +71,10 @@ class EtcdStore(LeaseStore):
         *,
         prefix: str = "tenure",
         user: str | None = None,
-        password: str | None = None,
-        ssl_context: ssl.SSLContext | None = None,
+        password: str | SecretFile | None = None,
+        ssl_context: ssl.SSLContext | TlsFiles | None = None,
         request_timeout_s: float = REQUEST_TIMEOUT_S,
+        known_as: str | None = None,
     ) -> None:
         self._client = EtcdClient(
             endpoints,
@@ -82,8 +84,12 @@ class EtcdStore(LeaseStore):
             password=password,
             ssl_context=ssl_context,
             request_timeout_s=request_timeout_s,
+            known_as=known_as,
         )
         self._prefix = prefix
+        self._watch = SharedWatch(
+            lambda: self._client.events(self.record_key("")), 2 * request_timeout_s
+        )
         self._server_leases: dict[str, _ServerLease] = {}
         self._since: dict[str, tuple[int | None, float | None]] = {}  # name → token, acquired at
 
@@ -113,13 +119,15 @@ class EtcdStore(LeaseStore):
     async def read(self, name: str) -> LeaseRecord | None:
         """See `LeaseStore`."""
         answer = await self._client.call("kv/range", {"key": text(self.record_key(name))})
-        return self._found(name, answer)
+        with self._parsing():
+            return self._found(name, answer)
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
         """See `LeaseStore`. One transaction, on what a majority of etcd's members has stored."""
         for attempt in (1, 2):
             try:
-                return await self._write(record, if_version)
+                with self._parsing():
+                    return await self._write(record, if_version)
             except RefusedError as refusal:
                 if refusal.code != NOT_FOUND or attempt == 2:
                     raise self._unavailable(str(refusal)) from refusal
@@ -128,13 +136,19 @@ class EtcdStore(LeaseStore):
         raise AssertionError("two attempts end by an answer or an error")
 
     async def changed(self, name: str, version: str) -> None:
-        """See `LeaseStore`; told by a watch of etcd's."""
-        if not version.isdecimal():
-            return
-        await self._client.watch(self.record_key(name), int(version) + 1)
+        """See `LeaseStore`. Polls if the user may not watch the whole prefix."""
+
+        async def unchanged() -> bool:
+            record = await self.read(name)
+            return record is not None and record.version == version
+
+        if version.isdecimal():
+            key = text(self.record_key(name))
+            await self._watch.wait(key, int(version), unchanged, self.poll_interval_s)
 
     async def close(self) -> None:
         """See `LeaseStore`."""
+        await self._watch.close()
         await self._client.close()
 
     # -- writing
@@ -163,9 +177,11 @@ class EtcdStore(LeaseStore):
                 "success": puts,
                 "failure": [{"request_range": {"key": text(key)}}],
             },
+            refusals=(NOT_FOUND,),
+            priority=Priority.of(record),
         )
-        if not answer.get("succeeded", False):
-            raise WriteConflict(self._found(record.name, _response(answer, "response_range")))
+        if answer.get("succeeded") is not True:
+            raise WriteConflict(self._found(record.name, answer["responses"][0]["response_range"]))
         revision = int(answer["header"]["revision"])
         token = revision if record.token is None else record.token
         self._since[record.name] = (token, since)
@@ -183,7 +199,9 @@ class EtcdStore(LeaseStore):
             return known.id
         asked_boot_s, asked_wall_s = boot_time_s(), time.time()
         wanted_s = math.ceil(ttl_s * SERVER_LEASE_TTLS) + 1
-        answer = await self._client.call("lease/grant", {"TTL": str(wanted_s)})
+        answer = await self._client.call(
+            "lease/grant", {"TTL": str(wanted_s)}, priority=Priority.of(record)
+        )
         granted_s = int(answer.get("TTL", 0))
         if granted_s <= ttl_s:
             raise self._unavailable(f"it grants {granted_s} s where {wanted_s} s were asked for")
@@ -196,6 +214,8 @@ class EtcdStore(LeaseStore):
 
     def _found(self, name: str, answer: Mapping[str, Any]) -> LeaseRecord | None:
         kvs = answer.get("kvs") or []
+        if len(kvs) != int(answer.get("count", len(kvs))):
+            raise ValueError("the number of keys differs from the count")
         if not kvs:
             return None
         record = _record(name, kvs[0])
@@ -207,8 +227,17 @@ class EtcdStore(LeaseStore):
     def _was_closed(self) -> LeaseUnavailableError:
         return LeaseUnavailableError(f"the lease store {self.identity} was closed here")
 
-    def _unavailable(self, why: str) -> LeaseUnavailableError:
-        return LeaseUnavailableError(f"the lease store {self.identity} failed: {why}")
+    def _unavailable(self, why: str, retry_after_s: float | None = None) -> LeaseUnavailableError:
+        return LeaseUnavailableError(
+            f"the lease store {self.identity} failed: {why}", retry_after_s=retry_after_s
+        )
+
+    @contextlib.contextmanager
+    def _parsing(self) -> Iterator[None]:
+        try:
+            yield
+        except (AttributeError, LookupError, TypeError, ValueError) as error:
+            raise self._unavailable(f"cannot parse the reply: {error!r}") from error
 
 
 def _compare(key: str, target: str, revision: int) -> dict[str, str]:
@@ -259,9 +288,3 @@ def _number(value: object, instead: float) -> float:
     if isinstance(value, int | float) and not isinstance(value, bool) and abs(value) < 1e300:
         return float(value)
     return instead
-
-
-def _response(answer: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
-    responses = answer.get("responses") or [{}]
-    found: Mapping[str, Any] = responses[0].get(kind) or {}
-    return found

@@ -1,242 +1,358 @@
-"""What stores in etcd share: requests to its JSON gateway, over HTTP, at one endpoint or another.
+"""A client for etcd's JSON gateway, with endpoint failover and one shared login.
 
-Decides which endpoint is asked, when another one is, and what is an answer; not what is asked for,
-nor which error "unknown" is: that is given. It needs neither gRPC nor protobuf. Used by
-`lease.etcd` and `node.remembered_etcd`, on one event loop.
+It needs neither gRPC nor protobuf. `lease.etcd` and `node.remembered_etcd` use it, on one event
+loop, and supply the exception types that their callers expect.
 """
 
 from __future__ import annotations
 
 import asyncio
 import base64
-import contextlib
-import json
+import math
+import re
 import ssl
+import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
 import aiohttp
 
+from lease.credentials import SecretFile, TlsFiles
+from lease.http_pool import (
+    HttpPool,
+    JsonLines,
+    Priority,
+    TransportError,
+    json_object,
+    retry_after_s,
+    whole_body,
+)
+from lease.shared_watch import Events, WatchForbiddenError
+
 REQUEST_TIMEOUT_S = 2.0
-WATCH_S = 60.0
-"""A watch is begun anew after so long: one whose server vanished without a word would never end."""
-ANSWER_BYTES_MAX = 4_000_000
+LOGIN_ATTEMPTS = 3
+LOGIN_TIMEOUT_MAX_S = 16.0
+"""A login's time limit doubles up to this while logins time out: bcrypt is slow on a busy etcd."""
+REFUSED_LOGIN_S = 1.0
+"""A refused password is not sent again for this long, because each login costs etcd a bcrypt."""
 NOT_FOUND = 5
-_UNAUTHENTICATED, _PERMISSION_DENIED = 16, 7
+
+# etcd's own client logs in again after the first three errors. The fourth is the third as etcd 3.4
+# words it. Their gRPC codes are shared with unrelated errors, so only the text identifies them.
+_LOGIN_NEEDED = (
+    "user name is empty",
+    "invalid auth token",
+    "revision of auth store is old",
+    "revision in header is old",
+)
+_TOO_LARGE = ("too many operations in txn", "request is too large", "larger than max")
+_HINTS = {
+    "permission denied": "give the user read and write permission on its prefix",
+    "user name is empty": "it wants a user; name one, as in etcd://user:password@host:port",
+    "database space exceeded": (
+        "compact and defragment etcd, disarm its alarm, and set --auto-compaction-retention"
+    ),
+    "too many operations in txn": "raise etcd's --max-txn-ops",
+    "CommonName of client": (
+        "with authentication enabled, etcd's JSON gateway rejects a client certificate that has a "
+        "Common Name (CN); use a certificate without one, and log in with a user and password"
+    ),
+}
 
 
 class RefusedError(Exception):
-    """etcd answered that it will not. `code` is that of gRPC."""
+    """etcd rejected the request and did not apply it. `code` is the gRPC status."""
 
     def __init__(self, code: int, message: str) -> None:
         self.code = code
         super().__init__(message)
 
 
-class _EndpointError(Exception):
-    """This endpoint did not answer, or cannot; another one may."""
+class TooLargeError(RefusedError):
+    """The request exceeds etcd's `--max-txn-ops` or `--max-request-bytes`."""
+
+
+class _LoginNeededError(RefusedError):
+    """The request's token is missing, expired or older than the last change to users and roles."""
+
+
+class _EndpointError(TransportError):
+    """An endpoint could not serve the request, and may have said when to try again."""
+
+    def __init__(self, message: str, retry_after_s: float | None) -> None:
+        self.retry_after_s = retry_after_s
+        super().__init__(message)
 
 
 class EtcdClient:
-    """Requests to the etcd behind `endpoints` (`http://host:port` or `https://host:port`).
+    """Sends requests to the etcd behind `endpoints` (`http://host:port` or `https://host:port`).
 
-    `unavailable` makes the error of a request that nobody answered, from why; `closed` makes that
-    of one after `close`. `user` and `password` go together. `ssl_context` is for https; None takes
-    the system's authorities. `request_timeout_s` bounds one request over all endpoints; `requests`
-    counts them, but for watches. Raises ValueError when the arguments cannot work.
+    `unavailable` builds the error for a failed request from the reason and the server's
+    `Retry-After`; `closed` builds the error for a request after `close`. `user` and `password` go
+    together. `ssl_context` applies to https, and None trusts the system's CAs. A `SecretFile` or
+    `TlsFiles` is read again after it was replaced. `request_timeout_s` limits one request across
+    all endpoints; a login and the wait for a free connection have that much time again. `requests`
+    counts requests other than watches. `known_as` (`host:port,host:port`) replaces the endpoints in
+    a store's identity. Raises ValueError when the arguments cannot work.
     """
 
     def __init__(
         self,
         endpoints: Sequence[str],
         *,
-        unavailable: Callable[[str], Exception],
+        unavailable: Callable[[str, float | None], Exception],
         closed: Callable[[], Exception],
         user: str | None = None,
-        password: str | None = None,
-        ssl_context: ssl.SSLContext | None = None,
+        password: str | SecretFile | None = None,
+        ssl_context: ssl.SSLContext | TlsFiles | None = None,
         request_timeout_s: float = REQUEST_TIMEOUT_S,
+        known_as: str | None = None,
     ) -> None:
         if not endpoints:
             raise ValueError("an etcd store needs an endpoint: give at least one http://host:port")
         if (user is None) is not (password is None):
             raise ValueError("user and password of etcd go together: give both or neither (I-15)")
         self.endpoints = [endpoint.rstrip("/") for endpoint in endpoints]
+        hosts = [endpoint.partition("://")[2] for endpoint in self.endpoints]
+        if known_as is not None:
+            hosts = known_as.split(",")
+            if not all(re.fullmatch(r"[^/@\s]+:\d+", host) for host in hosts):
+                raise ValueError("known_as must be a list of endpoints: host:port[,host:port…]")
+        self.hosts = ",".join(sorted(hosts))  # names the etcd cluster in a store's identity
         self.user = user
-        self.password = password
-        self.auth_token: str | None = None
+        self.auth_token: str | None = None  # None: log in first; empty: authentication is off
         self.requests = 0
+        self._password = password
         self._unavailable = unavailable
         self._closed_error = closed
-        self._ssl_context = ssl_context
+        self._tls = ssl_context
         self._timeout_s = request_timeout_s
+        self._login_timeout_s = request_timeout_s
         self._current = 0
-        self._session: aiohttp.ClientSession | None = None
-        self._closed = False
+        self._pool = HttpPool()
+        self._login: asyncio.Task[None] | None = None
+        self._refused_login: tuple[str | None, float, str] = (None, -math.inf, "")
 
     @property
-    def hosts(self) -> str:
-        """The endpoints, in whatever order they were given."""
-        return ",".join(sorted(endpoint.partition("://")[2] for endpoint in self.endpoints))
+    def password(self) -> str | None:
+        """The current password. Raises OSError if its file cannot be read."""
+        return self._password.read() if isinstance(self._password, SecretFile) else self._password
 
     async def call(
-        self, path: str, body: Mapping[str, Any], *, refusals: Collection[int] = (NOT_FOUND,)
+        self,
+        path: str,
+        body: Mapping[str, Any],
+        *,
+        refusals: Collection[int] = (),
+        priority: Priority = Priority.OTHER,
+        splittable: bool = False,
     ) -> dict[str, Any]:
-        """Ask one endpoint after the other. A write may be asked twice, so it must be one that
-        does no harm then. Raises `RefusedError` for these `refusals`, and what `unavailable` makes
-        for all others."""
-        failures = []
-        for _ in self.endpoints:
-            endpoint = self.endpoints[self._current]
-            try:
-                return await self._ask(endpoint, path, body, refusals)
-            except _EndpointError as error:
-                failures.append(f"{endpoint}: {error}")
-                self._move_on(endpoint)
-            except asyncio.CancelledError:
-                # Whoever asked has waited long enough for this one.
-                self._move_on(endpoint)
-                raise
-        raise self._unavailable("; ".join(failures))
+        """Return etcd's reply, trying one endpoint after another.
 
-    async def watch(self, key: str, start_revision: int) -> None:
-        """Return when `key` was written at that revision or later; perhaps earlier."""
-        request = {"create_request": {"key": text(key), "start_revision": str(start_revision)}}
-        endpoint = self.endpoints[self._current]
-        timeout = aiohttp.ClientTimeout(total=None, sock_connect=self._timeout_s)
-        headers = await self._headers(endpoint)
-        with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(WATCH_S):
-                try:
-                    async with self._open_session().post(
-                        f"{endpoint}/v3/watch",
-                        json=request,
-                        timeout=timeout,
-                        headers=headers,
-                        ssl=self._ssl_context or True,
-                    ) as response:
-                        await _until_told(response)
-                except (aiohttp.ClientError, OSError) as error:
-                    self._move_on(endpoint)
-                    raise self._unavailable(f"its watch failed: {_words(error)}") from error
+        A write may be sent twice, so it must be safe to repeat. Raises `RefusedError` for the codes
+        in `refusals`, `TooLargeError` if `splittable`, and the `unavailable` error otherwise.
+        """
+        self._check_open()
+        try:
+            async with self._pool.slot(priority, self._timeout_s):
+                return await self._call_logged_in(path, body)
+        except RefusedError as refusal:
+            if refusal.code in refusals or (splittable and isinstance(refusal, TooLargeError)):
+                raise
+            raise self._unavailable(_with_hint(str(refusal)), None) from refusal
+        except TransportError as error:
+            raise self._failed(error) from error
+
+    async def events(self, prefix: str) -> Events:
+        """Watch the keys that start with `prefix`, which must end in a slash, from now on."""
+        self._check_open()
+        request = {"create_request": {"key": text(prefix), "range_end": text(f"{prefix[:-1]}0")}}
+        for may_log_in in (self.user is not None, False):
+            endpoint, token = "", ""
+            try:
+                token = await self._token()
+                endpoint = self.endpoints[self._current]
+                async with self._pool.open(
+                    "POST", f"{endpoint}/v3/watch", json=request, **self._options(token)
+                ) as response:
+                    if response.status != 200:
+                        _parse(response, await whole_body(response))
+                    async for line in JsonLines(response):
+                        writes = _writes(line)
+                        yield None
+                        for write in writes:
+                            yield write
+                return
+            except RefusedError as refusal:
+                # etcd 3.4 reports an expired token on a watch as "permission denied".
+                denied = "permission denied" in str(refusal)
+                if may_log_in and (denied or isinstance(refusal, _LoginNeededError)):
+                    self._forget(token)
+                elif denied:
+                    raise WatchForbiddenError(_with_hint(str(refusal))) from refusal
+                else:
+                    raise self._failed(TransportError(f"watch: {refusal}")) from refusal
+            except TransportError as error:
+                self._move_on(endpoint)
+                raise self._failed(error, "watch: ") from error
 
     async def close(self) -> None:
-        """Close the connections; requests raise from now on."""
-        self._closed = True
-        session, self._session = self._session, None
-        if session is not None:
-            await session.close()
+        """Close the connections. Later requests raise the `closed` error."""
+        await self._pool.close()
+        if self._login is not None:
+            self._login.cancel()
+            await asyncio.wait([self._login])
 
-    def _open_session(self) -> aiohttp.ClientSession:
-        if self._closed:
-            raise self._closed_error()
-        if self._session is None:
-            self._session = aiohttp.ClientSession()
-        return self._session
+    # -- authentication
 
-    async def _ask(
-        self, endpoint: str, path: str, body: Mapping[str, Any], refusals: Collection[int]
-    ) -> dict[str, Any]:
-        for attempt in (1, 2):
-            headers = await self._headers(endpoint)
+    async def _call_logged_in(self, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
+        attempts = 1 if self.user is None else LOGIN_ATTEMPTS
+        timeout_s = self._timeout_s / len(self.endpoints)
+        while True:
+            token = await self._token()
             try:
-                return await self._post(endpoint, path, body, headers)
-            except RefusedError as refusal:
-                if refusal.code in refusals:
+                return await self._post(path, body, token, timeout_s)
+            except _LoginNeededError:
+                self._forget(token)
+                attempts -= 1
+                if not attempts:
                     raise
-                if refusal.code != _UNAUTHENTICATED or attempt == 2 or self.user is None:
-                    raise self._unavailable(_mend(refusal)) from refusal
-                self.auth_token = None  # it has expired, or etcd was restarted
-        raise AssertionError("two attempts end by an answer or an error")
 
-    async def _headers(self, endpoint: str) -> dict[str, str]:
+    async def _token(self) -> str:
         if self.user is None:
-            return {}
-        if self.auth_token is None:
-            login = {"name": self.user, "password": self.password}
-            try:
-                answer = await self._post(endpoint, "auth/authenticate", login, {})
-            except RefusedError as refusal:
-                raise self._unavailable(f"user {self.user!r} is refused: {refusal}") from refusal
-            self.auth_token = str(answer.get("token", ""))
-        return {"Authorization": self.auth_token}
+            return ""
+        while self.auth_token is None:
+            self._check_open()
+            if self._login is None or self._login.done():
+                self._login = asyncio.create_task(self._log_in())
+                self._login.add_done_callback(lambda task: task.cancelled() or task.exception())
+            login = self._login
+            # Unlike awaiting the task, this does not cancel the login when a request times out.
+            await asyncio.wait([login])
+            if not login.cancelled():
+                login.result()
+        return self.auth_token
+
+    def _forget(self, token: str) -> None:
+        """Discard a rejected token, unless another request has already replaced it."""
+        if self.auth_token == token:
+            self.auth_token = None
+
+    async def _log_in(self) -> None:
+        try:
+            password = self.password
+        except OSError as error:
+            raise TransportError(f"cannot read the password file: {error}") from error
+        refused, until, why = self._refused_login
+        if password == refused and time.monotonic() < until:
+            raise TransportError(why)
+        login = {"name": self.user, "password": password}
+        began = time.monotonic()
+        try:
+            reply = await self._post("auth/authenticate", login, "", self._login_timeout_s)
+        except TransportError:
+            if time.monotonic() - began >= self._login_timeout_s * 0.9:
+                self._login_timeout_s = min(2 * self._login_timeout_s, LOGIN_TIMEOUT_MAX_S)
+            raise
+        except RefusedError as refusal:
+            if "authentication is not enabled" not in str(refusal):
+                why = f"user {self.user!r} is refused: {refusal}"
+                self._refused_login = (password, time.monotonic() + REFUSED_LOGIN_S, why)
+                raise TransportError(why) from refusal
+            reply = {}
+        self.auth_token = str(reply.get("token", ""))
+        self._login_timeout_s = max(self._timeout_s, 2 * (time.monotonic() - began))
+
+    # -- endpoints
 
     async def _post(
-        self, endpoint: str, path: str, body: Mapping[str, Any], headers: Mapping[str, str]
+        self, path: str, body: Mapping[str, Any], token: str, timeout_s: float
     ) -> dict[str, Any]:
-        timeout_s = self._timeout_s / len(self.endpoints)
-        self.requests += 1
-        try:
-            async with self._open_session().post(
-                f"{endpoint}/v3/{path}",
-                json=body,
-                headers=headers,
-                timeout=aiohttp.ClientTimeout(total=timeout_s),
-                ssl=self._ssl_context or True,
-            ) as response:
-                status = response.status
-                raw = await _whole(response)
-        except TimeoutError:
-            raise _EndpointError(f"no answer within {timeout_s:.2g} s") from None
-        except (aiohttp.ClientError, OSError) as error:
-            raise _EndpointError(_words(error)) from error
-        try:
-            answer = json.loads(raw)
-        except ValueError:
-            answer = None
-        if not isinstance(answer, dict):
-            raise _EndpointError(f"HTTP {status} with {raw[:80]!r}, which is no answer of etcd's")
-        if status == 200:
-            return answer
-        code, message = answer.get("code"), str(answer.get("message") or answer.get("error"))
-        if status >= 500 or status == 429 or not isinstance(code, int):
-            raise _EndpointError(f"HTTP {status}: {message[:200]}")
-        raise RefusedError(code, message[:200])
+        failures, delays = [], []
+        first = self._current
+        for endpoint in self.endpoints[first:] + self.endpoints[:first]:
+            self.requests += 1
+            url = f"{endpoint}/v3/{path}"
+            try:
+                options = self._options(token)
+                return _parse(*await self._pool.fetch("POST", url, timeout_s, json=body, **options))
+            except TransportError as error:
+                failures.append(f"{endpoint}: {error}")
+                if isinstance(error, _EndpointError) and error.retry_after_s is not None:
+                    delays.append(error.retry_after_s)
+                self._move_on(endpoint)
+            except asyncio.CancelledError:
+                # The caller's time limit may be shorter than ours, and this endpoint used it up.
+                self._move_on(endpoint)
+                raise
+        raise _EndpointError("; ".join(failures), min(delays, default=None))
+
+    def _options(self, token: str) -> dict[str, Any]:
+        context = self._tls.context() if isinstance(self._tls, TlsFiles) else self._tls
+        return {"ssl": context or True, "headers": {"Authorization": token} if token else {}}
 
     def _move_on(self, endpoint: str) -> None:
-        """Ask the next endpoint first, from now on."""
+        """Start later requests at the endpoint after this one."""
         if self.endpoints[self._current] == endpoint:
             self._current = (self._current + 1) % len(self.endpoints)
 
+    def _check_open(self) -> None:
+        if self._pool.closed:
+            raise self._closed_error()
+
+    def _failed(self, error: TransportError, what: str = "") -> Exception:
+        delay_s = error.retry_after_s if isinstance(error, _EndpointError) else None
+        return self._unavailable(_with_hint(f"{what}{error}"), delay_s)
+
 
 def text(words: str) -> str:
-    """As the gateway wants bytes."""
+    """Encode a string as the gateway expects bytes."""
     return encoded(words.encode("utf-8", "surrogatepass"))
 
 
 def encoded(raw: bytes) -> str:
-    """As the gateway wants bytes."""
+    """Encode bytes as the gateway expects them."""
     return base64.b64encode(raw).decode("ascii")
 
 
-async def _whole(response: aiohttp.ClientResponse) -> bytes:
-    """The body to its end: one `read` gives only what has come by then."""
-    raw = bytearray()
-    async for chunk in response.content.iter_any():
-        raw += chunk
-        if len(raw) > ANSWER_BYTES_MAX:
-            raise _EndpointError(f"its answer has more than {ANSWER_BYTES_MAX} bytes")
-    return bytes(raw)
+def _parse(response: aiohttp.ClientResponse, raw: bytes) -> dict[str, Any]:
+    """Return a successful reply. Raises `TransportError` if another endpoint may do better."""
+    status, reply = response.status, json_object(raw) or {}
+    # The gateway omits empty fields, so any JSON object would read as "no such key".
+    if status == 200 and isinstance(reply.get("header"), dict):
+        return reply
+    code, message = reply.get("code"), str(reply.get("message") or reply.get("error"))[:200]
+    if status == 200 or not isinstance(code, int):
+        why = f"unexpected HTTP {status} reply {raw[:120].decode('utf-8', 'replace').strip()!r}"
+        raise _EndpointError(why, retry_after_s(response))
+    refusal = _refusal(code, message)
+    if type(refusal) is RefusedError and (status >= 500 or status == 429):
+        raise _EndpointError(f"HTTP {status}: {message}", retry_after_s(response))
+    raise refusal
 
 
-async def _until_told(response: aiohttp.ClientResponse) -> None:
-    """Until the watch tells of an event, is refused, or the server ends it."""
-    said = b""
-    async for chunk in response.content.iter_any():
-        said += chunk
-        if any(word in said for word in (b'"events"', b'"canceled"', b'"error"')):
-            return
-        if len(said) > ANSWER_BYTES_MAX:
-            return
+def _refusal(code: int, message: str) -> RefusedError:
+    if any(part in message for part in _LOGIN_NEEDED):
+        return _LoginNeededError(code, message)
+    if any(part in message for part in _TOO_LARGE):
+        return TooLargeError(code, message)
+    return RefusedError(code, message)
 
 
-def _mend(refusal: RefusedError) -> str:
-    if refusal.code == _PERMISSION_DENIED:
-        return f"{refusal}: give the user read and write permission on its prefix"
-    if "user name is empty" in str(refusal):
-        return f"{refusal}: it wants a user; name one, as in etcd://user:password@host:port"
-    return str(refusal)
+def _writes(line: Mapping[str, Any]) -> list[tuple[str, int]]:
+    """Return the encoded key and the revision of each event in one line of a watch."""
+    result = line.get("result")
+    if not isinstance(result, dict):
+        raise _refusal(0, str(line.get("error", line))[:200])
+    if result.get("canceled"):
+        raise _refusal(0, str(result.get("cancel_reason", "etcd cancelled the watch")))
+    try:
+        changed = [event["kv"] for event in result.get("events", ())]
+        return [(str(kv["key"]), int(kv["mod_revision"])) for kv in changed]
+    except (KeyError, TypeError, ValueError) as error:
+        raise TransportError(f"cannot parse an event: {error!r}") from error
 
 
-def _words(error: BaseException) -> str:
-    return f"{type(error).__name__}: {error}" if str(error) else type(error).__name__
+def _with_hint(why: str) -> str:
+    hint = next((hint for part, hint in _HINTS.items() if part in why), None)
+    return why if hint is None else f"{why}: {hint}"

@@ -1,15 +1,19 @@
-"""A store in the Lease objects of a Kubernetes namespace (`coordination.k8s.io/v1`).
+"""A lease store in the Lease objects of a Kubernetes namespace (`coordination.k8s.io/v1`).
 
-Decides nothing; see `lease.store`. Built by `lease.urls` or by hand; used on one event loop.
+The API server has no clock that clients share, so a contender knows a record's age only by watching
+it. Objects are never deleted: a released lease has an empty holder.
 
-The API server compares versions but tells no time: `renewTime` is what the writer's clock said, and
-nobody here believes it. How old a record is, is known to those who watched it. Each write carries
-`resourceVersion` *and* `uid`: without the uid a PUT of somebody who was stopped would bring a
-deleted object back. Objects are never deleted; released is a holder that is empty.
+A record's version covers the object's uid and the spec fields that a holder writes. It leaves out
+`resourceVersion`, which also changes when another writer edits a label or an annotation; such an
+edit must neither fail a renewal nor restart a contender's wait. Each PUT still carries
+`resourceVersion` and `uid`, and is repeated if only metadata changed in between. Without the uid, a
+late PUT would recreate a deleted object.
 
-The token is the `resourceVersion` that the acquiring write was answered with: the revision of the
-etcd behind the API server, so it grows over release, expiry and deletion (I-18). Kubernetes calls
-it opaque; one that is no number is refused. `leaseTransitions` is kept for people.
+Fencing tokens come from `resourceVersion`, the revision of the etcd behind the API server, so they
+grow across release, expiry and deletion (I-18). A takeover uses the replaced object's revision plus
+one. That is above every earlier token and at most the revision of the write itself, which release
+0.1 uses, so both releases can contend for one lease. Creating an object uses the write's revision.
+Kubernetes calls the field opaque; the store reports an error if it is not a number.
 """
 
 from __future__ import annotations
@@ -19,52 +23,85 @@ import contextlib
 import datetime
 import hashlib
 import json
-import logging
 import math
 import os
 import re
+import time
 from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any, ClassVar
 
 import aiohttp
-from kubernetes_asyncio.client import ApiClient, Configuration, CoordinationV1Api
 
+from lease.credentials import FilePath
 from lease.errors import LeaseUnavailableError, WriteConflict
+from lease.http_pool import (
+    HttpPool,
+    JsonLines,
+    Priority,
+    TransportError,
+    json_object,
+    retry_after_s,
+    whole_body,
+)
+from lease.kubernetes_access import Access, AccessError, KubeconfigAccess, TokenAccess
 from lease.record import MAX_TTL_S, LeaseRecord, trusted_ttl_s
+from lease.shared_watch import Events, SharedWatch, WatchForbiddenError
 from lease.store import LeaseStore
 
-log = logging.getLogger(__name__)
-
 REQUEST_TIMEOUT_S = 5.0
-GOODBYE_S = 0.1
-WATCH_S = 60
-"""A watch is begun anew after so long: one whose server vanished without a word would never end."""
+WATCH_S = 1800
+"""The server ends a watch after this long."""
+UPDATE_ATTEMPTS = 10
+"""How often one write is tried while other writers keep editing the object's metadata."""
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
-ANSWER_BYTES_MAX = 4_000_000
 
 _NAME = "tenure/lease-name"
 _WRITE_ID = "tenure/write-id"
 _TOKEN = "tenure/token"
 _TTL_S = "tenure/ttl-s"
 _ACQUIRED = "acquired"
-"""Stands for a token that the write itself makes: the version of the object that has it."""
+"""In place of a token: the token is the `resourceVersion` of the object that has this value."""
+_HOLDING = (
+    "holderIdentity",
+    "leaseDurationSeconds",
+    "acquireTime",
+    "renewTime",
+    "leaseTransitions",
+)
 _OBJECT_NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")
 _NAME_CHARACTERS_MAX = 200
 _NAMESPACE = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+_METHODS = {"get": "GET", "create": "POST", "update": "PUT"}
+_WRITTEN = (HTTPStatus.OK, HTTPStatus.CREATED)
 
-_OK, _CREATED = 200, 201
-_UNAUTHORIZED, _FORBIDDEN, _NOT_FOUND, _CONFLICT, _BUSY = 401, 403, 404, 409, 429
+_Object = dict[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class _Reply:
+    verb: str
+    status: int
+    body: _Object  # a body that is not a JSON object is kept as its "message"
+    retry_after_s: float | None
+
+    @classmethod
+    def of(cls, verb: str, response: aiohttp.ClientResponse, raw: bytes) -> _Reply:
+        body = json_object(raw) or {"message": raw[:200].decode("utf-8", "replace")}
+        return cls(verb, response.status, body, retry_after_s(response))
 
 
 class KubernetesStore(LeaseStore):
     """Leases in `namespace`.
 
-    Inside a cluster nothing else is needed: server, token and authority are those of the pod's
-    service account. Outside give all three of `server` (https://host:port), `token_file` and
-    `ca_file`, or none (I-15). The token is read again whenever its file changes, and when the
-    server refuses it. `requests` counts those that were sent, but for watches. Raises ValueError
-    when the arguments cannot work.
+    In a pod no other argument is needed: the store uses the pod's service account. Elsewhere pass
+    `kubeconfig`, or all of `server` (https://host:port), `token_file` and `ca_file` (I-15).
+    `kubeconfig` is a path, or "default" for the files that kubectl reads. With it, `context`
+    selects a context other than the current one, and an empty `namespace` means the context's.
+    Replaced credential files take effect without a restart. `requests` counts requests other than
+    watches. Raises ValueError when the arguments cannot work.
     """
 
     poll_interval_s: ClassVar[float] = 1.0
@@ -74,36 +111,33 @@ class KubernetesStore(LeaseStore):
         namespace: str,
         *,
         server: str | None = None,
-        token_file: str | os.PathLike[str] | None = None,
-        ca_file: str | os.PathLike[str] | None = None,
+        token_file: FilePath | None = None,
+        ca_file: FilePath | None = None,
+        kubeconfig: FilePath | None = None,
+        context: str | None = None,
         request_timeout_s: float = REQUEST_TIMEOUT_S,
     ) -> None:
-        if not _NAMESPACE.fullmatch(namespace):
-            raise ValueError(f"{namespace!r} is no name of a Kubernetes namespace")
-        given = [part is not None for part in (server, token_file, ca_file)]
-        if any(given) and not all(given):
-            raise ValueError(
-                "server, token_file and ca_file go together: a token must not be sent to a server "
-                "that it was not made for; give all three, or none inside a cluster"
-            )
-        if server is None:
-            server = _server_of_the_pod()
-        elif not re.fullmatch(r"https://[^/?#]+", server):
-            raise ValueError(f"server={server!r} must be https://host:port, without a path")
+        self._access: Access
+        if kubeconfig is None:
+            _check_namespace(namespace)
+            if context is not None:
+                raise ValueError("context needs a kubeconfig: add kubeconfig=default or a path")
+            self._access = _token_access(server, token_file, ca_file)
+        elif (server, token_file, ca_file) != (None, None, None):
+            raise ValueError("pass either kubeconfig, or server, token_file and ca_file, not both")
+        else:
+            self._access = KubeconfigAccess(kubeconfig, context)
+            namespace = namespace or self._access.namespace
+            _check_namespace(namespace)
         self.namespace = namespace
-        self.server = server
-        self._token_file = Path(token_file or SERVICE_ACCOUNT / "token")
-        self._ca_file = Path(ca_file or SERVICE_ACCOUNT / "ca.crt")
-        for file, what in ((self._token_file, "token_file"), (self._ca_file, "ca_file")):
-            if not file.is_file():
-                raise ValueError(f"{what}={str(file)!r} is no file that can be read")
-        self._timeout_s = request_timeout_s
+        self.server = self._access.server
         self.requests = 0
-        self._closed = False
-        self._client: ApiClient | None = None
-        self._token_read: tuple[float, int] | None = None  # change time and inode of its file
-        self._objects: dict[str, dict[str, Any]] = {}  # as last seen, for what a PUT has to keep
-        self._may_watch = True
+        self._leases = f"{self.server}/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases"
+        self._timeout_s = request_timeout_s
+        self._pool = HttpPool()
+        self._watch = SharedWatch(self._events, request_timeout_s)
+        self._objects: dict[str, _Object] = {}  # as last seen, for what a PUT has to keep
+        self._written_us = 0
 
     @property
     def identity(self) -> str:
@@ -122,218 +156,215 @@ class KubernetesStore(LeaseStore):
 
     async def read(self, name: str) -> LeaseRecord | None:
         """See `LeaseStore`."""
-        status, answer = await self._request("get", name)
-        if status == _NOT_FOUND:
-            self._objects.pop(name, None)
-            return None
-        if status != _OK:
-            raise self._refused("get", status, answer)
-        return self._seen(name, answer)
+        return _record_or_none(name, await self._get(name, Priority.OTHER))
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
-        """See `LeaseStore`. The ttl is rounded up to whole seconds for others than us."""
-        name = record.name
+        """See `LeaseStore`. Other Kubernetes clients see the ttl rounded up to whole seconds."""
         if if_version is None:
-            status, answer = await self._request("create", name, _body(record, None))
-            if status in (_OK, _CREATED):
-                return self._stored(record, answer)
-            if status != _CONFLICT:
-                raise self._refused("create", status, answer)
-            raise WriteConflict(await self.read(name))
+            return await self._create(record)
+        name, priority = record.name, Priority.of(record)
         base = self._objects.get(name)
         if base is None or _version(base) != if_version:
-            current = await self.read(name)
-            base = self._objects.get(name)
+            base = await self._get(name, priority)
+        for _ in range(UPDATE_ATTEMPTS):
             if base is None or _version(base) != if_version:
-                raise WriteConflict(current)
-        status, answer = await self._request("update", name, _body(record, base))
-        if status in (_OK, _CREATED):
-            return self._stored(record, answer)
-        if status not in (_CONFLICT, _NOT_FOUND):
-            raise self._refused("update", status, answer)
-        raise WriteConflict(await self.read(name))
+                raise WriteConflict(_record_or_none(name, base))
+            token = self._revision(base) + 1 if record.token is None else record.token
+            body = _body(record, base, str(token), self._now())
+            reply = await self._request("update", name, priority, body)
+            if reply.status in _WRITTEN:
+                return _record(name, self._object(name, reply))
+            if reply.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
+                raise self._refused(reply)
+            base = await self._get(name, priority)
+        raise self._unavailable(
+            f"update: another writer changed the Lease object during {UPDATE_ATTEMPTS} attempts"
+        )
 
     async def changed(self, name: str, version: str) -> None:
-        """See `LeaseStore`; told by a watch, or found by polling where the role allows none."""
-        revision = version.rpartition("/")[2]
-        if self._may_watch and revision.isdecimal() and await self._watch(name, revision):
-            return
-        await super().changed(name, version)
+        """See `LeaseStore`. Polls if the role does not permit a watch."""
+
+        async def unchanged() -> bool:
+            found = await self._get(name, Priority.OTHER)
+            return found is not None and _version(found) == version
+
+        found = self._objects.get(name)
+        if found is None or _version(found) != version:
+            found = await self._get(name, Priority.OTHER)
+        if found is not None and _version(found) == version:
+            key, revision = self.object_name(name), self._revision(found)
+            await self._watch.wait(key, revision, unchanged, self.poll_interval_s)
 
     async def close(self) -> None:
         """See `LeaseStore`."""
-        self._closed = True
-        if self._client is not None:
-            await self._drop_client()
-            # A connection whose request was cancelled says goodbye by TLS yet, and nothing tells
-            # when it is done; a loop that ends at once would find it open.
-            await asyncio.sleep(GOODBYE_S)
+        await self._watch.close()
+        await self._pool.close()
+        await self._access.close()
 
-    # -- records
+    # -- objects
 
-    def _seen(self, name: str, found: dict[str, Any]) -> LeaseRecord:
-        self._objects[name] = found
-        return _record(name, found)
+    async def _get(self, name: str, priority: Priority) -> _Object | None:
+        reply = await self._request("get", name, priority)
+        if reply.status == HTTPStatus.OK:
+            return self._object(name, reply)
+        # A 404 from a proxy, or for an unknown path, says nothing about this lease.
+        named = _section(reply.body, "details").get("name") == self.object_name(name)
+        if reply.status != HTTPStatus.NOT_FOUND or not named:
+            raise self._refused(reply)
+        self._objects.pop(name, None)
+        return None
 
-    def _stored(self, record: LeaseRecord, answer: dict[str, Any]) -> LeaseRecord:
-        stored = self._seen(record.name, answer)
-        if not stored.token:
-            revision = answer.get("metadata", {}).get("resourceVersion")
+    async def _create(self, record: LeaseRecord) -> LeaseRecord:
+        name, priority = record.name, Priority.of(record)
+        token = _ACQUIRED if record.token is None else str(record.token)
+        body = _body(record, None, token, self._now())
+        reply = await self._request("create", name, priority, body)
+        if reply.status == HTTPStatus.CONFLICT:
+            raise WriteConflict(_record_or_none(name, await self._get(name, priority)))
+        if reply.status not in _WRITTEN:
+            raise self._refused(reply)
+        created = self._object(name, reply)
+        if record.token is not None:
+            return _record(name, created)
+        revision = self._revision(created)
+        # Record the token now, or readers would report another one after a metadata edit. The
+        # version stays the same. If this update fails, the first renewal records the token.
+        metadata = created["metadata"]
+        annotations = {**_section(metadata, "annotations"), _TOKEN: str(revision)}
+        body = {**created, "metadata": {**metadata, "annotations": annotations}}
+        with contextlib.suppress(LeaseUnavailableError):
+            self._object(name, await self._request("update", name, Priority.HOLDER, body))
+        return replace(_record(name, created), token=revision)
+
+    def _object(self, name: str, reply: _Reply) -> _Object:
+        """Return and remember the Lease in `reply`. Any other body must not read as "free"."""
+        metadata = _section(reply.body, "metadata")
+        if not (
+            metadata.get("name") == self.object_name(name)
+            and metadata.get("uid")
+            and metadata.get("resourceVersion")
+            and isinstance(reply.body.get("spec"), dict)
+        ):
             raise self._unavailable(
-                f"its version {revision!r} is no number, so it makes no token that grows"
+                f"{reply.verb}: the HTTP {reply.status} reply is not the requested Lease object: "
+                f"{str(reply.body.get('message', reply.body))[:200]!r}"
             )
-        return stored
+        self._objects[name] = reply.body
+        return reply.body
+
+    def _revision(self, found: _Object) -> int:
+        text = _section(found, "metadata").get("resourceVersion")
+        revision = _token(None, text)
+        if not revision:
+            raise self._unavailable(
+                f"resourceVersion {text!r} is not a number, so it gives no token that grows"
+            )
+        return revision
+
+    def _now(self) -> str:
+        """Return a time that this store has not written before, so that no version repeats.
+
+        The server accepts exactly six fractional digits (I-22).
+        """
+        self._written_us = max(time.time_ns() // 1000, self._written_us + 1)
+        seconds, micros = divmod(self._written_us, 1_000_000)
+        return f"{time.strftime('%Y-%m-%dT%H:%M:%S', time.gmtime(seconds))}.{micros:06d}Z"
 
     # -- requests
 
     async def _request(
-        self, verb: str, name: str, body: dict[str, Any] | None = None
-    ) -> tuple[int, dict[str, Any]]:
-        """Status and body. What is refused for its token, or because the server has too much to
-        do, was not applied, and is asked once more."""
-        loop = asyncio.get_running_loop()
-        give_up_at = loop.time() + self._timeout_s
-        for attempt in (1, 2):
-            left_s = give_up_at - loop.time()
-            status, answer, retry_after_s = await self._send(verb, name, body, left_s)
-            if attempt == 2:
-                break
-            if status == _UNAUTHORIZED:
-                self._token_read = None
-            elif status == _BUSY and loop.time() + retry_after_s < give_up_at:
-                await asyncio.sleep(retry_after_s)
-            else:
-                break
-        return status, answer
-
-    async def _send(
-        self, verb: str, name: str, body: dict[str, Any] | None, timeout_s: float
-    ) -> tuple[int, dict[str, Any], float]:
-        lease_name = self.object_name(name)
-        # Without preloading, its methods return the response itself, whatever their types say.
-        api: Any = CoordinationV1Api(await self._open_client())
-        options = {
-            "_preload_content": False,
-            "_request_timeout": aiohttp.ClientTimeout(total=max(0.01, timeout_s)),
-        }
-        self.requests += 1
+        self, verb: str, name: str, priority: Priority, body: _Object | None = None
+    ) -> _Reply:
+        self._check_open()
+        url = self._leases if verb == "create" else f"{self._leases}/{self.object_name(name)}"
         try:
-            match verb:
-                case "get":
-                    response = await api.read_namespaced_lease(
-                        lease_name, self.namespace, **options
-                    )
-                case "create":
-                    response = await api.create_namespaced_lease(self.namespace, body, **options)
-                case _:
-                    response = await api.replace_namespaced_lease(
-                        lease_name, self.namespace, body, **options
-                    )
-            async with response:
-                raw = await response.content.read(ANSWER_BYTES_MAX)
+            async with asyncio.timeout(self._timeout_s), self._pool.slot(priority, self._timeout_s):
+                reply = await self._send(verb, url, body)
+                if reply.status == HTTPStatus.UNAUTHORIZED:  # not applied, so safe to repeat
+                    reply = await self._send(verb, url, body)
+                return reply
         except TimeoutError:
             raise self._unavailable(f"{verb}: no answer within {self._timeout_s:g} s") from None
-        except aiohttp.ClientConnectorCertificateError as error:
-            await self._drop_client()  # authorities are rotated: they are read again
+        except (TransportError, AccessError) as error:
             raise self._unavailable(f"{verb}: {error}") from error
-        except (aiohttp.ClientError, OSError) as error:
-            words = f"{type(error).__name__}: {error}" if str(error) else type(error).__name__
-            raise self._unavailable(f"{verb}: {words}") from error
-        return response.status, _json(raw), _seconds(response.headers.get("Retry-After"))
 
-    async def _watch(self, name: str, revision: str) -> bool:
-        """True when something may have changed; False when a watch cannot tell."""
-        api: Any = CoordinationV1Api(await self._open_client())
-        with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(WATCH_S + self._timeout_s):
-                try:
-                    response = await api.list_namespaced_lease(
-                        self.namespace,
-                        field_selector=f"metadata.name={self.object_name(name)}",
-                        resource_version=revision,
-                        timeout_seconds=WATCH_S,
-                        watch=True,
-                        _preload_content=False,
-                        _request_timeout=aiohttp.ClientTimeout(
-                            total=None, sock_connect=self._timeout_s
-                        ),
-                    )
-                    async with response:
-                        return await self._follow(response)
-                except (aiohttp.ClientError, OSError) as error:
-                    raise self._unavailable(f"watch: {type(error).__name__}: {error}") from error
-        return True
+    async def _send(self, verb: str, url: str, body: _Object | None) -> _Reply:
+        credentials = await self._access.credentials()
+        self.requests += 1
+        response, raw = await self._pool.fetch(
+            _METHODS[verb], url, self._timeout_s, json=body, **credentials.options()
+        )
+        if response.status == HTTPStatus.UNAUTHORIZED:
+            self._access.rejected(credentials)
+        return _Reply.of(verb, response, raw)
 
-    async def _follow(self, response: aiohttp.ClientResponse) -> bool:
-        if response.status == _FORBIDDEN:
-            self._may_watch = False
-            log.warning(
-                "leases are polled, since the role allows no watch",
-                extra={"namespace": self.namespace, "interval_s": self.poll_interval_s},
-            )
-            return False
-        if response.status != _OK:
-            return False
-        said = b""
-        async for chunk in response.content.iter_any():
-            said += chunk
-            line, newline, _ = said.partition(b"\n")
-            if newline or len(said) > ANSWER_BYTES_MAX:
-                # An ERROR is a version that is too old to watch from.
-                return _json(line).get("type") != "ERROR"
-        return True
+    async def _events(self) -> Events:
+        self._check_open()
+        query = {"watch": "true", "timeoutSeconds": str(WATCH_S)}
+        try:
+            options = (await self._access.credentials()).options()
+            async with self._pool.open("GET", self._leases, params=query, **options) as response:
+                if response.status != HTTPStatus.OK:
+                    error = self._refused(_Reply.of("watch", response, await whole_body(response)))
+                    if response.status == HTTPStatus.FORBIDDEN:
+                        raise WatchForbiddenError(str(error))
+                    raise error
+                yield None
+                async for event in JsonLines(response):
+                    if event.get("type") == "ERROR":
+                        return
+                    metadata = _section(_section(event, "object"), "metadata")
+                    yield str(metadata.get("name")), _token(None, metadata.get("resourceVersion"))
+        except (TransportError, AccessError) as error:
+            raise self._unavailable(f"watch: {error}") from error
 
-    def _refused(self, verb: str, status: int, answer: Mapping[str, Any]) -> LeaseUnavailableError:
-        words = f"{verb}: HTTP {status} {str(answer.get('message', ''))[:300]}".rstrip()
-        if status == _FORBIDDEN:
-            words += (
+    # -- errors
+
+    def _check_open(self) -> None:
+        if self._pool.closed:
+            raise LeaseUnavailableError(f"the lease store {self.identity} was closed here")
+
+    def _refused(self, reply: _Reply) -> LeaseUnavailableError:
+        message = str(reply.body.get("message", ""))[:300]
+        why = f"{reply.verb}: HTTP {reply.status} {message}".rstrip()
+        if reply.status == HTTPStatus.FORBIDDEN:
+            why += (
                 f"; the service account needs a Role with get, create, update and watch on leases "
                 f"of coordination.k8s.io in the namespace {self.namespace}"
             )
-        elif status == _UNAUTHORIZED:
-            words += f"; the token in {self._token_file} is refused: renew it"
-        elif status == _NOT_FOUND:
-            words += f"; create the namespace {self.namespace}, or name another one"
-        return self._unavailable(words)
+        elif reply.status == HTTPStatus.UNAUTHORIZED:
+            why += f"; {self._access.refusal_hint}"
+        elif reply.status == HTTPStatus.NOT_FOUND and reply.verb == "create":
+            why += f"; create the namespace {self.namespace}, or name another one"
+        return self._unavailable(why, reply.retry_after_s)
 
-    def _unavailable(self, why: str) -> LeaseUnavailableError:
+    def _unavailable(self, why: str, retry_after_s: float | None = None) -> LeaseUnavailableError:
         return LeaseUnavailableError(
-            f"the lease store kubernetes://{self.namespace} at {self.server} failed: {why}"
+            f"the lease store kubernetes://{self.namespace} at {self.server} failed: {why}",
+            retry_after_s=retry_after_s,
         )
 
-    # -- the client
 
-    async def _open_client(self) -> ApiClient:
-        if self._closed:
-            raise LeaseUnavailableError(f"the lease store {self.identity} was closed here")
-        if self._client is None:
-            configuration = Configuration(host=self.server)
-            configuration.ssl_ca_cert = str(self._ca_file)
-            try:
-                self._client = ApiClient(configuration)
-            except OSError as error:
-                raise self._unavailable(f"{self._ca_file} cannot be used: {error}") from error
-            self._client.user_agent = "tenure"
-            self._token_read = None
-        self._read_token(self._client)
-        return self._client
+def _check_namespace(namespace: str) -> None:
+    if not _NAMESPACE.fullmatch(namespace):
+        raise ValueError(f"{namespace!r} is no name of a Kubernetes namespace")
 
-    async def _drop_client(self) -> None:
-        client, self._client = self._client, None
-        if client is not None:
-            await client.close()
 
-    def _read_token(self, client: ApiClient) -> None:
-        """Before each request: the token, when its file is another one than last time."""
-        try:
-            found = self._token_file.stat()
-            read = (found.st_mtime, found.st_ino)
-            if read != self._token_read:
-                token = self._token_file.read_text("utf-8").strip()
-                client.set_default_header("Authorization", f"Bearer {token}")
-                self._token_read = read
-        except (OSError, UnicodeError) as error:
-            raise self._unavailable(f"{self._token_file} cannot be read: {error}") from error
+def _token_access(
+    server: str | None, token_file: FilePath | None, ca_file: FilePath | None
+) -> TokenAccess:
+    if server is None and token_file is None and ca_file is None:
+        return TokenAccess(
+            _server_of_the_pod(), SERVICE_ACCOUNT / "token", SERVICE_ACCOUNT / "ca.crt"
+        )
+    if server is None or token_file is None or ca_file is None:
+        raise ValueError(
+            "server, token_file and ca_file go together: a token must not be sent to a server "
+            "that it was not made for; give all three, or none inside a cluster"
+        )
+    if not re.fullmatch(r"https://[^/?#@]+", server):
+        raise ValueError("server must be https://host:port, without a path or a user")
+    return TokenAccess(server, token_file, ca_file)
 
 
 def _server_of_the_pod() -> str:
@@ -342,64 +373,69 @@ def _server_of_the_pod() -> str:
     if not host or not port:
         raise ValueError(
             "this is no pod of a Kubernetes cluster (KUBERNETES_SERVICE_HOST is not set): give "
-            "server, token_file and ca_file"
+            "server, token_file and ca_file, or kubeconfig=default"
         )
     return f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
 
 
-def _body(record: LeaseRecord, base: dict[str, Any] | None) -> dict[str, Any]:
-    """The object to write. What others put there (labels, owners, annotations) stays."""
-    name = record.name
-    base_metadata = {} if base is None else base.get("metadata", {})
-    base_spec = {} if base is None else base.get("spec") or {}
+def _body(record: LeaseRecord, base: _Object | None, token: str, now: str) -> _Object:
+    """Return the object to write. Other writers' metadata and spec fields are kept."""
+    base_spec = _section(base or {}, "spec")
     kept = {
         key: value
-        for key, value in base_metadata.items()
+        for key, value in _section(base or {}, "metadata").items()
         if key not in ("managedFields", "creationTimestamp", "selfLink", "generation")
     }
-    token = _ACQUIRED if record.token is None else str(record.token)
     annotations = {
-        **(kept.get("annotations") or {}),
-        _NAME: name,
+        **_section(kept, "annotations"),
+        _NAME: record.name,
         _WRITE_ID: record.write_id,
         _TOKEN: token,
         _TTL_S: repr(record.ttl_s),
     }
-    now = _micro_time()
     acquires = record.token is None and not record.free
     transitions = base_spec.get("leaseTransitions")
     transitions = transitions if isinstance(transitions, int) and transitions >= 0 else 0
+    if acquires and base is not None:  # the first holder is not a transition
+        transitions = (transitions + 1) % 2**31
     spec = {
+        **base_spec,
         "holderIdentity": record.holder,
         "leaseDurationSeconds": max(1, min(math.ceil(trusted_ttl_s(record)), int(MAX_TTL_S))),
         "renewTime": now,
-        "acquireTime": now if acquires else base_spec.get("acquireTime", now),
-        # The first one to hold it is no transition.
-        "leaseTransitions": transitions + 1 if acquires and base is not None else transitions,
+        "acquireTime": now if acquires else base_spec.get("acquireTime") or now,
+        "leaseTransitions": transitions,
     }
     return {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
         "metadata": {
             **kept,
-            "name": KubernetesStore.object_name(name),
+            "name": KubernetesStore.object_name(record.name),
             "annotations": annotations,
         },
         "spec": spec,
     }
 
 
-def _record(name: str, found: Mapping[str, Any]) -> LeaseRecord:
-    """What an object says. Others may have written anything: no damage makes it free (I-13)."""
-    metadata = found.get("metadata")
-    metadata = metadata if isinstance(metadata, dict) else {}
-    annotations = metadata.get("annotations")
-    annotations = annotations if isinstance(annotations, dict) else {}
-    spec = found.get("spec")
-    spec = spec if isinstance(spec, dict) else {}
-    holder = spec.get("holderIdentity") or ""
+def _section(found: Mapping[str, Any], key: str) -> _Object:
+    section = found.get(key)
+    return section if isinstance(section, dict) else {}
+
+
+def _record_or_none(name: str, found: _Object | None) -> LeaseRecord | None:
+    return None if found is None else _record(name, found)
+
+
+def _record(name: str, found: _Object) -> LeaseRecord:
+    """Decode an object. Other writers may have put anything there; damage is not "free" (I-13)."""
+    metadata, spec = _section(found, "metadata"), _section(found, "spec")
+    annotations = _section(metadata, "annotations")
+    holder = spec.get("holderIdentity")
     if annotations.get(_NAME, name) != name:
         holder = f"damaged: the object is that of the lease {annotations[_NAME]!r}"
+    elif holder is None:
+        holder = ""
     elif not isinstance(holder, str):
         holder = f"damaged {holder!r}"
     return LeaseRecord(
@@ -413,11 +449,11 @@ def _record(name: str, found: Mapping[str, Any]) -> LeaseRecord:
     )
 
 
-def _version(found: Mapping[str, Any]) -> str:
-    """Two objects of one name that came after each other have the same version at no time."""
-    metadata = found.get("metadata")
-    metadata = metadata if isinstance(metadata, dict) else {}
-    return f"{metadata.get('uid', '')}/{metadata.get('resourceVersion', '')}"
+def _version(found: _Object) -> str:
+    """Return a value that changes when a holder writes, and not with a metadata edit."""
+    spec = _section(found, "spec")
+    holding = json.dumps([spec.get(field) or None for field in _HOLDING]).encode()
+    return f"{_section(found, 'metadata').get('uid')}/{hashlib.sha256(holding).hexdigest()[:24]}"
 
 
 def _token(noted: object, revision: object) -> int:
@@ -440,30 +476,8 @@ def _ttl_s(exact: object, whole_s: object) -> float:
     return float(whole_s)
 
 
-def _micro_time() -> str:
-    """Exactly six digits of a second, or the server refuses it (I-22)."""
-    return datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
-
-
 def _instant(text: object) -> float | None:
     if isinstance(text, str):
         with contextlib.suppress(ValueError):
             return datetime.datetime.fromisoformat(text).timestamp()
     return None
-
-
-def _json(raw: bytes) -> dict[str, Any]:
-    """Bodies may be plain text, cut off, or nothing."""
-    try:
-        answer = json.loads(raw)
-    except (ValueError, RecursionError):
-        answer = None
-    if isinstance(answer, dict):
-        return answer
-    return {"message": raw[:200].decode("utf-8", "replace")}
-
-
-def _seconds(text: str | None) -> float:
-    with contextlib.suppress(ValueError):
-        return min(max(0.0, float(text or 1.0)), 60.0)
-    return 1.0

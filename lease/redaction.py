@@ -15,7 +15,7 @@ HIDDEN = "…"
 PUBLIC_PARAMETERS = frozenset(
     [
         *("ca_file", "cert_file", "key_file", "password_file", "token_file"),
-        *("context", "kubeconfig", "prefix", "server", "tls"),
+        *("context", "known_as", "kubeconfig", "prefix", "server", "tls"),
         *("application_name", "connect_timeout", "dbname", "host", "passfile", "port", "schema"),
         *("service", "sslcert", "sslcrl", "sslkey", "sslmode", "sslrootcert", "user"),
         "target_session_attrs",

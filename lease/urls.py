@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import ssl
 import time
 from collections.abc import Collection
 from dataclasses import dataclass
-from pathlib import Path
 from urllib.parse import parse_qsl, unquote
 
+from lease.credentials import SecretFile, TlsFiles
 from lease.memory import MemoryStore
 from lease.redaction import redact_url
 from lease.sqlite import SqliteStore
@@ -18,8 +17,16 @@ _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
     "postgresql://host/database, etcd://host:port[,host:port…], kubernetes://namespace"
 )
-_ETCD_PARAMETERS = ("ca_file", "cert_file", "key_file", "password_file", "prefix", "tls")
-_KUBERNETES_PARAMETERS = ("ca_file", "server", "token_file")
+_ETCD_PARAMETERS = (
+    "ca_file",
+    "cert_file",
+    "key_file",
+    "known_as",
+    "password_file",
+    "prefix",
+    "tls",
+)
+_KUBERNETES_PARAMETERS = ("ca_file", "context", "kubeconfig", "server", "token_file")
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -29,8 +36,9 @@ class EtcdPlace:
     endpoints: tuple[str, ...]
     prefix: str
     user: str | None
-    password: str | None
-    ssl_context: ssl.SSLContext | None
+    password: str | SecretFile | None
+    ssl_context: TlsFiles | None
+    known_as: str | None = None
 
 
 def from_url(url: str) -> LeaseStore:
@@ -39,10 +47,12 @@ def from_url(url: str) -> LeaseStore:
     `memory:` is another, empty store with each call: hand the object on to share it.
     `postgresql://` and `postgres://` are libpq connection URIs, with the extra parameter `schema=`.
     `sqlite:///x` and `sqlite:////x` are the same absolute file, `sqlite:x` is relative to the
-    working directory. `etcd://[user[:password]@]host:port[,host:port…]` takes `prefix=`,
+    working directory.
+    `etcd://[user[:password]@]host:port[,host:port…]` takes `prefix=`, `known_as=`,
     `password_file=`, and for TLS `ca_file=`, `cert_file=` with `key_file=`, or `tls=true` for the
     system's authorities. `kubernetes://namespace` is for a pod; outside it takes `server=`,
-    `token_file=` and `ca_file=`. Raises ValueError when there is no such store, or it cannot work.
+    `token_file=` and `ca_file=`, or `kubeconfig=` and `context=`.
+    Raises ValueError when there is no such store, or it cannot work.
     """
     scheme, colon, rest = url.partition(":")
     if not colon:
@@ -94,12 +104,12 @@ def etcd_place(url: str) -> EtcdPlace:
             "%2F for @ , / in them"
         )
     user, colon, password = credentials.partition(":")
-    given: str | None = unquote(password) if colon else None
+    given: str | SecretFile | None = unquote(password) if colon else None
     file = parameters.get("password_file")
     if file is not None:
         if given is not None:
             raise ValueError(f"{what}: give the password or a password_file, not both")
-        given = _read(what, "password_file", file).strip()
+        given = _secret_file(what, "password_file", file)
     if bool(at and user) is not (given is not None):
         raise ValueError(
             f"{what}: user and password go together: write etcd://user:password@host:port, or "
@@ -121,6 +131,7 @@ def etcd_place(url: str) -> EtcdPlace:
         user=unquote(user) if at else None,
         password=given,
         ssl_context=context,
+        known_as=parameters.get("known_as"),
     )
 
 
@@ -142,10 +153,11 @@ def _etcd(place: EtcdPlace) -> LeaseStore:
         user=place.user,
         password=place.password,
         ssl_context=place.ssl_context,
+        known_as=place.known_as,
     )
 
 
-def _tls(what: str, parameters: dict[str, str]) -> ssl.SSLContext | None:
+def _tls(what: str, parameters: dict[str, str]) -> TlsFiles | None:
     ca, certificate, key = (parameters.get(f"{part}_file") for part in ("ca", "cert", "key"))
     tls = parameters.get("tls", "")
     if tls not in ("", "true", "false"):
@@ -157,18 +169,15 @@ def _tls(what: str, parameters: dict[str, str]) -> ssl.SSLContext | None:
     if tls == "false":
         raise ValueError(f"{what}: tls=false and files for TLS contradict each other: drop one")
     try:
-        context = ssl.create_default_context(cafile=ca)
-        if certificate is not None:
-            context.load_cert_chain(certificate, key)
+        return TlsFiles(ca, certificate, key)
     except OSError as error:  # also of ssl
         raise ValueError(f"{what}: the files for TLS cannot be used: {error}") from error
-    return context
 
 
 def _kubernetes(url: str, rest: str) -> LeaseStore:
     what = shown(url)
     namespace, parameters = _parts(what, rest, _KUBERNETES_PARAMETERS)
-    if not namespace:
+    if not namespace and "kubeconfig" not in parameters:
         raise ValueError(f"{what} names no namespace: write kubernetes://my-namespace")
     from lease.kubernetes import KubernetesStore  # most processes need no client of Kubernetes
 
@@ -178,6 +187,8 @@ def _kubernetes(url: str, rest: str) -> LeaseStore:
             server=parameters.get("server"),
             token_file=parameters.get("token_file"),
             ca_file=parameters.get("ca_file"),
+            kubeconfig=parameters.get("kubeconfig"),
+            context=parameters.get("context"),
         )
     except ValueError as error:
         raise ValueError(f"{what}: {error}") from error
@@ -202,11 +213,13 @@ def _parts(what: str, rest: str, known: Collection[str]) -> tuple[str, dict[str,
     return place[2:].rstrip("/"), parameters
 
 
-def _read(what: str, name: str, file: str) -> str:
+def _secret_file(what: str, name: str, file: str) -> SecretFile:
+    secret = SecretFile(file)
     try:
-        return Path(file).read_text("utf-8")
-    except (OSError, UnicodeError) as error:
+        secret.read()
+    except OSError as error:
         raise ValueError(f"{what}: {name}={file!r} cannot be read: {error}") from error
+    return secret
 
 
 def shown(url: str) -> str:

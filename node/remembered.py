@@ -217,6 +217,7 @@ def _store_of(url: str) -> EntityStore:
                 user=place.user,
                 password=place.password,
                 ssl_context=place.ssl_context,
+                known_as=place.known_as,
             )
     raise ValueError(f"{scheme!r} is no entity store that is known: there are {_KNOWN}")
 

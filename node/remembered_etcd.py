@@ -20,7 +20,8 @@ import ssl
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from lease.etcd_client import REQUEST_TIMEOUT_S, EtcdClient, RefusedError, encoded
+from lease.credentials import SecretFile, TlsFiles
+from lease.etcd_client import REQUEST_TIMEOUT_S, EtcdClient, RefusedError, TooLargeError, encoded
 from node.errors import EntityStoreUnavailableError
 from node.remembered import (
     IDS_MAX,
@@ -33,8 +34,8 @@ from node.remembered import (
 )
 
 OPERATIONS_MAX = 128
-"""etcd's own limit for a transaction (`--max-txn-ops`). So many of the longest keys are 300 kB, far
-below its limit for a request (`--max-request-bytes`, 1.5 MiB)."""
+"""etcd's default `--max-txn-ops`. A store halves its transactions until a server with a lower
+limit, or a lower `--max-request-bytes`, accepts them."""
 PAGE_KEYS = 1_000
 """Of the longest keys these are 3.2 MB, below what the client reads of one answer."""
 PREFIX_BYTES_MAX = 256
@@ -57,9 +58,10 @@ class EtcdEntityStore(EntityStore):
         *,
         prefix: str = "tenure",
         user: str | None = None,
-        password: str | None = None,
-        ssl_context: ssl.SSLContext | None = None,
+        password: str | SecretFile | None = None,
+        ssl_context: ssl.SSLContext | TlsFiles | None = None,
         request_timeout_s: float = REQUEST_TIMEOUT_S,
+        known_as: str | None = None,
     ) -> None:
         if not 1 <= len(raw_of(prefix)) <= PREFIX_BYTES_MAX:
             raise ValueError(f"prefix {prefix[:80]!r} must have 1 to {PREFIX_BYTES_MAX} bytes")
@@ -71,8 +73,10 @@ class EtcdEntityStore(EntityStore):
             password=password,
             ssl_context=ssl_context,
             request_timeout_s=request_timeout_s,
+            known_as=known_as,
         )
         self._prefix = prefix
+        self._operations_max = OPERATIONS_MAX
         self._room: dict[tuple[str, int], int] = {}  # so many fit in at least, if only we add
 
     @property
@@ -88,7 +92,7 @@ class EtcdEntityStore(EntityStore):
                 found = await self._load(self._start(type_name, shard))
             except RefusedError:
                 continue  # between two pages etcd has forgotten the revision of the first
-            except (KeyError, ValueError) as error:
+            except (KeyError, TypeError, ValueError) as error:
                 raise self._unavailable(
                     f"what it holds of shard {shard} of {type_name!r} are no ids ({error}): "
                     "somebody else wrote there"
@@ -100,8 +104,8 @@ class EtcdEntityStore(EntityStore):
     async def update(
         self, type_name: str, shard: int, *, add: Iterable[str] = (), remove: Iterable[str] = ()
     ) -> None:
-        """See `EntityStore`; atomic per `OPERATIONS_MAX` ids. Durable on a majority of etcd's
-        members when this returns."""
+        """See `EntityStore`; atomic per transaction. Durable on a majority of etcd's members when
+        this returns."""
         added, removed = checked_update(type_name, shard, add, remove)
         await self._make_room(type_name, shard, added, removed)
         start = self._start(type_name, shard)
@@ -112,9 +116,14 @@ class EtcdEntityStore(EntityStore):
             {"request_delete_range": {"key": encoded(start + raw_of(each))}}
             for each in sorted(removed)
         ]
-        for begin in range(0, len(orders), OPERATIONS_MAX):
-            part = orders[begin : begin + OPERATIONS_MAX]
-            await self._client.call("kv/txn", {"success": part}, refusals=())
+        done = 0
+        while done < len(orders):
+            part = orders[done : done + self._operations_max]
+            try:
+                await self._client.call("kv/txn", {"success": part}, splittable=len(part) > 1)
+                done += len(part)
+            except TooLargeError:
+                self._operations_max = min(self._operations_max, len(part) // 2)
 
     async def close(self) -> None:
         """Close the connections. Further requests are unknown."""
@@ -136,7 +145,9 @@ class EtcdEntityStore(EntityStore):
             answer = await self._client.call("kv/range", body, refusals=(_OUT_OF_RANGE,))
             keys = [base64.b64decode(kv["key"]) for kv in answer.get("kvs") or []]
             found.update(text_of(key[len(start) :]) for key in keys)
-            if not keys or not answer.get("more"):
+            if not keys and (answer.get("more") or int(answer.get("count", 0))):
+                raise self._unavailable("the reply counts keys but contains none")
+            if not answer.get("more"):
                 return frozenset(found)
             body["key"] = encoded(keys[-1] + b"\0")
             # Of the first page only: the header of a later one has the revision of then.
@@ -157,5 +168,5 @@ class EtcdEntityStore(EntityStore):
     def _was_closed(self) -> EntityStoreUnavailableError:
         return EntityStoreUnavailableError(f"the entity store {self.identity} was closed here")
 
-    def _unavailable(self, why: str) -> EntityStoreUnavailableError:
+    def _unavailable(self, why: str, _: float | None = None) -> EntityStoreUnavailableError:
         return EntityStoreUnavailableError(f"the entity store {self.identity} failed: {why}")

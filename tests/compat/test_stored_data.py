@@ -121,7 +121,12 @@ async def test_kubernetes_leases(tmp_path):
         server.objects.update(json.loads((DATA / "kubernetes.json").read_text()))
         versions = [each["metadata"]["resourceVersion"] for each in server.objects.values()]
         server.revision = max(map(int, versions))
-        await check_leases(server.store_url, EXPECTED_LEASES["kubernetes"])
+        # A version is derived from the object, not stored, and never leaves the process.
+        expected = {
+            name: {field: value for field, value in fields.items() if field != "version"}
+            for name, fields in EXPECTED_LEASES["kubernetes"].items()
+        }
+        await check_leases(server.store_url, expected)
     finally:
         await server.stop()
 

@@ -4,23 +4,23 @@ the fast tests use, and what servers answer when they do not do what they were a
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import os
 import signal
 import ssl
 import time
-from collections.abc import AsyncIterator, Callable, Iterator
-from pathlib import Path
+from collections.abc import Callable
 from typing import Any
 
 import aiohttp
 import pytest
-import pytest_asyncio
 from aiohttp import web
 
-from lease import LeaseRecord, LeaseStore, LeaseUnavailableError, WriteConflict, from_url
+from lease import LeaseRecord, LeaseStore, LeaseUnavailableError, from_url
 from lease.conformance import Contender, LeaseStoreContract
 from lease.kubernetes import KubernetesStore
 from lease.settings import LeaseSettings
+from lease.shared_watch import REOPEN_S
 from tests.lease.races import small_or_whole
 from tests.servers import apiserver, fake_apiserver
 from tests.servers.apiserver import ApiServer
@@ -28,20 +28,6 @@ from tests.servers.fake_apiserver import FakeApiServer
 
 URL = "TENURE_TEST_KUBERNETES"
 LEASES = f"/apis/coordination.k8s.io/v1/namespaces/{apiserver.NAMESPACE}/leases"
-
-
-@pytest.fixture(scope="module")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiServer]:
-    """A real one."""
-    with ApiServer(tmp_path_factory.mktemp("apiserver")) as running:
-        yield running
-
-
-@pytest_asyncio.fixture
-async def fake(tmp_path: Path) -> AsyncIterator[FakeApiServer]:
-    running = await FakeApiServer(tmp_path).start()
-    yield running
-    await running.stop()
 
 
 class _Contract(LeaseStoreContract):
@@ -242,18 +228,15 @@ async def test_a_namespace_that_is_missing_is_unknown_with_the_mend(fake: FakeAp
     await store.close()
 
 
-async def test_a_server_that_is_busy_is_asked_once_more_after_its_time(
-    fake: FakeApiServer,
+@pytest.mark.parametrize("status", [429, 503])
+async def test_retry_after_is_reported_and_the_request_is_not_repeated(
+    fake: FakeApiServer, status: int
 ) -> None:
-    """429 is plain text, and says when: what was refused so was not applied."""
     store = from_url(fake.store_url)
-    fake.faults.append(answering(429, "Too many requests", **{"Retry-After": "1"}))
-    begun = time.monotonic()
-    assert await store.read("demo") is None
-    assert time.monotonic() - begun >= 1.0
-    fake.faults.append(answering(429, "Too many requests", **{"Retry-After": "3600"}))
-    with pytest.raises(LeaseUnavailableError, match="HTTP 429 Too many requests"):
+    fake.faults.append(answering(status, "Too many requests", **{"Retry-After": "7"}))
+    with pytest.raises(LeaseUnavailableError, match=f"HTTP {status} Too many") as failure:
         await store.read("demo")
+    assert (failure.value.retry_after_s, len(fake.requests)) == (7.0, 1)
     await store.close()
 
 
@@ -302,11 +285,7 @@ async def test_what_others_put_on_the_object_stays(fake: FakeApiServer) -> None:
     found["metadata"]["annotations"]["note"] = "do not delete"
     fake.revision += 1
     found["metadata"]["resourceVersion"] = str(fake.revision)
-    with pytest.raises(WriteConflict) as conflict:
-        await store.write(wish(2, token=first.token), if_version=first.version)
-    current = conflict.value.current
-    assert current is not None
-    await store.write(wish(3, token=first.token), if_version=current.version)
+    await store.write(wish(2, token=first.token), if_version=first.version)
     metadata = fake.objects["demo"]["metadata"]
     assert metadata["labels"] == {"team": "jobs"}
     assert metadata["annotations"]["note"] == "do not delete"
@@ -357,17 +336,14 @@ async def test_where_no_watch_is_allowed_it_is_polled(fake: FakeApiServer) -> No
     await store.close()
 
 
-async def test_a_version_too_old_to_watch_is_polled(fake: FakeApiServer) -> None:
-    """410 comes at once, and again and again: it must make no loop without a pause."""
+async def test_a_watch_that_ends_at_once_is_not_reopened_at_once(fake: FakeApiServer) -> None:
     store = from_url(fake.store_url)
     first = await store.write(wish(1), if_version=None)
-    fake.oldest_watched = fake.revision + 1
-    watch = asyncio.create_task(store.changed("demo", first.version))
-    await asyncio.sleep(0.5)
-    assert not watch.done()
-    assert len(fake.requests) < 6
-    await store.write(wish(2, token=first.token), if_version=first.version)
-    await asyncio.wait_for(watch, 10.0)
+    fake.watches_expire = True
+    begun = time.monotonic()
+    for _ in range(2):
+        await asyncio.wait_for(store.changed("demo", first.version), 10.0)
+    assert time.monotonic() - begun >= REOPEN_S * 0.9
     await store.close()
 
 
@@ -421,8 +397,8 @@ async def test_the_role_is_enough_and_is_the_least(server: ApiServer) -> None:
     assert isinstance(store, KubernetesStore)
     first = await store.write(wish(name="role"), if_version=None)
     second = await store.write(wish(2, name="role", token=first.token), if_version=first.version)
-    await store.changed("role", first.version)
-    assert store._may_watch
+    async with contextlib.aclosing(store._events()) as events:
+        assert await anext(events) is None, "the watch is permitted"
     assert await store.read("role") == second
     raw = Raw(server.url, token_file.read_text())
     assert (await raw("DELETE", "role"))[0] == 403

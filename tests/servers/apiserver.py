@@ -22,6 +22,7 @@ import yaml
 from bench import programs
 from bench.etcd import EtcdCluster
 from bench.ports import free_port
+from tests.servers.certificates import Authority
 
 READY_S = 60.0
 ADMIN_TOKEN = "token-of-the-administrator"
@@ -47,7 +48,8 @@ class ApiServer:
         self.url = f"https://127.0.0.1:{self.port}"
         self._folder = folder
         self._log = folder / "apiserver.log"
-        self.ca_file = folder / "certs" / "apiserver.crt"
+        self.authority = Authority(folder, key_ids=False)
+        self.ca_file = self.authority.file
         self.admin_token_file = self.token_file("admin", ADMIN_TOKEN)
 
     def start(self) -> ApiServer:
@@ -64,12 +66,18 @@ class ApiServer:
         return self
 
     def _start(self, key: Path, tokens: Path) -> None:
+        certificate, certificate_key = self.authority.issue("apiserver", "/CN=apiserver")
         self._command = [
             program(),
             f"--etcd-servers={self.etcd.servers[0].url}",
             "--bind-address=127.0.0.1",
             f"--secure-port={self.port}",
             f"--cert-dir={self._folder / 'certs'}",
+            f"--tls-cert-file={certificate}",
+            f"--tls-private-key-file={certificate_key}",
+            f"--client-ca-file={self.ca_file}",
+            "--feature-gates=CoordinatedLeaderElection=true",  # adds fields to a Lease's spec
+            "--runtime-config=coordination.k8s.io/v1beta1=true",
             "--service-account-issuer=https://kubernetes.default.svc",
             f"--service-account-signing-key-file={key}",
             f"--service-account-key-file={key}",

@@ -12,13 +12,14 @@ import datetime
 import json
 import re
 import ssl
-import subprocess
 import uuid
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 from aiohttp import web
+
+from tests.servers.certificates import Authority
 
 GROUP = "coordination.k8s.io"
 NAMESPACE = "tenure-test"
@@ -42,7 +43,9 @@ class FakeApiServer:
         self.tokens = {TOKEN}
         self.requests: list[tuple[str, str]] = []
         self.may_watch = True
-        self.oldest_watched = 0
+        self.watches_expire = False
+        self.stalls: Callable[[web.Request], bool] = lambda request: False
+        self.stalled = 0
         self.url = ""
         self._changes = asyncio.Condition()
         self._log: list[tuple[int, str, dict[str, Any]]] = []
@@ -62,20 +65,13 @@ class FakeApiServer:
 
     async def start(self) -> FakeApiServer:
         """Listen on an ephemeral port, with a certificate of its own."""
-        key = self._folder / "fake.key"
-        making = await asyncio.create_subprocess_exec(
-            *("openssl", "req", "-x509", "-nodes", "-days", "2"),
-            *("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"),
-            *("-subj", "/CN=fake", "-addext", "subjectAltName=IP:127.0.0.1"),
-            *("-keyout", str(key), "-out", str(self.ca_file)),
-            stderr=subprocess.DEVNULL,
-        )
-        assert await making.wait() == 0
+        authority = Authority(self._folder, "fake", key_ids=False)
+        certificate, key = authority.issue("fake-server", "/CN=server")
         context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
-        context.load_cert_chain(self.ca_file, key)
+        context.load_cert_chain(certificate, key)
         app = web.Application()
         app.router.add_route("*", "/{path:.*}", self._serve)
-        self._runner = web.AppRunner(app, shutdown_timeout=0.1)
+        self._runner = web.AppRunner(app, shutdown_timeout=0.1, handler_cancellation=True)
         await self._runner.setup()
         site = web.TCPSite(self._runner, "127.0.0.1", 0, ssl_context=context)
         await site.start()
@@ -92,6 +88,9 @@ class FakeApiServer:
 
     async def _serve(self, request: web.Request) -> web.StreamResponse:
         self.requests.append((request.method, request.path))
+        if self.stalls(request):
+            self.stalled += 1
+            await asyncio.Event().wait()
         if self.faults:
             answer = self.faults.pop(0)(request)
             if answer is not None:
@@ -233,10 +232,10 @@ class FakeApiServer:
         if not self.may_watch:
             return _status(403, "Forbidden", "leases is forbidden: cannot watch", "")
         name = request.query.get("fieldSelector", "").removeprefix("metadata.name=")
-        since = int(request.query.get("resourceVersion", "0"))
+        since = int(request.query.get("resourceVersion", self.revision))
         response = web.StreamResponse(headers={"Content-Type": "application/json"})
         await response.prepare(request)
-        if since < self.oldest_watched:
+        if self.watches_expire:
             gone = {"kind": "Status", "code": 410, "reason": "Expired", "message": "too old"}
             await response.write(_line("ERROR", gone))
             return response
@@ -245,7 +244,7 @@ class FakeApiServer:
             async with asyncio.timeout(seconds):
                 while True:
                     for revision, kind, found in self._log:
-                        if revision > since and found["metadata"]["name"] == name:
+                        if revision > since and name in ("", found["metadata"]["name"]):
                             since = revision
                             await response.write(_line(kind, found))
                     async with self._changes:

@@ -56,6 +56,7 @@ HEAVY = frozenset({"aiohttp", "kubernetes_asyncio", "prometheus_client", "rich"}
 HEAVY_MODULES = {
     "lease.etcd": Path("lease/etcd.py"),
     "lease.etcd_client": Path("lease/etcd_client.py"),
+    "lease.http_pool": Path("lease/http_pool.py"),
     "lease.kubernetes": Path("lease/kubernetes.py"),
     "node.remembered_etcd": Path("node/remembered_etcd.py"),
 }
