@@ -12,6 +12,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, replace
 
+from gossip.agreement import Agreement
 from gossip.dissemination import Rumour
 from gossip.events import Address, Exit, IslandMet, SurvivorMet
 from gossip.ground import Ground
@@ -52,9 +53,9 @@ class _Pending:
 class Admission:
     """The member's side of joining."""
 
-    def __init__(self, ground: Ground, agreement: tuple[tuple[str, str], ...]) -> None:
+    def __init__(self, ground: Ground, agreement: Agreement) -> None:
         self._ground = ground
-        self._agreement = dict(agreement)
+        self._agreement = agreement
         self._pending: dict[NodeId, _Pending] = {}
         self._asked: dict[Address, int] = {}  # nonce of the last WhoAreYou per address
         self._mutual_strangers: dict[NodeId, float] = {}  # it does not know us either: since when
@@ -132,16 +133,8 @@ class Admission:
                 f"your protocol, {member.protocol_min}..{member.protocol_max}, does not overlap "
                 f"ours, {me.protocol_min}..{me.protocol_max}: upgrade the older side",
             )
-        theirs = dict(request.agreement)
-        keys = sorted({*theirs, *self._agreement})
-        differing = [key for key in keys if theirs.get(key) != self._agreement.get(key)]
-        if differing:
-            yours = ", ".join(f"{key}={theirs.get(key)}" for key in differing)
-            ours = ", ".join(f"{key}={self._agreement.get(key)}" for key in differing)
-            return JoinRefused(
-                RefusalKind.AGREEMENT,
-                f"you have {yours}, the members here have {ours}: all must agree on it",
-            )
+        if (reason := self._agreement.refusal(request.agreement)) is not None:
+            return JoinRefused(RefusalKind.AGREEMENT, reason)
         known = ground.table.members.get(member.id)
         if member.id in ground.table.tombstones or (known and known.status is Status.DOWN):
             return JoinRefused(
@@ -291,7 +284,7 @@ class Admission:
         if len(self._asked_again) >= ground.settings.pending_joins_max:
             self._asked_again.clear()
         self._asked_again[sender] = now
-        agreement = tuple(sorted(self._agreement.items()))
+        agreement = tuple(sorted(self._agreement.pairs))
         ground.send(sender, JoinRequest(ground.me, ground.cluster_name, agreement, ()))
 
     def challenged(self, sender: NodeId, message: JoinChallenge, now: float) -> None:

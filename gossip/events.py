@@ -307,6 +307,15 @@ class LookingFor:
 
 
 @dataclass(frozen=True, slots=True)
+class SettingAdopted:
+    """This joiner now uses the cluster's spelling of a setting in place of its own."""
+
+    key: str
+    own: str
+    adopted: str
+
+
+@dataclass(frozen=True, slots=True)
 class BootstrapBlocked:
     """This process has had no cluster for `for_s` seconds. It is published periodically."""
 

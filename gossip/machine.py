@@ -22,6 +22,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from gossip.admission import GONE_EXIT, Admission
+from gossip.agreement import Agreement, Equivalent
 from gossip.authority import Authority, facts_of, flaw_of
 from gossip.convergence import Convergence
 from gossip.dissemination import Rumour, RumourQueue
@@ -112,7 +113,8 @@ class GossipMachine:
     """Membership of one node. `handle(event, now)` and `tick(now)` return effects, in order.
 
     member: our own record (status joining, up_number 0). agreement: (key, value) pairs on which
-    all members must agree to be admitted. rng: the only randomness.
+    all members must agree to be admitted; see `gossip.agreement` for `equivalent`. rng: the only
+    randomness.
     """
 
     def __init__(
@@ -123,10 +125,12 @@ class GossipMachine:
         settings: GossipSettings,
         rng: random.Random,
         agreement: tuple[tuple[str, str], ...] = (),
+        equivalent: Equivalent | None = None,
     ) -> None:
         self._ground = ground = Ground(member, cluster_name, settings, rng)
-        self._seeker = Seeker(ground, agreement)
-        self._admission = Admission(ground, agreement)
+        shared = Agreement(agreement, equivalent)
+        self._seeker = Seeker(ground, shared)
+        self._admission = Admission(ground, shared)
         self._prober = Prober(ground)
         self._evidence = LinkEvidence(ground, self._prober)
         self._authority = Authority(ground)

@@ -10,6 +10,7 @@ import math
 from collections.abc import Iterable
 from dataclasses import replace
 
+from gossip.agreement import Agreement
 from gossip.bootstrap import Bootstrap
 from gossip.events import (
     Address,
@@ -23,6 +24,7 @@ from gossip.events import (
     LookingFor,
     MemberChanged,
     SeedsResolved,
+    SettingAdopted,
     Started,
     TakeIdentity,
 )
@@ -51,7 +53,7 @@ BLOCKED_REPEAT_S = 10.0
 class Seeker:
     """Looks for a cluster. It is idle (`deadline` is infinite) once the process is a member."""
 
-    def __init__(self, ground: Ground, agreement: tuple[tuple[str, str], ...]) -> None:
+    def __init__(self, ground: Ground, agreement: Agreement) -> None:
         self._ground = ground
         self._agreement = agreement
         self._bootstrap = Bootstrap(ground)
@@ -120,7 +122,7 @@ class Seeker:
         ground, (remembered, lineage) = self._ground, self._bootstrap.memory
         is_seed = self._bootstrap.is_seed
         return JoinRequest(
-            ground.me, ground.cluster_name, self._agreement, remembered, lineage, is_seed
+            ground.me, ground.cluster_name, self._agreement.pairs, remembered, lineage, is_seed
         )
 
     def _ask(self, addresses: Iterable[Address]) -> None:
@@ -238,6 +240,11 @@ class Seeker:
             self._confirmed = None
             self.deadline = now
             return
+        if message.kind is RefusalKind.AGREEMENT:
+            adopted = self._agreement.adopt(message.reason)
+            if adopted is not None:
+                ground.publish(SettingAdopted(*adopted))
+                return  # the next join request carries the adopted value
         ground.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {message.reason}"))
 
     # bootstrapping

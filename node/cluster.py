@@ -29,6 +29,7 @@ from node.logs import wall_time
 from node.proxy import PREFIX, SingletonProxies
 from node.ref import ActorRef
 from node.sharding import Sharding
+from node.store_names import StoreNames
 from node.supervision import StopCause, StopReason, times_failed
 from singleton.effects import RouteSingleton, StartInstance, StopInstance
 from singleton.effects import StopCause as InstanceStop
@@ -200,6 +201,7 @@ class Singletons:
         self._host = host
         self._proxies = proxies
         self._settings = settings
+        self.store_names = StoreNames()
         self._leased_as: dict[str, object] = {}  # what the user gave for each lease that was made
 
     def start(
@@ -301,7 +303,10 @@ class Singletons:
             lease = self._lease_of(type_name, kind.lease)
             self._leased_as[type_name] = kind.lease
             self._host.leases.add(type_name, lease)
-        store, named = lease.store.identity, lease.settings
+        self.store_names.restarts[type_name] = lambda: self._host.feed(
+            StartRequested(type_name, self._under_lease(type_name, kind, settings, who))
+        )
+        store, named = self.store_names.shared(lease.store.identity), lease.settings
         terms = terms_of(who, store=store, lease=named.name, ttl_s=named.ttl_s)
         return replace(settings, terms=terms, lease_ttl_s=named.ttl_s)
 
@@ -437,6 +442,7 @@ class Singletons:
         """Do not host this type here again, until `start` is called; a running instance stops and
         another node hosts. Unknown names are ignored."""
         self._host.check_thread()
+        self.store_names.restarts.pop(type_name, None)
         if self._host.kinds.pop(type_name, None) is not None:
             self._host.feed(StopRequested(type_name))
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from node.actor import Actor
@@ -330,6 +331,8 @@ class Sharding:
             )
         self._check_count(type_name, settings)
         self._check_store(type_name, kind)
+        names, given = self._singletons.store_names, settings
+        settings = replace(given, agreement=names.shared(given.agreement))
         start_coordinator = self._singletons.coordinator(
             COORDINATOR_PREFIX + type_name,
             role=settings.role,
@@ -339,6 +342,9 @@ class Sharding:
         )
         # Nothing is refused from here on.
         self._started[type_name] = what
+        names.restarts[COORDINATOR_PREFIX + type_name] = lambda: self._begin(
+            type_name, given, kind, lease
+        )
         region = self._regions.add(type_name, settings, kind)
         self._regions.feed(RegionRequested(type_name, settings))
         start_coordinator()

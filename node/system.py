@@ -43,6 +43,7 @@ from gossip.events import (
     MemberChanged,
     MemberRemoved,
     ReachabilityChanged,
+    SettingAdopted,
     Started,
     SurvivorMet,
 )
@@ -69,6 +70,7 @@ from node.settings import Settings, settings_from
 from node.sharding import Sharding
 from node.silence import Silence
 from node.singleton_leases import SingletonLeases
+from node.store_names import same_store
 from node.supervision import Supervision
 from sharding.events import RegionNotAdmitted, ShardsMoved, ShardsNotProven, TermBegan
 from singleton.events import (
@@ -276,6 +278,7 @@ class ActorSystem:
             settings=settings.gossip(),
             rng=rng,
             agreement=settings.agreement(),
+            equivalent=same_store,
         )
         strategy = settings.strategy()
         downing = self._make_downing(gossip)
@@ -815,6 +818,8 @@ class ActorSystem:
                 if self._proxies is not None:
                     self._proxies.set_member_count(len(self._member_at))
                 self.cluster.view_changed(fact)
+            case SettingAdopted():
+                self.cluster.singleton.store_names.adopt(fact.own, fact.adopted)
             case AllReleased():
                 if self._released is not None and not self._released.done():
                     self._released.set_result(None)

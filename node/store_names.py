@@ -1,0 +1,52 @@
+"""One name for an etcd cluster that members reach through different lists of endpoints.
+
+A store's identity contains its endpoints, and members compare identities when they join, host a
+leased singleton or remember entities. A joiner whose list overlaps the cluster's adopts the
+cluster's name (`gossip.agreement`), so etcd members can be replaced with a rolling restart.
+"""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Callable
+
+logger = logging.getLogger(__name__)
+
+_ETCD = re.compile(r"etcd://(?P<hosts>[^/]+)/(?P<prefix>.*)")
+
+
+def same_store(key: str, ours: str, theirs: str) -> bool:
+    """Return whether two values of the `lease` setting share an etcd endpoint and the prefix."""
+    one, other = _ETCD.fullmatch(ours), _ETCD.fullmatch(theirs)
+    if key != "lease" or one is None or other is None or one["prefix"] != other["prefix"]:
+        return False
+    return not set(one["hosts"].split(",")).isdisjoint(other["hosts"].split(","))
+
+
+class StoreNames:
+    """Translates this member's store identities into those that the cluster compares.
+
+    `restarts` holds, per singleton type, a function that offers the type again. A type may be
+    started before the member has joined and learned the cluster's name.
+    """
+
+    def __init__(self) -> None:
+        self.restarts: dict[str, Callable[[], object]] = {}
+        self._own = self._adopted = ""
+
+    def shared(self, text: str) -> str:
+        """Return `text` with the cluster's endpoints in place of this member's."""
+        return text.replace(self._own, self._adopted)
+
+    def adopt(self, own: str, adopted: str) -> None:
+        """Use the endpoints of the identity `adopted` for every store at those of `own`."""
+        names = ["/".join(identity.split("/")[:3]) + "/" for identity in (own, adopted)]
+        if names != [self._own, self._adopted]:
+            self._own, self._adopted = names
+            logger.info(
+                "the cluster knows the lease store by other endpoints",
+                extra={"store": own, "known_as": adopted},
+            )
+            for restart in list(self.restarts.values()):
+                restart()
