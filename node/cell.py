@@ -100,8 +100,8 @@ HANDS_OVER = GOES - {StopCause.LEASE_LOST}
 STASH_MAX = 1_000
 PIPES_MAX = 10_000
 MAY_BE_DONE = (
-    f"{Why.AUTHORITY_LOST}, so it may be done, in whole or in part: ask again only what can be "
-    "done twice, or is fenced"
+    "the actor lost authority while handling this message, which may have been partly or fully "
+    "processed; retry only if the operation is idempotent or fenced"
 )
 CANCELS_MAX = 3  # then a coroutine that takes no notice is abandoned
 CANCEL_AGAIN = 0.25  # of the stop timeout
@@ -656,15 +656,16 @@ class Cell:
         runtime.step()
         count = 0
         try:
-            if gated is not None and not gated.authority.is_open:
-                self._not_begun(coroutine)
+            if gated is not None and not gated.authority.is_open and self._put_back(coroutine):
                 return
             while True:
                 self._step_at = runtime.looked_at
                 self._cancels = 0
                 if gated is not None:
                     gated.is_in_coroutine = True
-                    self.driven = coroutine = self.tasks.guard(coroutine, self._abandon_lost)
+                    self.driven = coroutine = self.tasks.guard(
+                        coroutine, self._task, self._abandon_lost
+                    )
                 result = await drive(self, coroutine, begin_step)
                 if self.driven is not coroutine:
                     break
@@ -859,38 +860,51 @@ class Cell:
         gated = self._gated
         return gated is None or gated.is_exempt or gated.authority.is_open
 
-    def _not_begun(self, coroutine: Coroutine[Any, Any, object]) -> None:
-        """The gate has closed between the call of a handler and the first step of its coroutine.
+    def _put_back(self, coroutine: Coroutine[Any, Any, object]) -> bool:
+        """Return the message to the mailbox if its handler has not run any code yet.
 
-        Where the call has run nothing, its message is as good as new.
+        The gate has closed between the call of the handler and the first step of its coroutine.
         """
-        coroutine.close()
         message, item, mailbox = self._message(), self.current, self.mailbox
         handler: object = self._behaviour or find_handler(self.cls, type(message))
         if getattr(handler, "__code__", None) is not getattr(coroutine, "cr_code", coroutine):
-            self._stopped_early(Why.AUTHORITY_LOST)
-        else:
-            assert mailbox is not None
-            # What is taken out of a tick, a pipe or the word of an end is not taken out again.
-            is_whole = isinstance(item, Delivery) and not isinstance(message, Terminated)
-            at = 0
-            while at < len(mailbox) and isinstance(mailbox[at], ChildFailed | SiblingFailed):
-                at += 1
-            mailbox.insert(at, item if is_whole else message)
-            self._asker = None
-        self.current = None
+            return False
+        coroutine.close()
+        assert mailbox is not None
+        # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen twice.
+        is_whole = isinstance(item, Delivery) and not isinstance(message, Terminated)
+        at = 0
+        while at < len(mailbox) and isinstance(mailbox[at], ChildFailed | SiblingFailed):
+            at += 1
+        mailbox.insert(at, item if is_whole else message)
+        self._asker = self.current = None
         self.runtime.ready(self.turn)
+        return True
 
     def reply(self, value: object) -> None:
-        """As `answer`; but a coroutine's answer does not count when the authority was lost."""
+        """Like `answer`, but a coroutine's reply waits for authority, and fails without it."""
         gated = self._gated
         if gated is None or not gated.is_in_coroutine or gated.authority.is_open:
             self.answer(value)
             return
         asker, self._asker = self._asker, None
-        if asker is not None:
-            self.runtime.count("authority: answers dropped")
-            asker.fail(AuthorityLostError(f"{self.path}: {MAY_BE_DONE}"))
+        if asker is None:
+            return
+
+        def settle() -> None:
+            if not gated.authority.is_open:
+                self.runtime.count("authority: answers dropped")
+                asker.fail(AuthorityLostError(f"{self.path}: {MAY_BE_DONE}"))
+                return
+            try:
+                asker.answer(value)
+            except MessageError as error:
+                self.runtime.actor_failed(self, error, "answer", "resume")
+
+        if self.closed or (type(self.driven) is Guard and self.driven.is_lost):
+            settle()
+        else:
+            self.tasks.after_suspension(settle)
 
     def _is_loss(self, error: BaseException) -> bool:
         """It ended for want of authority, which is no failure."""
@@ -1133,7 +1147,7 @@ class Cell:
             return
         gated = self._gated
         if gated is not None and not gated.is_exempt:
-            self.driven = coroutine = self.tasks.guard(coroutine, self._abandon_lost)
+            self.driven = coroutine = self.tasks.guard(coroutine, self._task, self._abandon_lost)
         try:
             result = await drive(self, coroutine, self.runtime.step)
         except Abandoned:

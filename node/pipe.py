@@ -17,7 +17,7 @@ from node.actor_context import start_task
 from node.authority import Authority, is_loss
 from node.driving import Abandoned, Failed, cancelled_by_others, drive
 from node.errors import AuthorityLostError
-from node.task_guard import Guard
+from node.task_guard import Guard, runs_tasks
 from node.task_scope import LOST_AUTHORITY
 
 if TYPE_CHECKING:
@@ -62,7 +62,9 @@ class Pipe:
             self._awaited = cast(Coroutine[Any, Any, object], awaitable)
             self._authority = cell.authority
         else:
-            self._awaited = _result_of(awaitable)  # no user code: that runs on by itself
+            self._awaited = _result_of(awaitable)
+            if not asyncio.isfuture(awaitable):
+                self._authority = cell.authority
         self.on_result = on_result
         self.on_error = on_error
         self.outcome: object = None
@@ -74,6 +76,14 @@ class Pipe:
         self._timer: asyncio.TimerHandle | None = None
         self._task: asyncio.Task[None] | None = None
         self._task = start_task(cell.runtime.loop, self._run(), contextvars.copy_context())
+        if cell.authority is not None and runs_tasks(awaitable):
+            # These tasks are already running, so they are gated from now on.
+            self._awaited = guard = self._guard()
+            guard.claim_future(awaitable)
+
+    def _guard(self) -> Guard:
+        tasks = self._cell.tasks
+        return tasks.guard(self._awaited, self._task, lambda: self.abandon(LOST_AUTHORITY))
 
     def look(self) -> None:
         """As `Owner`."""
@@ -135,7 +145,7 @@ class Pipe:
         coroutine = self._awaited
         if self._authority is not None:
             await self._may_begin(self._authority)
-            coroutine = self._cell.tasks.guard(coroutine, lambda: self.abandon(LOST_AUTHORITY))
+            coroutine = self._guard()
         self.driven = coroutine
         runtime = self._cell.runtime
         runtime.step()

@@ -34,10 +34,23 @@ the parent would drop the result, which may be a connection taken from a pool.
 """
 
 
+def _forwarded(name: str) -> Any:
+    # A `__getattr__` method would slow down every attribute access on the class.
+    return property(lambda guard: getattr(guard.coroutine, name))
+
+
 class Guard(Coroutine[Any, Any, Any]):
-    """Wraps one coroutine. Attributes that it lacks, such as `cr_frame`, are the coroutine's."""
+    """Wraps one coroutine, and shows its name and frame to debuggers and libraries."""
+
+    cr_await = _forwarded("cr_await")
+    cr_code = _forwarded("cr_code")
+    cr_frame = _forwarded("cr_frame")
+    cr_origin = _forwarded("cr_origin")
+    cr_running = _forwarded("cr_running")
 
     __slots__ = (
+        "__name__",
+        "__qualname__",
         "_cancelled_stack",
         "_cancelling",
         "_cancels",
@@ -64,6 +77,7 @@ class Guard(Coroutine[Any, Any, Any]):
         self, coroutine: Coroutine[Any, Any, Any], hook: TaskHook, origin: TaskScope | None
     ) -> None:
         self.coroutine = coroutine
+        self.__name__ = self.__qualname__ = getattr(coroutine, "__qualname__", "coroutine")
         self.origin = origin  # the scope whose code created the task, if known
         self.scope: TaskScope | None = None  # the scope that gates it; None while unclaimed
         self.task: asyncio.Task[Any] | None = None  # None once the coroutine has finished
@@ -86,17 +100,11 @@ class Guard(Coroutine[Any, Any, Any]):
 
     # The coroutine protocol
 
-    def send(self, value: object = None, /) -> Any:
-        """Run the next step, or park the task."""
-        return self._step(None)
-
-    __next__ = send
-
     def throw(self, error: Any, value: Any = None, traceback: Any = None, /) -> Any:
         """Raise `error` in the coroutine, or park the task and raise it later."""
         if isinstance(error, type):
             error = value if isinstance(value, BaseException) else error()
-        return self._step(error)
+        return self.send(None, error)
 
     def close(self) -> None:
         """Close the coroutine. It is never resumed, even if it ignores `GeneratorExit`."""
@@ -112,12 +120,13 @@ class Guard(Coroutine[Any, Any, Any]):
     def __iter__(self) -> Guard:
         return self
 
-    def __getattr__(self, name: str) -> Any:
-        if name == "cr_suspended" and self._parked is not None:
-            return True  # anyio does not cancel a task that looks as if it has not started
-        return getattr(self.coroutine, name)
+    @property
+    def cr_suspended(self) -> bool:
+        """Also True if it was parked before its first step, or anyio would never cancel it."""
+        return self._parked is not None or getattr(self.coroutine, "cr_suspended", False)
 
-    def _step(self, error: BaseException | None) -> Any:
+    def send(self, value: object = None, error: BaseException | None = None, /) -> Any:
+        """Run the next step, raising `error` in it if there is one, or park the task."""
         if self._is_closed:
             raise asyncio.CancelledError
         if self._parked is not None:
@@ -144,10 +153,12 @@ class Guard(Coroutine[Any, Any, Any]):
             hook.current = outer
             error = None  # its traceback refers to this frame
         if awaited is not None and type(awaited) is not asyncio.Future:
-            self._claim_future(awaited)
+            self.claim_future(awaited)
         if self._cancelled_stack is not None and scope is not None:
             self._check_cleanup(scope, self._cancelled_stack)
         return awaited
+
+    __next__ = send
 
     def _finish(self) -> None:
         task, self.task = self.task, None
@@ -203,13 +214,13 @@ class Guard(Coroutine[Any, Any, Any]):
                 guard.is_doomed = self.is_doomed
                 self.scope.add(guard)
 
-    def _claim_future(self, future: object) -> None:
+    def claim_future(self, future: object) -> None:
+        """Claim a task, or the tasks of a `gather`."""
         child = guard_of(future)
         if child is not None:
             self.claim(child)
-        elif type(future).__name__ == "_GatheringFuture":
-            for each in getattr(future, "_children", ()):
-                self._claim_future(each)
+        for each in _gathered(future):
+            self.claim_future(each)
 
     def _lineage(self) -> Iterator[Guard]:
         guard: Guard | None = self
@@ -314,6 +325,15 @@ def guard_of(task: object) -> Guard | None:
     """Return the guard of a task's unfinished coroutine, if it has one."""
     guard: Guard | None = getattr(task, GUARD_ATTRIBUTE, None)
     return guard
+
+
+def runs_tasks(future: object) -> bool:
+    """Return whether this is an unfinished task that can be gated, or a `gather` with one."""
+    return guard_of(future) is not None or any(map(runs_tasks, _gathered(future)))
+
+
+def _gathered(future: object) -> list[object]:
+    return getattr(future, "_children", []) if type(future).__name__ == "_GatheringFuture" else []
 
 
 def _is_only_cancellation(error: BaseException) -> bool:

@@ -65,19 +65,37 @@ class TaskScope:
         self._deadline = math.inf
         self._on_empty: Callable[[], None] | None = None  # set while the instance is ending
 
-    def guard(self, coroutine: Coroutine[Any, Any, object], abandon: Callable[[], None]) -> Guard:
-        """Guard a root that the current task is about to drive.
+    def guard(
+        self,
+        coroutine: Coroutine[Any, Any, object],
+        task: asyncio.Task[Any] | None,
+        abandon: Callable[[], None],
+    ) -> Guard:
+        """Guard a root that `task` is about to drive.
 
         `abandon` is called if the root outlasts its cleanup time, and must close the guard.
         """
-        hook, task = self._hook, asyncio.current_task()
         assert task is not None
+        hook = self._hook
         guard = Guard(coroutine, hook, self)
         guard.abandon = abandon
         hook.attach(task, guard)
         hook.cover_eager_factory()
         self.add(guard)
         return guard
+
+    def after_suspension(self, then: Callable[[], None]) -> None:
+        """Call `then` once authority has returned, or the actor has stopped waiting for it."""
+
+        async def wait() -> None:
+            guard = self.guard(asyncio.sleep(0), asyncio.current_task(), lambda: guard.close())
+            try:
+                await guard
+            finally:
+                if not self._runtime.loop.is_closed():
+                    then()
+
+        asyncio.Task(wait(), loop=self._runtime.loop, context=contextvars.Context())
 
     # Called by guards
 
@@ -159,12 +177,10 @@ class TaskScope:
 
         Their cleanup gets `within_s`, or less without authority.
         """
-        if not self._guards:
-            self.authority.forget(self.wake)
-            then()
-            return
         self._on_empty = then
-        if self.authority.is_open:
+        if not self._guards:
+            self._ended()
+        elif self.authority.is_open:
             self._cancel(self._runtime.clock() + within_s, is_lost=False)
         else:
             self.cancel_without_authority()
@@ -180,6 +196,7 @@ class TaskScope:
         then, self._on_empty = self._on_empty, None
         if then is not None:
             self.authority.forget(self.wake)
+            self._watchdog.stop_if_idle()
             then()
 
     def _cancel(self, deadline: float, *, is_lost: bool) -> None:
@@ -265,6 +282,13 @@ class Watchdog:
         elif self._closed_at is not None:
             self._arm(0.0)
 
+    def stop_if_idle(self) -> None:
+        """Release the timer and the gate's reference to this watchdog if it has no scopes."""
+        if not self.scopes:
+            self._is_watching = False
+            self._authority.unwatch(self._check)
+            self._arm(math.inf)
+
     @property
     def is_overdue(self) -> bool:
         """True if the gate has been closed for longer than the grace period."""
@@ -285,12 +309,10 @@ class Watchdog:
 
     def _check(self) -> None:
         """Called when the gate moves, and by the timer."""
-        now, until = self._runtime.clock(), self._authority.open_until
         if not self.scopes:
-            self._is_watching = False
-            self._authority.unwatch(self._check)
-            self._arm(math.inf)
+            self.stop_if_idle()
             return
+        now, until = self._runtime.clock(), self._authority.open_until
         if now < until:
             self._open_until, self._closed_at = until, None
             self._arm(until - now)

@@ -1351,6 +1351,9 @@ class Host(Actor):
 
     @on(Add)
     async def toil(self, msg):
+        await asyncio.gather(self.work(), asyncio.wait_for(self.work(), 100.0))
+
+    async def work(self):
         for _ in range(100_000):
             await asyncio.sleep(0.0005)
             self.step("step")

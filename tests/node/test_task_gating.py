@@ -14,6 +14,7 @@ from node.task_scope import PARKED_SHARE
 from node.testkit import World
 from node.testkit.sabotage import sabotage
 from node.testkit.stores import SimStore
+from tests.node.stage import Add
 from tests.node.test_authority import FAST, Do, Doer, DoLater, Gated, letters
 
 pytestmark = pytest.mark.asyncio_versions
@@ -223,6 +224,59 @@ def test_pipe_follows_the_same_rules(way):
     assert stage.take() == ["cleaned"]
     stage.open()
     assert [type(error) for error in errors] == [AuthorityLostError]
+
+
+@pytest.mark.parametrize("start", [asyncio.create_task, asyncio.gather])
+def test_piped_task_is_gated(start):
+    stage = Gated()
+    errors = []
+
+    def pipe(actor):
+        actor.context.pipe_to_self(start(worker(stage.log)()), None, errors.append)
+
+    stage.ref.tell(Do(pipe))
+    stage.run_for(0.35)
+    stage.take()
+    stage.shut()
+    stage.run_for(GRACE_S)
+    assert stage.take() == ["cleaned"]
+    stage.open()
+    assert [type(error) for error in errors] == [AuthorityLostError]
+
+
+@pytest.mark.parametrize("how", ["return", "reply", "decorated"])
+def test_reply_waits_through_a_brief_loss(how):
+    stage = Gated()
+
+    class Slow(Actor):
+        @on(Add)
+        def add(self, msg):
+            if how == "decorated":
+                stage.shut()
+            return self.later(msg)
+
+        async def later(self, msg):
+            if how != "decorated":
+                stage.shut()
+            if how == "reply":
+                self.context.reply(msg.amount)
+            return msg.amount
+
+    ref = stage.runtime.spawn_at("/singleton/two", Slow, gated=True)
+    asking = stage.loop.create_task(ref.ask(Add(4)))
+    stage.run_for(1.0)
+    assert not asking.done()
+    stage.open()
+    assert asking.result() == 4
+
+
+def test_stopped_actor_leaves_no_watcher_on_the_gate():
+    stage = Gated()
+    begin(stage, lambda _actor: asyncio.sleep(0.1))
+    assert stage.runtime.gate.watchers
+    stage.runtime.stop(stage.ref)
+    stage.settle()
+    assert not stage.runtime.gate.watchers
 
 
 async def fail():
@@ -560,9 +614,11 @@ def run_cluster(way, protection, subject, fault):
         host = events[0][0]
         if fault == "partition":
             world.partition(f"{host} | {' '.join(name for name in 'abc' if name != host)}")
+        elif fault == "store":
+            store.cut_off.add(host)
         else:
             world.pause(host, s=20.0)
-        world.run_for(s=25)
+        world.run_for(s=45 if fault == "store" else 25)
         took_over = min(at for node, _, at in events if node != host)
         return [(kind, at) for node, kind, at in events if node == host], took_over
 
@@ -609,3 +665,11 @@ def test_ungated_children_are_detected():
     with sabotage("ungated-children"):
         events, took_over = run_cluster(wait, "downing", "entity", "partition")
     assert [kind for kind, at in events if at >= took_over].count("step") > 1
+
+
+@pytest.mark.parametrize("way", [task_group, wait])
+def test_lost_lease_cancels_the_work_within_its_margin(way):
+    events, took_over = run_cluster(way, "lease", "singleton", "store")
+    (_, last_step), (kind, cleaned) = events[-2:]
+    assert kind == "cleaned"
+    assert cleaned < last_step + 0.5 < took_over
