@@ -146,8 +146,8 @@ class Guard(Coroutine[Any, Any, Any]):
             awaited = self.coroutine.send(None) if error is None else self.coroutine.throw(error)
         except BaseException as ending:
             self._finish()
-            if self.is_lost and _is_only_cancellation(ending):
-                raise AuthorityCancelled(*_cancellation_args(ending, scope)) from None
+            if self.is_lost and scope is not None and _is_only_cancellation(ending):
+                raise AuthorityCancelled(lost_text(scope.path)) from None
             raise
         finally:
             hook.current = outer
@@ -288,9 +288,8 @@ class Guard(Coroutine[Any, Any, Any]):
         self._pools = (self._pools or []) + httpcore_pools.interrupted_pools(stack)
         if not self.is_lost:
             return asyncio.CancelledError() if error is None else error
-        # anyio recognizes its own cancellations by their message. It must be able to absorb them
-        # in the children of a task group, and must not absorb the one for the outermost task.
-        error = AuthorityCancelled(*_cancellation_args(None if self.is_outermost else error, scope))
+        # A new message, so that an anyio scope whose deadline has passed does not absorb it.
+        error = AuthorityCancelled(lost_text(scope.path))
         frames.keep_wait_for_from_swallowing(stack, error)
         return error
 
@@ -341,9 +340,3 @@ def _is_only_cancellation(error: BaseException) -> bool:
     if isinstance(error, BaseExceptionGroup):
         return error.split((AuthorityLost, asyncio.CancelledError))[1] is None
     return isinstance(error, asyncio.CancelledError) and not isinstance(error, AuthorityLost)
-
-
-def _cancellation_args(error: BaseException | None, scope: TaskScope | None) -> tuple[object, ...]:
-    if isinstance(error, asyncio.CancelledError) and error.args:
-        return error.args
-    return (lost_text("" if scope is None else scope.path),)

@@ -6,6 +6,7 @@ import math
 import random
 import time
 
+import anyio
 import pytest
 
 from node import Actor, AuthorityLostError, on
@@ -13,7 +14,7 @@ from node.runtime import Runtime
 from node.supervision import Restart
 from tests.conftest import LOOPS
 from tests.node.stage import Add, Greet
-from tests.node.test_task_gating import WAYS, anyio_group, gather, task
+from tests.node.test_task_gating import WAYS, anyio_group, gather, task, wait
 
 pytestmark = pytest.mark.asyncio_versions
 
@@ -63,6 +64,7 @@ class Worker(Actor):
     @on(Add)
     async def go(self, _):
         await self.way(self.work)
+        return 0
 
     async def work(self):
         try:
@@ -102,6 +104,29 @@ async def check_gating(factory, is_set_first):
     assert {type(each) for each in await asks} == {AuthorityLostError}
     assert await runtime.shutdown()
     assert logs == {name: ["cleaned"] for name in logs}
+
+
+@pytest.mark.parametrize("loss", ["brief", "long"])
+async def test_anyio_deadline_that_passes_while_parked_does_not_open_the_gate(loss):
+    runtime, log = new_runtime(), []
+    runtime.gate.grace_s = 60.0 if loss == "brief" else 0.3
+
+    async def work():
+        with anyio.move_on_after(0.01):
+            runtime.gate.extend(-math.inf)
+            if loss == "brief":
+                asyncio.get_running_loop().call_later(0.1, runtime.gate.extend, math.inf)
+            await asyncio.sleep(100.0)
+        log.append(runtime.gate.is_open_now)
+
+    ref = runtime.spawn_at("/singleton/one", Worker, (lambda _: wait(work), log), gated=True)
+    if loss == "brief":
+        assert await ref.ask(Add(1), 20.0) == 0
+    else:
+        with pytest.raises(AuthorityLostError):
+            await ref.ask(Add(1), 20.0)
+    assert await runtime.shutdown()
+    assert log == ([True] if loss == "brief" else [])
 
 
 async def test_factory_gets_the_tasks_with_their_name_and_context():
