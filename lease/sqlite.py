@@ -6,8 +6,7 @@ all writes of it in one transaction. All who wait for a change share one poller.
 
 What a user has to know: the file must lie on a disk of this host (processes on other hosts would
 share neither its locks nor its clock); a process that is stopped in the middle of a commit holds
-the file's lock, and all others wait until it goes on (safe, but nobody renews meanwhile); restoring
-an old copy of the file resets the tokens.
+the file's lock, and all others wait until it goes on (safe, but nobody renews meanwhile).
 """
 
 from __future__ import annotations
@@ -29,6 +28,7 @@ from lease.host_clock import boot_time_s, clock_identity
 from lease.record import LeaseRecord, store_remaining_s
 from lease.sqlite_file import SqliteFile, checked_place, write_ahead
 from lease.store import LeaseStore
+from lease.store_thread import StoreThread
 
 T = TypeVar("T")
 R = TypeVar("R", bound="_Request[Any]")
@@ -160,12 +160,17 @@ class SqliteStore(LeaseStore):
         self._had_lock_at = -math.inf
         self._closed = False
         self._clock_identity = clock_identity()
-        self._executor = concurrent.futures.ThreadPoolExecutor(1, "tenure-lease-sqlite")
+        self._executor = StoreThread("tenure-lease-sqlite")
         self._requests: deque[_Request[Any]] = deque()
         self._waiters: set[_Waiter] = set()
         self._poller: asyncio.Task[None] | None = None
         # Touched by the executor's thread only.
-        self._file = SqliteFile(self.path, lambda file: _prepare(file), timeout_s=request_timeout_s)
+        self._file = SqliteFile(
+            self.path,
+            lambda file: _prepare(file),
+            timeout_s=request_timeout_s,
+            executor=self._executor,
+        )
 
     @property
     def identity(self) -> str:
@@ -329,9 +334,10 @@ class SqliteStore(LeaseStore):
 
     def _look(self, connection: sqlite3.Connection, requests: Sequence[_Read]) -> None:
         if time.monotonic() - self._had_lock_at > LOCK_PROBE_S:
-            connection.execute("BEGIN IMMEDIATE")
-            self._had_lock_at = time.monotonic()
-            connection.execute("ROLLBACK")
+            with self._file.writing():
+                connection.execute("BEGIN IMMEDIATE")
+                self._had_lock_at = time.monotonic()
+                connection.execute("ROLLBACK")
         self._find(connection, requests)
 
     def _poll_for(self, connection: sqlite3.Connection, requests: Sequence[_Poll]) -> None:
@@ -347,19 +353,20 @@ class SqliteStore(LeaseStore):
         lasting = any(request.lasting for request in requests)
         # Not inside the transaction: there SQLite refuses it.
         connection.execute(f"PRAGMA synchronous = {'FULL' if lasting else 'NORMAL'}")
-        connection.execute("BEGIN IMMEDIATE")
-        self._had_lock_at = time.monotonic()
-        outcomes = [
-            (request, self._written(connection, request))
-            for request in requests
-            if request.begin()  # not what was given up while the lock was waited for
-        ]
-        if any(isinstance(outcome, LeaseRecord) for _, outcome in outcomes):
-            connection.execute("COMMIT")
-            if self._file.was_replaced:
-                raise sqlite3.OperationalError("the file was replaced while it was written")
-        else:
-            connection.execute("ROLLBACK")
+        with self._file.writing():
+            connection.execute("BEGIN IMMEDIATE")
+            self._had_lock_at = time.monotonic()
+            outcomes = [
+                (request, self._written(connection, request))
+                for request in requests
+                if request.begin()  # not what was given up while the lock was waited for
+            ]
+            if any(isinstance(outcome, LeaseRecord) for _, outcome in outcomes):
+                connection.execute("COMMIT")
+                if self._file.was_replaced:
+                    raise sqlite3.OperationalError("the file was replaced while it was written")
+            else:
+                connection.execute("ROLLBACK")
         for request, outcome in outcomes:
             request.end(outcome)
 
@@ -447,20 +454,21 @@ def _prepare(connection: sqlite3.Connection) -> None:
 def _next_in_sequence(connection: sqlite3.Connection) -> int:
     """Greater than every version and token this file ever gave out, for any name.
 
-    A new file starts at the wall clock in milliseconds: so it goes on above the one before it,
-    unless that was written to more than a thousand times a second.
+    The sequence never lags behind the wall clock in milliseconds. It therefore keeps growing after
+    the file was deleted, restored from a backup or lost its log, unless the clock was set back or
+    there were more than a thousand writes per second on average.
     """
     row = connection.execute("SELECT last FROM tenure_lease_sequence").fetchone()
     last = row[0] if row is not None else None
     if not isinstance(last, int):
-        last = time.time_ns() // 1_000_000
         used = connection.execute(
             "SELECT max(max(token, version)) FROM tenure_leases"
             " WHERE typeof(token) = 'integer' AND typeof(version) = 'integer'"
         ).fetchone()[0]
-        last = max(last, used or 0)
+        last = max(0, used or 0)
     if not 0 <= last < _TOKEN_MAX:
         raise sqlite3.DataError(f"its sequence stands at {last}, no greater token can be given")
+    last = max(last, time.time_ns() // 1_000_000)
     connection.execute(
         "INSERT OR REPLACE INTO tenure_lease_sequence VALUES (1, ?, ?)", (FORMAT, last + 1)
     )

@@ -1,8 +1,16 @@
-"""The SQLite file of a store: opened when it is needed, checked each time that it is still the one.
+"""The SQLite file of a store: where it may be, and how all processes keep seeing the same data.
 
-Decides where such a file may lie (a disk of this host: on a network file system neither locks nor
-clocks are shared) and when it is opened anew. Does not decide what is in it: each store prepares
-its own tables. Used by `lease.sqlite` and `node.remembered_sqlite`, on their one thread.
+A database in WAL mode is three files: the database, `-wal` and `-shm`. Processes that have
+different versions of them open each see a database of their own, and each can grant the same lease.
+Three rules prevent that:
+
+1. A connection repeats SQLite's "in use" locks as `lease.file_locks`, so no other client removes
+   or resets the log after this process has lost its POSIX locks.
+2. A connection checks that the three names still refer to the files it opened: before each request,
+   after each commit, and periodically while idle. If they do not, it closes.
+3. No connection opens an incomplete set of files while another one still uses the previous set.
+
+Used by `lease.sqlite` and `node.remembered_sqlite`, which create their own tables.
 """
 
 from __future__ import annotations
@@ -11,12 +19,22 @@ import contextlib
 import os
 import sqlite3
 import sys
+import threading
 import time
 import urllib.parse
+import weakref
 from collections.abc import Callable
+from concurrent.futures import Executor
 from pathlib import Path
 
+from lease.file_locks import FileLocks, Inode, close_unused
+
 _OPEN_RETRY_S = 0.005
+IDLE_CHECK_S = 0.2
+
+# The bytes on which every open WAL connection holds a read lock. They are part of the file format.
+_DATABASE_IN_USE = (0x40000002, 510)
+_INDEX_IN_USE = (128, 1)
 
 # By name, as the kernel's table of mounts tells them. All of FUSE is among them: whether such a
 # file system is a network's (sshfs, virtiofs, glusterfs) cannot be told from outside.
@@ -78,9 +96,10 @@ def _why_unfit(place: Path) -> str | None:
 def _may_be_database(file: Path) -> bool:
     # Not by reading it: to close a file gives up all locks that the process has on it, also
     # those of SQLite, which others that are open rely on.
-    name = urllib.parse.quote(os.fsencode(file))
+    # `immutable` keeps SQLite from creating a log, which only `SqliteFile` may do.
+    uri = f"file:{urllib.parse.quote(os.fsencode(file))}?mode=ro&immutable=1"
     try:
-        with contextlib.closing(sqlite3.connect(f"file:{name}?mode=ro", timeout=0, uri=True)) as it:
+        with contextlib.closing(sqlite3.connect(uri, timeout=0, uri=True)) as it:
             it.execute("PRAGMA schema_version").fetchone()
     except sqlite3.Error as error:
         return getattr(error, "sqlite_errorcode", None) != sqlite3.SQLITE_NOTADB
@@ -88,20 +107,33 @@ def _may_be_database(file: Path) -> bool:
 
 
 class SqliteFile:
-    """A connection to the file that bears the name `path` now.
+    """A connection to the database that is at `path` now.
 
-    `prepare` is called with each new connection: it makes and checks the tables. Not for two
-    threads. `inode` is that of the file that is open, None while none is.
+    `prepare` is called with each new connection to create and check the tables. All methods must be
+    called on one thread. If that is the thread of `executor`, an idle connection also closes when
+    its files are replaced. `inode` identifies the open database, and `lost_logs` counts how often
+    committed transactions may have been lost with a replaced log.
     """
 
     def __init__(
-        self, path: Path, prepare: Callable[[sqlite3.Connection], None], *, timeout_s: float
+        self,
+        path: Path,
+        prepare: Callable[[sqlite3.Connection], None],
+        *,
+        timeout_s: float,
+        executor: Executor | None = None,
     ) -> None:
         self.path = path
-        self.inode: tuple[int, int] | None = None
+        self.inode: Inode | None = None
+        self.lost_logs = 0
         self._prepare = prepare
         self._timeout_s = timeout_s
+        self._executor = executor
         self._connection: sqlite3.Connection | None = None
+        self._names = (path, path, path)  # database, -wal and -shm
+        self._opened: tuple[Inode | None, ...] = ()
+        self._locks: list[FileLocks] = []  # on the database and on -shm
+        self._closed = threading.Event()
 
     @property
     def is_open(self) -> bool:
@@ -109,54 +141,139 @@ class SqliteFile:
         return self._connection is not None
 
     def connection(self) -> sqlite3.Connection:
-        """The connection, made when there is none. Raises `sqlite3.Error` or OSError."""
-        if self._connection is not None and self.was_replaced:
-            # Somebody deleted or replaced it: what is open is not what others open.
-            self.close()
-        if self._connection is None:
-            self._connection = self._connect()
-            self.inode = inode_of(self.path)
-            if self.inode is None:
-                self.close()
-                raise sqlite3.OperationalError("the file was deleted while it was opened")
-        return self._connection
+        """Return the connection, opening one if needed. Raises `sqlite3.Error` or OSError."""
+        self.close_if_replaced()
+        return self._connection or self._connect()
+
+    def writing(self) -> contextlib.AbstractContextManager[None]:
+        """Hold this around a write transaction: SQLite's own write lock can be lost midway."""
+        return self._locks[0].exclusive(self._timeout_s)
 
     @property
     def was_replaced(self) -> bool:
-        """True when another file bears the name now, or none."""
-        return self.inode != inode_of(self.path)
+        """True when the database, its log or the log's index was deleted or replaced."""
+        return self._opened != self._inodes()
+
+    def close_if_replaced(self) -> None:
+        """Close a connection whose files are no longer the ones that other processes open."""
+        if self._connection is not None and self.was_replaced:
+            self.close()
 
     def close(self) -> None:
-        """Close what is open; never raises."""
+        """Close the connection, if there is one. Never raises."""
         connection, self._connection, self.inode = self._connection, None, None
+        self._closed.set()
         if connection is not None:
+            with contextlib.suppress(sqlite3.Error, OSError):
+                self._prepare_close(connection)
             with contextlib.suppress(sqlite3.Error):
                 connection.close()
+        self._unlock()
+        self._opened = ()
+        close_unused()
+
+    def _inodes(self) -> tuple[Inode | None, ...]:
+        return (inode_of(self.path), inode_of(self._names[1]), inode_of(self._names[2]))
+
+    def _unlock(self) -> None:
+        while self._locks:
+            self._locks.pop().close()
+
+    def _prepare_close(self, connection: sqlite3.Connection) -> None:
+        """Decide what happens to the log.
+
+        The last connection to close copies its log into the database and deletes `-wal` by name.
+        It cannot do so while our locks are held, so they are released first only if that is safe.
+        """
+        if not self._opened:
+            return
+        now = self._inodes()
+        logs = list(zip(self._names, self._opened, now, strict=True))[1:]
+        if now[0] != self._opened[0]:
+            # SQLite would apply the old database's log to the new database.
+            with contextlib.closing(FileLocks(str(self.path))) as new:
+                if not new.is_locked_by_others(_DATABASE_IN_USE):
+                    for name, opened, found in logs:
+                        if found == opened:
+                            name.unlink(missing_ok=True)
+        elif any(found not in (opened, None) for _, opened, found in logs):
+            self.lost_logs += 1  # another client has started a new log
+        else:
+            if now != self._opened:
+                # The deleted log is still readable through this connection.
+                connection.rollback()
+                connection.execute("PRAGMA wal_checkpoint(FULL)").fetchone()
+            self._unlock()
 
     def _connect(self) -> sqlite3.Connection:
-        """Open, create and check; several processes may do so at once."""
+        """Open, create and check the database. Several processes may do so at once."""
         give_up_at = time.monotonic() + self._timeout_s
         while True:
-            connection = sqlite3.connect(
-                self.path,
-                timeout=self._timeout_s,
-                isolation_level=None,
-                check_same_thread=False,
-            )
             try:
-                self._prepare(connection)
-            except sqlite3.OperationalError as error:
-                # Turning on the write-ahead log needs the file alone, and SQLite does not wait
-                # for that by itself.
-                connection.close()
-                if "locked" not in str(error) or time.monotonic() > give_up_at:
+                return self._try_connect()
+            except (sqlite3.OperationalError, BlockingIOError) as error:
+                # Enabling the log needs exclusive access, and SQLite does not wait for that.
+                self.close()
+                is_busy = isinstance(error, BlockingIOError) or "locked" in str(error)
+                if not is_busy or time.monotonic() > give_up_at:
                     raise
                 time.sleep(_OPEN_RETRY_S)
             except BaseException:
-                connection.close()
+                self.close()
                 raise
+
+    def _try_connect(self) -> sqlite3.Connection:
+        real = os.path.realpath(self.path)  # SQLite puts the log beside a symbolic link's target
+        self._names = (Path(real), Path(f"{real}-wal"), Path(f"{real}-shm"))
+        self._check_previous_files_are_closed()
+        connection = self._connection = sqlite3.connect(
+            self.path, timeout=self._timeout_s, isolation_level=None, check_same_thread=False
+        )
+        database = inode_of(self.path)
+        self._prepare(connection)
+        opened = self._inodes()
+        for name, where in ((real, _DATABASE_IN_USE), (f"{real}-shm", _INDEX_IN_USE)):
+            self._locks.append(FileLocks(name))
+            self._locks[-1].share(where)
+        if None in opened or opened[0] != database or opened != self._inodes():
+            raise BlockingIOError("the file was deleted while it was opened")
+        self._opened, self.inode = opened, database
+        if self._executor is not None:
+            self._closed = threading.Event()
+            arguments = (weakref.ref(self), self._closed)
+            threading.Thread(
+                None, _check_idle, "tenure-sqlite-check", arguments, daemon=True
+            ).start()
+        return connection
+
+    def _check_previous_files_are_closed(self) -> None:
+        with (
+            contextlib.closing(FileLocks(str(self._names[0]))) as database,
+            contextlib.closing(FileLocks(str(self._names[2]))) as index,
+        ):
+            index_is_open = index.is_locked_by_others(_INDEX_IN_USE)
+            if database.is_locked_by_others(_DATABASE_IN_USE):
+                is_split = None in self._inodes()
             else:
-                return connection
+                is_split = index_is_open
+        if is_split:
+            raise BlockingIOError(
+                "database is locked by a connection that does not use its current -wal and -shm "
+                "files; if one of the three files was deleted or replaced, restart the other "
+                "programs that have the database open"
+            )
+
+
+def _check_idle(reference: weakref.ref[SqliteFile], closed: threading.Event) -> None:
+    """An idle connection to replaced files would keep all other processes from reopening them."""
+    while not closed.wait(IDLE_CHECK_S):
+        file = reference()
+        if file is None or file._executor is None:
+            return
+        with contextlib.suppress(OSError, RuntimeError):  # RuntimeError: the executor has shut down
+            if file.was_replaced:
+                file._executor.submit(file.close_if_replaced).result()
+        del file
 
 
 def write_ahead(connection: sqlite3.Connection) -> None:

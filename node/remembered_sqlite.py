@@ -9,7 +9,6 @@ all others wait, until their timeout, until it goes on.
 from __future__ import annotations
 
 import asyncio
-import concurrent.futures
 import contextlib
 import os
 import sqlite3
@@ -17,6 +16,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
 from lease.sqlite_file import SqliteFile, checked_place, inode_of, write_ahead
+from lease.store_thread import StoreThread
 from node.errors import EntityStoreUnavailableError
 from node.remembered import (
     IDS_MAX,
@@ -84,9 +84,11 @@ class SqliteEntityStore(EntityStore):
         self.path = checked_place(path, "entity store")
         self._timeout_s = request_timeout_s
         self._closed = False
-        self._executor = concurrent.futures.ThreadPoolExecutor(1, "tenure-entities-sqlite")
+        self._executor = StoreThread("tenure-entities-sqlite")
         # Touched by the executor's thread only.
-        self._file = SqliteFile(self.path, self._prepare, timeout_s=request_timeout_s)
+        self._file = SqliteFile(
+            self.path, self._prepare, timeout_s=request_timeout_s, executor=self._executor
+        )
         self._stored_in: tuple[int, int] | None = None  # the file that was open last
         self._losses = 0
 
@@ -108,7 +110,7 @@ class SqliteEntityStore(EntityStore):
         await self._run(lambda: self._update(type_name, shard, added, removed))
 
     async def losses(self) -> int:
-        """See `EntityStore`: how often another file bore the name, or none, or it was emptied."""
+        """See `EntityStore`: how often the file or its log was deleted, replaced or emptied."""
         return await self._run(self._look)
 
     async def close(self) -> None:
@@ -146,7 +148,7 @@ class SqliteEntityStore(EntityStore):
         self, type_name: str, shard: int, added: frozenset[str], removed: frozenset[str]
     ) -> None:
         place = (raw_of(type_name), shard)
-        with self._at_the_file() as connection, _transaction(connection):
+        with self._at_the_file() as connection, self._file.writing(), _transaction(connection):
             before = connection.total_changes
             connection.executemany(_INSERT, ((*place, raw_of(each)) for each in added))
             came = connection.total_changes - before
@@ -176,12 +178,13 @@ class SqliteEntityStore(EntityStore):
 
     def _look(self) -> int:
         try:
+            self._file.close_if_replaced()
             self._was_lost(inode_of(self.path))
         except OSError as error:
             raise EntityStoreUnavailableError(
                 f"the entity store {self.path} failed: {error}"
             ) from error
-        return self._losses
+        return self._losses + self._file.lost_logs
 
     def _was_lost(self, now: tuple[int, int] | None) -> None:
         """Count it once when the file is not the one that was open last."""

@@ -1,0 +1,62 @@
+"""The worker thread of an SQLite store, and its share of the GIL.
+
+CPython forces a thread to release the GIL only after another one has waited a whole switch interval
+(5 ms) for it. A busy event loop releases and retakes the GIL at every poll, which restarts that
+wait, so a worker thread can starve for seconds. The switch interval belongs to the application.
+Instead of changing it, the loop blocks briefly while the worker has unfinished jobs.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import concurrent.futures
+import time
+from collections import deque
+from collections.abc import Callable
+from typing import Any, ParamSpec, TypeVar
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+CHECK_INTERVAL_S = 0.004
+WAIT_PER_CPU_S = 0.5
+"""The loop waits at most this fraction of the CPU time it has just used: an idle loop does not
+block, and a busy one keeps two thirds of its time even if the worker is stuck."""
+WAIT_MAX_S = 0.02
+
+
+class StoreThread(concurrent.futures.ThreadPoolExecutor):
+    """A single-thread executor whose jobs make progress beside a fully loaded event loop."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(1, name)
+        self._jobs: deque[concurrent.futures.Future[Any]] = deque()
+        self._armed_on: asyncio.AbstractEventLoop | None = None
+
+    def submit(
+        self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
+    ) -> concurrent.futures.Future[T]:
+        """Queue a job. If the caller runs on an event loop, that loop makes room for the job."""
+        job = super().submit(fn, *args, **kwargs)
+        try:
+            loop = asyncio.get_running_loop()
+        except RuntimeError:
+            return job
+        self._jobs.append(job)
+        if self._armed_on is not loop:
+            self._arm(loop)
+        return job
+
+    def _arm(self, loop: asyncio.AbstractEventLoop) -> None:
+        self._armed_on = loop
+        loop.call_later(CHECK_INTERVAL_S, self._make_room, loop, time.thread_time())
+
+    def _make_room(self, loop: asyncio.AbstractEventLoop, cpu_before_s: float) -> None:
+        while self._jobs and self._jobs[0].done():
+            self._jobs.popleft()
+        if not self._jobs:
+            self._armed_on = None
+            return
+        wait_s = min((time.thread_time() - cpu_before_s) * WAIT_PER_CPU_S, WAIT_MAX_S)
+        concurrent.futures.wait([self._jobs[-1]], timeout=wait_s)
+        self._arm(loop)
