@@ -10,7 +10,8 @@ import importlib
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from lease.errors import LeaseError, LeaseUnavailableError, WriteConflict
+    from lease.backend import LeaseBackend
+    from lease.errors import LeaseError, LeaseLostError, LeaseUnavailableError, WriteConflict
     from lease.events import LeaseLost
     from lease.fence import Fence, StaleTokenError
     from lease.keeper import LeaseKeeper
@@ -26,9 +27,11 @@ if TYPE_CHECKING:
 _HOME_OF = {
     "Fence": "lease.fence",
     "Lease": "lease.lease",
+    "LeaseBackend": "lease.backend",
     "LeaseError": "lease.errors",
     "LeaseKeeper": "lease.keeper",
     "LeaseLost": "lease.events",
+    "LeaseLostError": "lease.errors",
     "LeaseMachine": "lease.machine",
     "LeaseRecord": "lease.record",
     "LeaseSettings": "lease.settings",
@@ -44,9 +47,11 @@ _HOME_OF = {
 __all__ = [
     "Fence",
     "Lease",
+    "LeaseBackend",
     "LeaseError",
     "LeaseKeeper",
     "LeaseLost",
+    "LeaseLostError",
     "LeaseMachine",
     "LeaseRecord",
     "LeaseSettings",

@@ -26,6 +26,7 @@ from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import LeaseAwaited, LeaseDenied, LeaseGranted, LeaseLost, LeaseUnknown
 from lease.lease import Lease
 from lease.record import LeaseRecord, trusted_ttl_s
+from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
@@ -46,6 +47,7 @@ class _Parser(argparse.ArgumentParser):
 
     def error(self, message: str) -> NoReturn:
         """Print the line and exit with 2."""
+        message = redact_text(message)
         print(f"tenure: {message}: `{self.prog} --help` lists what there is", file=sys.stderr)
         sys.exit(USAGE)
 

@@ -9,6 +9,8 @@ holder and store: lost, late and missing answers, pauses, clocks that jump or ru
 They run in real time, about a minute for a store, and need pytest and pytest-asyncio. Not imported
 by anything that runs in production.
 
+`LeaseBackendContract` has the scenarios for a backend with four methods instead of a store.
+
 `python -m lease.conformance` is what the tests start as further processes.
 """
 
@@ -31,11 +33,13 @@ from typing import ClassVar
 import pytest
 import pytest_asyncio
 
+from lease.backend_conformance import LeaseBackendContract as LeaseBackendContract
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import LeaseLost
 from lease.host_clock import boot_time_s
 from lease.lease import Lease
 from lease.record import LeaseRecord
+from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
 
@@ -51,6 +55,8 @@ class FaultyStore(LeaseStore):
         self.down = False  # every request fails at once
         self.silent = False  # no request arrives, and nobody says so
         self.lost_answers = 0  # so many writes more are done, and their answer is lost
+        self.retry_after_s: float | None = None  # the hint of a request that fails
+        self.requests = 0
         self.late_s = 0.0  # answers come so much later than the store gave them
 
     @property
@@ -82,18 +88,22 @@ class FaultyStore(LeaseStore):
         await asyncio.sleep(self.late_s)
         return stored
 
-    async def changed(self, name: str, version: str) -> None:
+    async def changed(self, name: str, version: str) -> LeaseRecord | None:
         """Watch, unless something fails."""
         await self._go()
-        await self.store.changed(name, version)
+        record = await self.store.changed(name, version)
+        return None if self.down or self.silent else record
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
         """What the store behind says."""
         return self.store.remaining_s(record)
 
     async def _go(self) -> None:
+        self.requests += 1
         if self.down:
-            raise LeaseUnavailableError("the connection is refused")
+            raise LeaseUnavailableError(
+                "the connection is refused", retry_after_s=self.retry_after_s
+            )
         while self.silent:  # noqa: ASYNC110 - a test sets it as it likes
             await asyncio.sleep(0.01)
 
@@ -138,7 +148,7 @@ class Contender:
 
 @pytest.mark.asyncio
 class LeaseStoreContract:
-    """See the module. One method to give; three more switch on the tests that need them.
+    """See the module. Implement `make_store`. The other hooks enable the tests that need them.
 
     `folder` is empty when a test begins, and the same for all processes of one test.
     """
@@ -167,6 +177,14 @@ class LeaseStoreContract:
     async def damage_record(self, name: str) -> None:
         """Overwrite the record with what makes no sense."""
         pytest.skip("damage_record is not given")
+
+    async def edit_metadata(self, name: str) -> None:
+        """Change something about the record that is not part of the lease, such as a label."""
+        pytest.skip("edit_metadata is not given")
+
+    async def back_up(self) -> None:
+        """Do, in this process, what a backup or cleanup job does to the store."""
+        pytest.skip("back_up is not given")
 
     # -- means
 
@@ -653,6 +671,103 @@ class LeaseStoreContract:
             async with asyncio.timeout(self.ttl_s):
                 assert not await a.lease.acquire()
         assert not a.lease.check_alive()
+
+    async def _assert_undisturbed_by(self, disturb: Callable[[], Awaitable[None]]) -> None:
+        ttl_s = self.ttl_s * 2
+        a, b = await self._contender("a", ttl_s=ttl_s), await self._contender("b", ttl_s=ttl_s)
+        token = await a.hold()
+        await disturb()
+        b.lease.want()
+        renewals = a.lease.counts["renewals"]
+        await self._until(lambda: bool(a.lost) or a.lease.counts["renewals"] >= renewals + 2)
+        assert (a.lost, a.lease.token, b.lease.token) == ([], token, None)
+
+    async def test_a_metadata_edit_does_not_end_a_holding(self) -> None:
+        """Another tool labels the record."""
+        await self._assert_undisturbed_by(lambda: self.edit_metadata(self.name))
+
+    async def test_a_backup_leaves_one_holder(self) -> None:
+        """The holder's own process takes the backup."""
+        await self._assert_undisturbed_by(self.back_up)
+
+    # -- load
+
+    async def test_renewals_get_through_beside_a_busy_event_loop(self) -> None:
+        """The loop polls every millisecond, as under actor load, which starves other threads."""
+        a = await self._contender("a", ttl_s=self.ttl_s * 2)
+        await a.hold()
+        give_up_at = boot_time_s() + PATIENCE_S
+        while not a.lost and a.lease.counts["renewals"] < 2 and boot_time_s() < give_up_at:
+            turn_ends_at = boot_time_s() + 0.001
+            while boot_time_s() < turn_ends_at:
+                pass
+            await asyncio.sleep(0)
+        assert a.lease.check_alive()
+        assert a.lease.counts["timeouts"] == 0
+
+    async def test_renewals_do_not_queue_behind_watches(self) -> None:
+        """There are more watches than a connection pool has connections."""
+        a = await self._contender("a", ttl_s=self.ttl_s * 2)
+        store = a.connection.store
+        records = [
+            await store.write(self._wish(n, name=f"{self.name}-{n}", ttl_s=600.0), if_version=None)
+            for n in range(120)
+        ]
+        await a.hold()
+        watches = [asyncio.create_task(store.changed(each.name, each.version)) for each in records]
+        try:
+            await self._until(lambda: bool(a.lost) or a.lease.counts["renewals"] >= 2)
+            assert a.lease.check_alive()
+        finally:
+            for watch in watches:
+                watch.cancel()
+            await asyncio.gather(*watches, return_exceptions=True)
+
+    async def test_many_first_requests_at_once_all_succeed(self) -> None:
+        """They share one connection setup and one login."""
+        store = await self._store()
+        leases = [
+            Lease(store, LeaseSettings(name=f"{self.name}-{n}", owner="a", ttl_s=60.0))
+            for n in range(64)
+        ]
+        try:
+            for lease in leases:
+                lease.want()
+            await self._until(lambda: all(lease.check_alive() for lease in leases))
+            assert sum(lease.counts["failures"] for lease in leases) < len(leases)
+        finally:
+            for lease in leases:
+                await lease.close()
+
+    async def test_retry_after_is_honoured(self) -> None:
+        """A contender sends nothing until the time is up, and then acquires the lease."""
+        a = await self._contender("a")
+        a.connection.down, a.connection.retry_after_s = True, 0.8
+        began_at = boot_time_s()
+        a.lease.want()
+        await self._until(lambda: a.connection.requests == 1)
+        a.connection.down = False
+        await self._until(lambda: a.connection.requests > 1)
+        assert boot_time_s() - began_at >= 0.8
+        await self._until(a.lease.check_alive)
+
+    async def test_a_record_delivered_by_a_watch_is_the_stored_one(self) -> None:
+        """Delivering the record is optional. Standbys time a takeover by one that is delivered."""
+        store, other = await self._store(), await self._store()
+        last = await other.write(self._wish(1), if_version=None)
+        for number in range(2, 5):
+            watch = asyncio.create_task(store.changed(self.name, last.version))
+            await asyncio.wait([watch], timeout=0.05)
+            wish = self._wish(number, token=last.token)
+            last = await other.write(wish, if_version=last.version)
+            delivered = await asyncio.wait_for(watch, PATIENCE_S)
+            assert delivered is None or (_same(delivered, last) and delivered.ttl_s == last.ttl_s)
+
+    async def test_identity_and_repr_contain_no_credentials(self) -> None:
+        """The identity is sent to other members and appears in logs and HTTP responses."""
+        store = await self._store()
+        for text in (store.identity, repr(store), str(store)):
+            assert redact_text(text) == text
 
     # -- other processes
 

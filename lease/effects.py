@@ -18,6 +18,8 @@ class ReadStore:
     attempt: int
     timeout_s: float  # the machine waits no longer for the answer
     only_looks: bool = False  # nobody wants it here: `LeaseStore.look`
+    is_optional: bool = False  # only checks that the store answers: `ReadSkipped` will do
+    is_retry: bool = False  # the last one failed too: another lease's recent failure will do
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,9 @@
-"""What a lease store answers when it does not answer with a record, told apart by what to do next.
+"""The errors of leases and lease stores.
 
 LeaseError
-├── WriteConflict          the store decided, and against us: look at `current`
-└── LeaseUnavailableError  the store did not decide, or nobody knows: ask again
+├── WriteConflict          the store rejected the write: see `current`
+├── LeaseUnavailableError  the outcome is unknown: try again
+└── LeaseLostError         the lease was lost inside `async with lease:`
 """
 
 from __future__ import annotations
@@ -42,3 +43,7 @@ class LeaseUnavailableError(LeaseError):
     def __init__(self, *args: object, retry_after_s: float | None = None) -> None:
         super().__init__(*(redact_text(arg) if isinstance(arg, str) else arg for arg in args))
         self.retry_after_s = retry_after_s
+
+
+class LeaseLostError(LeaseError):
+    """The lease was lost inside `async with lease:`, so the block may have run only in part."""

@@ -83,14 +83,27 @@ class StoreFailed:
     attempt: int
     why: str
     asked: bool = True
+    retry_after_s: float = 0.0  # how long the store asked its clients to wait
+
+
+@dataclass(frozen=True, slots=True)
+class ReadSkipped:
+    """Reply to an optional `ReadStore`: the store has just answered for another lease."""
+
+    name: str
+    attempt: int
 
 
 @dataclass(frozen=True, slots=True)
 class RecordChanged:
-    """Answer to `WatchRecord`: the record has (or may have) another version than this."""
+    """Answer to `WatchRecord`: the record has (or may have) another version than this.
+
+    `record` is the new record, if the store's watch delivered it.
+    """
 
     name: str
     version: str
+    record: LeaseRecord | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,11 +198,14 @@ class LeaseLost:
 
     `late_s`: for so long it was over when this was noticed; greater than 0 only where its time
     had passed, which a process that stood still notices late.
+
+    `needs_release`: a custom backend may still hold it, so release it once the work has stopped.
     """
 
     name: str
     why: str
     late_s: float = 0.0
+    needs_release: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ import math
 from collections.abc import Callable, Coroutine
 from typing import Any
 
+from lease.backoff import checked_retry_after
 from lease.effects import ReadStore, WatchRecord, WriteStore
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import (
@@ -22,6 +23,7 @@ from lease.events import (
     LeaseReleased,
     LeaseRenewed,
     LeaseUnknown,
+    ReadSkipped,
     RecordChanged,
     RecordRead,
     RecordWritten,
@@ -32,8 +34,10 @@ from lease.events import (
 )
 from lease.machine import LeaseMachine, State
 from lease.record import LeaseRecord
+from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
+from lease.traffic import traffic_of
 from lease.wall_watch import WallWatch
 
 log = logging.getLogger(__name__)
@@ -72,6 +76,7 @@ class LeaseKeeper:
         self.machine = LeaseMachine(settings, nonce)
         self._may_hold = may_hold
         self._store = store
+        self._traffic = traffic_of(store, loop)
         self._settings = settings
         self._loop = loop
         self._clock = clock
@@ -286,17 +291,30 @@ class LeaseKeeper:
         self._request = self._loop.create_task(request)
 
     async def _read(self, order: ReadStore) -> None:
-        answer: object
-        try:
-            find = self._store.look if order.only_looks else self._store.read
-            record = await find(order.name)
-            remaining_s = self._remaining_s(record)
-            answer = RecordRead(order.name, order.attempt, record, remaining_s)
-        except LeaseUnavailableError as error:
-            answer = StoreFailed(order.name, order.attempt, str(error))
-        except Exception as error:  # noqa: BLE001 - a user's store may raise anything
-            answer = StoreFailed(order.name, order.attempt, _broken(error))
+        answer = await self._answer_without_request(order)
+        if answer is None:
+            try:
+                if order.only_looks:
+                    record = await self._traffic.look(self._store, order.name)
+                else:
+                    record = await self._store.read(order.name)
+                answer = RecordRead(order.name, order.attempt, record, self._remaining_s(record))
+            except Exception as error:  # noqa: BLE001 - a user's store may raise anything
+                answer = self._failed(order, error)
         self._answer(answer)
+
+    async def _answer_without_request(self, order: ReadStore) -> object:
+        """Return what other leases of this store have found out, or None if a read is needed."""
+        outcome = (order.is_optional or order.is_retry) and await self._traffic.recent_outcome()
+        paused_s = self._traffic.paused_until - self._loop.time()
+        if paused_s > 0:
+            why = f"the lease store asked its clients to wait for another {paused_s:.1f} s"
+            return StoreFailed(order.name, order.attempt, why, False, paused_s)
+        if outcome is True and order.is_optional:
+            return ReadSkipped(order.name, order.attempt)
+        if isinstance(outcome, LeaseUnavailableError) and order.is_retry:
+            return StoreFailed(order.name, order.attempt, str(outcome), asked=False)
+        return None
 
     async def _write(self, order: WriteStore) -> None:
         answer: object
@@ -310,11 +328,20 @@ class LeaseKeeper:
             current = conflict.current
             remaining_s = self._remaining_s(current)
             answer = WriteRefused(order.name, order.attempt, current, remaining_s)
-        except LeaseUnavailableError as error:
-            answer = StoreFailed(order.name, order.attempt, str(error))
         except Exception as error:  # noqa: BLE001 - a user's store may raise anything
-            answer = StoreFailed(order.name, order.attempt, _broken(error))
+            answer = self._failed(order, error)
         self._answer(answer)
+
+    def _failed(self, order: ReadStore | WriteStore, error: Exception) -> StoreFailed:
+        why, retry_after_s = self._note_failure(error)
+        return StoreFailed(order.name, order.attempt, why, retry_after_s=retry_after_s)
+
+    def _note_failure(self, error: Exception) -> tuple[str, float]:
+        """Share a failure with the store's other keepers. Returns its text and its hint."""
+        retry_after_s = checked_retry_after(getattr(error, "retry_after_s", None))
+        self._traffic.failed(self._loop.time(), retry_after_s)
+        why = str(error) if isinstance(error, LeaseUnavailableError) else _broken(error)
+        return why, retry_after_s
 
     def _answer(self, answer: object) -> None:
         # A request that was given up may end all the same: it must not cancel its successor.
@@ -332,16 +359,18 @@ class LeaseKeeper:
             self._watch = self._loop.create_task(self._watch_record(version))
 
     async def _watch_record(self, version: str) -> None:
+        record = None
         try:
-            await self._store.changed(self._settings.name, version)
-        except LeaseUnavailableError:
-            await asyncio.sleep(WATCH_RETRY_S)
+            if (paused_s := self._traffic.paused_until - self._loop.time()) > 0:
+                await asyncio.sleep(paused_s)
+            record = await self._store.changed(self._settings.name, version)
         except Exception as error:  # noqa: BLE001 - a user's store may raise anything
-            _broken(error)
-            await asyncio.sleep(WATCH_RETRY_S)
+            await asyncio.sleep(max(WATCH_RETRY_S, self._note_failure(error)[1]))
+        if not isinstance(record, LeaseRecord):
+            record = None
         if self._watch is asyncio.current_task():
             self._watch = None
-        self._feed(RecordChanged(self._settings.name, version))
+        self._feed(RecordChanged(self._settings.name, version, record))
 
     def _end(self, task: asyncio.Task[None] | None) -> None:
         if task is not None and not task.done():
@@ -371,7 +400,11 @@ class LeaseKeeper:
             case LeaseDenied():
                 pass
             case LeaseUnknown(why=why) | LeaseLost(why=why):
-                error = LeaseUnavailableError(f"lease {self._settings.name!r}: {why}")
+                paused_s = self._traffic.paused_until - self._loop.time()
+                error = LeaseUnavailableError(
+                    f"lease {self._settings.name!r}: {why}",
+                    retry_after_s=paused_s if paused_s > 0 else None,
+                )
             case LeaseReleased():
                 error = LeaseUnavailableError(
                     f"lease {self._settings.name!r} was given up while it was being acquired"
@@ -420,7 +453,7 @@ def _broken(error: Exception) -> str:
     """Log what a store must not raise; the text for the machine."""
     log.error(
         "a lease store raised what its contract does not name",
-        extra={"error": type(error).__name__, "detail": str(error)},
+        extra={"error": type(error).__name__, "detail": redact_text(str(error))},
         exc_info=error,
     )
-    return f"the lease store failed: {type(error).__name__}: {error}"
+    return redact_text(f"the lease store failed: {type(error).__name__}: {error}")

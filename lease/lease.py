@@ -7,23 +7,25 @@ hand where there is no system.
 from __future__ import annotations
 
 import asyncio
-import logging
+import contextlib
 import math
 import secrets
 import time
 from collections import Counter
 from collections.abc import Callable
+from typing import Self
 
+from lease.backoff import DELAY_MIN_S
 from lease.errors import LeaseUnavailableError
 from lease.events import LeaseLost
+from lease.guarded_block import GuardedBlock
+from lease.handlers import LossHandlers
 from lease.host_clock import boot_time_s
 from lease.keeper import LeaseKeeper
 from lease.machine import State
 from lease.record import LeaseRecord
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
-
-log = logging.getLogger(__name__)
 
 
 class Lease:
@@ -53,8 +55,8 @@ class Lease:
         self._nonce = nonce or secrets.token_hex(8)
         self._keeper: LeaseKeeper | None = None
         self._closed = False
-        self._handlers: dict[int, Callable[[LeaseLost], object]] = {}
-        self._handler_number = 0
+        self._handlers = LossHandlers()
+        self._block = GuardedBlock()
         self._followers: list[Callable[[object], None]] = []
         self.may_hold: Callable[[], bool] | None = None
         """Asked before each write that acquires or renews; None: always. To be set before the
@@ -94,6 +96,35 @@ class Lease:
         self._closed = True
         if self._keeper is not None:
             await self._keeper.close()
+        await self._handlers.wait()
+
+    async def __aenter__(self) -> Self:
+        """Wait until the lease is held. Use `asyncio.timeout` to limit the wait.
+
+        Raises `LeaseUnavailableError` once the store has failed for a whole ttl. If the lease is
+        lost inside the block, the block is cancelled and `LeaseLostError` is raised.
+        """
+        await self._block.enter(self)
+        return self
+
+    async def __aexit__(self, kind: object, error: BaseException | None, trace: object) -> None:
+        """Release the lease."""
+        await self._block.exit(self, error)
+
+    async def wait_for_change(self, within_s: float) -> None:
+        """After `acquire` has returned False, wait at most `within_s` for a chance to succeed."""
+        await asyncio.sleep(min(DELAY_MIN_S, within_s))
+        keeper, record = self._keeper, self.record
+        if keeper is None or record is None:
+            await asyncio.sleep(within_s)
+            return
+        wait_s = min(within_s, keeper.machine.expires_at - self._clock())
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(wait_s):
+                try:
+                    await self.store.changed(record.name, record.version)
+                except Exception:  # noqa: BLE001 - the next acquire reports a failing store
+                    await asyncio.sleep(wait_s)
 
     # -- whether it is held
 
@@ -126,17 +157,11 @@ class Lease:
     def on_lost(self, handler: Callable[[LeaseLost], object]) -> Callable[[], None]:
         """Call `handler` on the event loop once for each holding that ends without `release`:
         somebody else has it, its time passed without a renewal, or its record makes no sense.
-        Returns what ends the subscription. An error in one handler is logged and keeps none
-        of the others from running.
+
+        Returns a function that unsubscribes. An `async def` handler runs as a task. An exception in
+        a handler is logged and does not affect the others.
         """
-        self._handler_number += 1
-        number = self._handler_number
-        self._handlers[number] = handler
-
-        def unsubscribe() -> None:
-            self._handlers.pop(number, None)
-
-        return unsubscribe
+        return self._handlers.add(handler)
 
     # -- for what does not wait
 
@@ -214,16 +239,9 @@ class Lease:
         return self._keeper
 
     def _told(self, fact: object) -> None:
-        for follow in self._followers:
-            follow(fact)
-        if not isinstance(fact, LeaseLost):
-            return
-        for handler in list(self._handlers.values()):
-            try:
-                handler(fact)
-            except Exception as error:
-                log.error(
-                    "a handler of a lost lease failed",
-                    extra={"lease": fact.name, "error": repr(error)},
-                    exc_info=error,
-                )
+        try:
+            for follow in self._followers:
+                follow(fact)
+        finally:
+            if isinstance(fact, LeaseLost):
+                self._handlers.call(fact)

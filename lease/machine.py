@@ -24,6 +24,10 @@ No instant that another host wrote is ever compared with ours. `LeaseDenied` is 
 holder that certainly lives or lived less than a ttl ago: the record changed under our eyes, or the
 store's clock says so. A record that was merely found is `LeaseAwaited`.
 
+**Load.** Failed requests are repeated with backoff and jitter (`lease.backoff`). A standby that
+only watches takes new versions from the watch where the store delivers them. Its periodic read then
+only shows that the store answers, so the keeper may skip it if another lease has just shown that.
+
 **Giving up.** Released is what the store confirmed as free, or what somebody else has. A write
 that may still land is overtaken by a write of a free record on the same version. While the store
 can not be told, nothing is asked for anew (I-4, I-6); a ttl after our last write the record is
@@ -37,6 +41,7 @@ import math
 from collections import Counter
 from dataclasses import dataclass
 
+from lease import backoff
 from lease.effects import ReadStore, WatchRecord, WriteStore
 from lease.events import (
     AcquireWanted,
@@ -48,6 +53,7 @@ from lease.events import (
     LeaseReleased,
     LeaseRenewed,
     LeaseUnknown,
+    ReadSkipped,
     RecordChanged,
     RecordRead,
     RecordWritten,
@@ -64,11 +70,15 @@ REQUEST_TIMEOUT_MAX_S = 5.0
 LOOK_TIMEOUT_MAX_S = 2.0
 """Of who only watches: nothing waits for that answer but what is said of the store."""
 RETRY_MAX_S = 1.0
-"""An unanswered store is asked again after so long at most."""
-RETRY_MIN_S = 0.02
+"""The longest delay between attempts to release, and between reads of a recovering store."""
+RETRY_MIN_S = backoff.DELAY_MIN_S
 """Between two requests after a failure, and between two looks that a watch asks for."""
 ANSWERS_IN_A_ROW = 3
 """So many before a store that failed counts as answering again."""
+SKIPPED_READS_MAX = 5
+"""Consecutive periodic reads that a standby may skip."""
+DELIVERY_SLACK_S = 0.25
+"""By default renewals and periodic reads have the same interval: let the renewal come first."""
 PENDING_MAX = 64
 """Unanswered writes that are remembered; more can only be found as "ours, of unknown age"."""
 
@@ -133,6 +143,9 @@ class LeaseMachine:
         self._failure = ""
         self._heard_at = math.inf  # when the request was sent that the store answered last
         self._answers_in_a_row = 0
+        self._failures_in_a_row = 0
+        self._skips_left = 0  # of periodic reads
+        self._delivered_at = -math.inf  # when a watch last delivered a record
 
         self._looked = False
         self._record: LeaseRecord | None = None  # as last seen; all writes are based on it
@@ -171,8 +184,14 @@ class LeaseMachine:
 
     @property
     def seen_at(self) -> float:
-        """When the request was sent that showed the record last; minus infinity: none did."""
-        return self._shown_at
+        """When the store last showed the record; minus infinity if it never did."""
+        return max(self._shown_at, self._delivered_at)
+
+    @property
+    def expires_at(self) -> float:
+        """When another holder's record can be taken over; minus infinity if there is none."""
+        record = self._record
+        return self._expires_at() if record is not None and self._foreign(record) else -math.inf
 
     def held(self, now: float) -> bool:
         """True while this process may act under the lease."""
@@ -209,6 +228,8 @@ class LeaseMachine:
                 self._observe(event.wanted, now)
             case RecordChanged():
                 self._look_again(event, now)
+            case ReadSkipped():
+                self._skipped(event, now)
             case RecordRead() | RecordWritten() | WriteRefused() | StoreFailed():
                 self._answered(event, now)
             case _:
@@ -266,6 +287,7 @@ class LeaseMachine:
 
     def _observe(self, wanted: bool, now: float) -> None:
         self._observing = wanted
+        self._skips_left = 0
         if self.state is State.IDLE:
             self._next_at = now if wanted else math.inf
 
@@ -273,10 +295,35 @@ class LeaseMachine:
         if event.version != self._watched:
             return
         self._watched = None
-        if self._request is None and self._waiting():
-            self._look_first = True
+        if self._request is not None or not self._waiting():
+            return
+        record = event.record
+        is_new = record is not None and record.version != event.version
+        if is_new and self.state is State.IDLE and not self._loose:
+            # A delivered record may be outdated. That is safe: its ttl counts from now, and an
+            # acquisition starts with a read.
+            self._record, self._changed_after = record, self._shown_at
+            self._seen_at = self._delivered_at = now
+            self._failures_in_a_row = 0
+            if self.store_answers and self._skips_left > 0:
+                self._skips_left -= 1
+                self._next_at = now + self._look_every_s() + DELIVERY_SLACK_S
+            return
+        self._look_first = True
+        self._skips_left = 0
+        if not self._failures_in_a_row:
             # A watch may return too early, and must not make a loop without a pause.
             self._next_at = min(self._next_at, max(now, self._shown_at + RETRY_MIN_S))
+
+    def _skipped(self, event: ReadSkipped, now: float) -> None:
+        if self._request is None or event.attempt != self._request.attempt:
+            return
+        self._heard(self._request)
+        self._request = None
+        self._skips_left -= 1
+        self._failure, self._failures_in_a_row = "", 0
+        if self.state is State.IDLE and self._skips_left >= 0:
+            self._judge(None, now)
 
     # -- what the store says
 
@@ -292,22 +339,25 @@ class LeaseMachine:
             self._heard(request)
         match event:
             case StoreFailed(asked=False):
-                self._fail(event.why, now)
+                self._fail(event.why, now, event.retry_after_s)
             case StoreFailed():
                 self.counts["failures"] += 1
                 self._unanswered(event.why)
-                self._fail(event.why, now)
+                self._fail(event.why, now, event.retry_after_s)
             case RecordRead():
+                self._skips_left = SKIPPED_READS_MAX
                 self._failure = ""
                 self._look_first = False
                 landed = self._see(event.record, request, event.remaining_s, now)
+                if self.state is State.IDLE or not self._takeable(now):
+                    self._failures_in_a_row = 0  # otherwise the write that follows must succeed too
                 self._judge(landed, now)
             case WriteRefused():
                 current = event.current
                 if (None if current is None else current.version) == request.if_version:
                     self._fail("the lease store refused a write on the version that it shows", now)
                     return
-                self._failure = ""
+                self._failure, self._failures_in_a_row = "", 0
                 self.counts["conflicts"] += 1
                 self._look_first = False
                 landed = self._see(current, request, event.remaining_s, now)
@@ -315,7 +365,7 @@ class LeaseMachine:
                     self._races_lost += 1
                 self._judge(landed, now)
             case RecordWritten():
-                self._failure = ""
+                self._failure, self._failures_in_a_row = "", 0
                 self._look_first = False
                 self._judge(self._see(event.record, request, None, now), now)
 
@@ -422,10 +472,11 @@ class LeaseMachine:
         else:
             self._next_at = now
 
-    def _fail(self, why: str, now: float) -> None:
+    def _fail(self, why: str, now: float, retry_after_s: float = 0.0) -> None:
         self._failure = why
+        self._failures_in_a_row += 1
         self._look_first = True
-        self._next_at = now + self._retry_s(now)
+        self._next_at = now + self._retry_s(now, retry_after_s)
         asked = self.state is State.HELD and self._asked_at < math.inf
         if self.state is State.ACQUIRING or asked:
             self._asked_at = math.inf
@@ -537,7 +588,23 @@ class LeaseMachine:
     def _read(self, now: float) -> None:
         timeout_s = self._begin_request(_Aim.LOOK, now)
         only_looks = self.state is State.IDLE
-        self._out.append(ReadStore(self.settings.name, self._attempts, timeout_s, only_looks))
+        is_optional = only_looks and self._may_skip(now)
+        is_retry = only_looks and self.store_answers is False
+        self._out.append(
+            ReadStore(
+                self.settings.name, self._attempts, timeout_s, only_looks, is_optional, is_retry
+            )
+        )
+
+    def _may_skip(self, now: float) -> bool:
+        """Return whether a takeover would be just as fast without a read now."""
+        record = self._record
+        if self._skips_left <= 0 or record is None:
+            return False
+        if self._remaining is not None:
+            return True  # the store will report the record's age
+        # A live watch delivers a renewal at least every half ttl.
+        return self._watched is not None and now - self._seen_at < trusted_ttl_s(record) / 2
 
     def _write(self, aim: _Aim, token: int | None, now: float) -> None:
         assert self._looked, "a write is based on a record that was seen"
@@ -576,10 +643,23 @@ class LeaseMachine:
             return min(self.settings.valid_s / 2, LOOK_TIMEOUT_MAX_S)
         return min(self.settings.valid_s / 2, REQUEST_TIMEOUT_MAX_S)
 
-    def _retry_s(self, now: float) -> float:
+    def _retry_s(self, now: float, retry_after_s: float = 0.0) -> float:
+        settings, failures = self.settings, max(1, self._failures_in_a_row)
+        spread = backoff.jitter(f"{self.holder}/{settings.name}/{self._attempts}")
         if self.state is State.HELD:
-            return min(max((self.valid_until - now) / 8, RETRY_MIN_S), RETRY_MAX_S)
-        return min(RETRY_MAX_S, self.settings.acquire_retry_interval_s)
+            left_s = self.valid_until - now
+            return backoff.renewal_delay_s(
+                failures, settings.renewal_s, left_s, retry_after_s, spread
+            )
+        interval_s = settings.acquire_retry_interval_s
+        hinted_s = backoff.after_hint_s(retry_after_s, spread)
+        if self.state is State.IDLE:
+            return max(interval_s * (1 + spread / 4), hinted_s)
+        max_s = min(RETRY_MAX_S, interval_s) if self.state is State.RELEASING else interval_s
+        delay_s = backoff.exponential_s(failures, backoff.FIRST_DELAY_S, max_s, spread)
+        if self.state is State.RELEASING:
+            return min(max(delay_s, hinted_s), self._give_up_at - now)
+        return max(delay_s, hinted_s)
 
     def _look_every_s(self) -> float:
         """Without wanting it; sooner where it has to be known whether the store answers again."""
@@ -631,6 +711,8 @@ class LeaseMachine:
         # A look under way may show another version in a moment; the watch before it still counts.
         if wanted is not None and self._request is not None:
             return
+        if self._watched is None and self._failures_in_a_row:
+            return  # a new watch is a request too, and waits for the backoff
         if wanted != self._watched:
             self._watched = wanted
             self._out.append(WatchRecord(self.settings.name, wanted))

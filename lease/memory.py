@@ -68,11 +68,11 @@ class MemoryStore(LeaseStore):
         self._tell(record.name)
         return stored
 
-    async def changed(self, name: str, version: str) -> None:
+    async def changed(self, name: str, version: str) -> LeaseRecord | None:
         """See `LeaseStore`; told at once."""
         current = self._records.get(name)
         if current is None or current.version != version:
-            return
+            return current
         watch = asyncio.get_running_loop().create_future()
         self._watches.setdefault(name, {})[watch] = None
         try:
@@ -82,12 +82,17 @@ class MemoryStore(LeaseStore):
             watches.pop(watch, None)
             if not watches:
                 self._watches.pop(name, None)
+        return self._records.get(name)
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
         """By the clock given; None without one."""
         if self._clock is None:
             return None
         return store_remaining_s(record, self._identity, self._clock())
+
+    def peek(self, name: str) -> LeaseRecord | None:
+        """Return the record without awaiting, for tests."""
+        return self._records.get(name)
 
     def delete(self, name: str) -> None:
         """Take the record away, as somebody with access to the store might."""

@@ -7,6 +7,7 @@ Where a URL is ambiguous, every part that could belong to a secret is hidden.
 from __future__ import annotations
 
 import re
+import traceback
 from collections.abc import Iterator
 from urllib.parse import unquote
 
@@ -24,6 +25,7 @@ PUBLIC_PARAMETERS = frozenset(
 """Parameters whose values are shown. Any other name may be a misspelling of `password`."""
 
 _SCHEME = re.compile(r"\s*(?:[A-Za-z][\w+.-]*://|(?:etcd|kubernetes|postgres|postgresql):/?)")
+_STORE_URL = re.compile(r"\b(?:etcd|kubernetes|postgres|postgresql):\S")
 _FILE_URL = re.compile(r"sqlite:(?!//[^/])")
 _PARAMETER = re.compile(r"(?:^|(?<=[?&;#/\s]))([\w.%-]+)\s*=")
 _INVALID_PORT = re.compile(r"(?:\[[^\]]*\]|[^:,/?\[])*+:(?!\d{0,5}(?:[,/?]|$))")
@@ -63,6 +65,19 @@ def redact_text(text: str, url: str | None = None) -> str:
         for secret in sorted(_secrets(url), key=lambda secret: (-len(secret), secret)):
             text = re.sub(rf"(?<!\w){re.escape(secret)}(?!\w)", HIDDEN, text)
     return _IN_TEXT.sub(_redact_match, text) if ":" in text or "=" in text else text
+
+
+def redact_store_urls(text: str) -> str:
+    """Like `redact_text`, but leave text alone unless it mentions the URL of a store."""
+    return redact_text(text) if _STORE_URL.search(text) else text
+
+
+def redact_error(error: Exception, url: str) -> None:
+    """Remove the secrets of `url` from `error`, and drop causes that contain one."""
+    error.args = tuple(redact_text(arg, url) if isinstance(arg, str) else arg for arg in error.args)
+    causes = "".join(traceback.format_exception(error.__cause__ or error.__context__))
+    if redact_text(causes, url) != causes:
+        error.__cause__, error.__suppress_context__ = None, True
 
 
 def _redact_match(match: re.Match[str]) -> str:

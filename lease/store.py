@@ -51,16 +51,16 @@ class LeaseStore(ABC):
         another one; then nothing was written.
         """
 
-    async def changed(self, name: str, version: str) -> None:
-        """Return when the record has another version, as soon as it is known.
+    async def changed(self, name: str, version: str) -> LeaseRecord | None:
+        """Return as soon as the record is known to have another version. May return too early.
 
-        May return too early. This one reads each `poll_interval_s`; a store that can be told of
-        changes overrides it.
+        Return the new record if it is at hand, which saves standby members a read, or else None.
+        This implementation polls every `poll_interval_s`. A store with notifications overrides it.
         """
         while True:
             record = await self.read(name)
             if record is None or record.version != version:
-                return
+                return record
             await asyncio.sleep(self.poll_interval_s)
 
     def remaining_s(self, record: LeaseRecord) -> float | None:

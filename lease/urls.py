@@ -9,7 +9,7 @@ from urllib.parse import parse_qsl, unquote
 
 from lease.credentials import SecretFile, TlsFiles
 from lease.memory import MemoryStore
-from lease.redaction import redact_url
+from lease.redaction import redact_error, redact_url
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
 
@@ -54,6 +54,14 @@ def from_url(url: str) -> LeaseStore:
     `token_file=` and `ca_file=`, or `kubeconfig=` and `context=`.
     Raises ValueError when there is no such store, or it cannot work.
     """
+    try:
+        return _store_of(url)
+    except ValueError as error:
+        redact_error(error, url)
+        raise
+
+
+def _store_of(url: str) -> LeaseStore:
     scheme, colon, rest = url.partition(":")
     if not colon:
         raise ValueError(f"{shown(url)} is no URL of a lease store: there are {_KNOWN}")

@@ -25,6 +25,7 @@ from pathlib import Path
 from types import FrameType, FunctionType
 from typing import TYPE_CHECKING, Any, Self
 
+from lease.redaction import redact_store_urls
 from node.addresses import parse_address
 from node.client import COMMANDS, Parser, run_command
 from node.errors import AddressInUseError, NoSeedError, SettingsError, TenureError
@@ -714,5 +715,5 @@ def _defined_at(application: object) -> str:
 
 
 def _say(what: object, exit_code: int) -> int:
-    print(f"tenure: {what}", file=sys.stderr)
+    print(f"tenure: {redact_store_urls(str(what))}", file=sys.stderr)
     return exit_code

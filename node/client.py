@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NoReturn
 
+from lease.redaction import redact_text
 from node.addresses import parse_address
 from node.errors import SettingsError
 
@@ -33,6 +34,7 @@ class Parser(argparse.ArgumentParser):
 
     def error(self, message: str) -> NoReturn:
         """Print the line and exit with 2."""
+        message = redact_text(message)
         print(f"tenure: {message}: `{self.prog} --help` lists what there is", file=sys.stderr)
         sys.exit(USAGE)
 

@@ -13,7 +13,7 @@ import re
 import zlib
 from collections.abc import Callable
 from dataclasses import dataclass, fields, replace
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, cast
 
 from downing.events import DownRequested
 from downing.strategies import LeaseMajority
@@ -46,7 +46,7 @@ from singleton.machine import SingletonMachine, State
 from singleton.settings import SingletonSettings, terms_of
 
 if TYPE_CHECKING:
-    from lease import Lease
+    from lease import Lease, LeaseBackend
     from node.leases import Leases
     from node.runtime import Runtime
     from node.settings import Settings
@@ -214,7 +214,7 @@ class Singletons:
         hand_over_timeout_s: float | None = None,
         buffer_size: int | None = None,
         restart_on_termination: bool = True,
-        lease: str | bool | Lease | None = None,
+        lease: str | bool | LeaseBackend | None = None,
         acquire_retry_interval_s: float | None = None,
         on_lease_lost: Literal["stop", "drain"] = "stop",
     ) -> ActorRef[Any]:
@@ -228,11 +228,11 @@ class Singletons:
 
         lease: an instance starts only under a lease and acts only while it is held, so that of two
         that believe to be host one wins: True for the system's store (`Settings.lease`), the URL
-        of another store, or a `Lease`, which is the manager's from then on; False for none, None
-        for what `Settings.protection` says. Members with another store, name, ttl or role are not
-        eligible, and say so. From `LeaseSettings.drain_s` before its end on, unless it is renewed,
-        no new message is taken in. A lost lease is asked for again after
-        `acquire_retry_interval_s`.
+        of another store, or a `Lease` or `LeaseBackend`, which the manager then controls; False for
+        none, None for what `Settings.protection` says. Members with another store, name, ttl or
+        role are not eligible, and log that. From `LeaseSettings.drain_s` before its end on, unless
+        it is renewed, no new message is taken in. A lost lease is requested again
+        `acquire_retry_interval_s` after the instance has terminated.
 
         on_lease_lost: "stop": nothing is handled any more, and what the instance has goes back to
         the proxies, for the next one. "drain": what it has it handles all the same, with
@@ -246,8 +246,7 @@ class Singletons:
         self._host.check_thread()
         _check_singleton(type_name)
         _check_actor(actor, args)
-        given = self._settings.leases_singletons if lease is None else lease
-        kind = _Kind(actor, tuple(args), role, given or None)
+        kind = _Kind(actor, tuple(args), role, self._chosen_lease(lease))
         known = self._host.kinds.get(type_name)
         if known is not None and known != kind:
             differs = " and ".join(
@@ -284,6 +283,11 @@ class Singletons:
         self._host.feed(StartRequested(type_name, settings))
         return proxy.ref
 
+    def _chosen_lease(self, lease: object) -> object:
+        """Return the lease to use, or None. A backend counts even if it is falsy."""
+        given = self._settings.leases_singletons if lease is None else lease
+        return (given or None) if isinstance(given, int | str) else given
+
     def _check_lease(self, type_name: str, kind: _Kind) -> None:
         """Its instances here act under the lease of the first start, which may yet be held."""
         known = self._leased_as.get(type_name)
@@ -311,34 +315,39 @@ class Singletons:
         return replace(settings, terms=terms, lease_ttl_s=named.ttl_s)
 
     def _lease_of(self, type_name: str, given: object) -> Lease:
-        from lease import Lease  # most nodes need none
-
-        if isinstance(given, Lease):
-            self._leases.adopt(given)
-            return given
-        if given is not True and not isinstance(given, str):
-            raise SettingsError(
-                f"singleton {type_name!r}: lease={given!r} must be True, the URL of a store, or a "
-                "Lease"
-            )
         # No type has a slash in its name: this is no other lease of the cluster.
         name = f"{self._settings.cluster_name}/singleton/{type_name}"
-        return self._leases.lease(name, store=None if given is True else given)
+        if given is True or isinstance(given, str):
+            return self._leases.lease(name, store=None if given is True else given)
+        from lease import Lease  # most nodes need none
+        from lease.backend import why_no_backend
+
+        if (why := why_no_backend(given)) is not None:
+            raise SettingsError(
+                f"singleton {type_name!r}: lease must be True, the URL of a store, a Lease, or an "
+                f"object with acquire, release, check_alive and on_lost: {why}"
+            )
+        for other, used in self._leased_as.items():
+            if used is given and not isinstance(given, Lease):
+                raise SettingsError(
+                    f"singleton {type_name!r}: this lease object already guards {other!r}, whose "
+                    "release would end both: pass a separate lease for each"
+                )
+        return self._leases.manage(name, cast("LeaseBackend", given))
 
     def coordinator(
         self,
         type_name: str,
         *,
         role: str | None,
-        lease: str | bool | Lease | None,
+        lease: str | bool | LeaseBackend | None,
         shards: str,
         agreement: str = "",
     ) -> Callable[[], None]:
         """What lets this node host the coordinator of a sharded type: a singleton whose instance is
         a machine of `node.core`. For `node.sharding`; raises `SettingsError`, and has done nothing
         then."""
-        given = self._settings.leases_singletons if lease is None else lease
-        kind = _Kind(Actor, (), role, given or None)
+        kind = _Kind(Actor, (), role, self._chosen_lease(lease))
         who = f"{role or 'all'} with {shards}"
         if agreement:
             who = f"{who}, {zlib.crc32(agreement.encode()):08x}"  # short: it is in every record

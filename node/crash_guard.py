@@ -19,7 +19,7 @@ import json
 import logging
 import os
 import stat
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING
 
 from node.errors import SettingsError
@@ -37,7 +37,7 @@ LINE_BYTES_MAX = 16_384
 class Reported:
     """A lease that a member may come to hold; `holder` is what stands in its record then."""
 
-    url: str
+    url: str = field(repr=False)  # may contain a password
     name: str
     holder: str
     ttl_s: float

@@ -9,17 +9,19 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
 from collections import Counter
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from lease.redaction import redact_text
 from node.environment import Environment
 from node.errors import SettingsError
 from node.logs import wall_time
 from node.settings import refused_store
 
 if TYPE_CHECKING:
-    from lease import Lease, LeaseSettings, LeaseStore
+    from lease import Lease, LeaseBackend, LeaseSettings, LeaseStore
     from node.crash_guard import Report
     from node.settings import Settings
 
@@ -110,6 +112,14 @@ class Leases:
             self._report.add(url, made)
         return made
 
+    def manage(self, name: str, backend: LeaseBackend) -> Lease:
+        """Adopt a singleton's lease object. `name` is used unless it has a name of its own."""
+        from lease.adapter import managed
+
+        lease = managed(backend, lambda: self.settings_of(name), self._environment.clock)
+        self.adopt(lease)
+        return lease
+
     def adopt(self, lease: Lease) -> None:
         """Show, release and close one that was made elsewhere as if it had been made here."""
         if lease not in self._leases:
@@ -164,18 +174,18 @@ class Leases:
         rows = []
         for lease in self._leases:
             record = lease.record
-            held, seen = lease.check_alive(), lease.seen_ago_s
+            held, seen, left_s = lease.check_alive(), lease.seen_ago_s, lease.remaining_s()
             token = lease.token if held else record.token if record is not None else None
             since = record.acquired_at_wall_s if record is not None else None
             rows.append(
                 {
                     "name": lease.settings.name,
-                    "store": lease.store.identity,
+                    "store": redact_text(lease.store.identity),
                     "holder": record.owner if record is not None and not record.free else None,
                     "since": None if since is None else wall_time(since),
                     "held_by_us": held,
                     "token": None if token is None else str(token),
-                    "valid_for_s": round(lease.remaining_s(), 3) if held else None,
+                    "valid_for_s": round(left_s, 3) if held and left_s < math.inf else None,
                     "at_risk": lease.is_at_risk,
                     "store_answers": lease.store_answers,
                     "seen_ago_s": None if seen is None else round(seen, 3),
@@ -187,7 +197,11 @@ class Leases:
     def silent_stores(self) -> tuple[str, ...]:
         """The stores that do not answer this node now, as far as a lease here has asked."""
         self._forget_closed()
-        silent = {lease.store.identity for lease in self._leases if lease.store_answers is False}
+        silent = {
+            redact_text(lease.store.identity)
+            for lease in self._leases
+            if lease.store_answers is False
+        }
         return tuple(sorted(silent))
 
     def counters(self) -> Counter[str]:

@@ -12,6 +12,8 @@ import sys
 import time
 from typing import TextIO
 
+from lease.redaction import redact_store_urls
+
 LEVELS = ("debug", "info", "warning", "error")
 
 _STANDARD_FIELDS = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asctime", "taskName"}
@@ -37,7 +39,11 @@ def wall_time(seconds_since_epoch: float) -> str:
 
 def extra_fields(record: logging.LogRecord) -> dict[str, object]:
     """What the caller put into `extra`, in that order."""
-    return {key: value for key, value in vars(record).items() if key not in _STANDARD_FIELDS}
+    return {
+        key: redact_store_urls(value) if isinstance(value, str) else value
+        for key, value in vars(record).items()
+        if key not in _STANDARD_FIELDS
+    }
 
 
 class TextFormatter(logging.Formatter):
@@ -48,7 +54,7 @@ class TextFormatter(logging.Formatter):
         fields = "".join(f" {key}={_shown(value)}" for key, value in extra_fields(record).items())
         line = (
             f"{wall_time(record.created)} {record.levelname:<7} {record.name}: "
-            f"{record.getMessage()}{fields}"
+            f"{redact_store_urls(record.getMessage())}{fields}"
         )
         return "\n".join([line, *_trace(self, record)])
 
@@ -62,7 +68,7 @@ class JsonFormatter(logging.Formatter):
             "at": wall_time(record.created),
             "level": record.levelname.lower(),
             "logger": record.name,
-            "event": record.getMessage(),
+            "event": redact_store_urls(record.getMessage()),
         }
         for key, value in extra_fields(record).items():
             line[key if key not in line else f"{key}_"] = value
@@ -83,4 +89,4 @@ def _trace(formatter: logging.Formatter, record: logging.LogRecord) -> list[str]
         parts.append(formatter.formatException(record.exc_info))
     if record.stack_info:
         parts.append(formatter.formatStack(record.stack_info))
-    return parts
+    return [redact_store_urls(part) for part in parts]

@@ -18,6 +18,7 @@ from downing.settings import PRESETS as DOWNING_PRESETS
 from downing.settings import DowningSettings
 from downing.strategies import Strategy, parse
 from gossip.settings import PRESETS, GossipSettings, preset
+from lease.redaction import redact_error, redact_text, redact_url
 from node.addresses import is_host, is_wildcard, parse_address, share_ports, without_brackets
 from node.errors import SettingsError
 from singleton.settings import SingletonSettings
@@ -108,6 +109,13 @@ class Settings:
         self.gossip()
         self.downing_settings()
         self.singleton()
+
+    def __repr__(self) -> str:
+        values = {field.name: getattr(self, field.name) for field in fields(self)}
+        if isinstance(self.lease, str):
+            values["lease"] = redact_url(self.lease)
+        listed = ", ".join(f"{name}={value!r}" for name, value in values.items())
+        return f"{type(self).__qualname__}({listed})"
 
     def _check_texts(self) -> None:
         named = [("cluster_name", self.cluster_name), *(("roles", role) for role in self.roles)]
@@ -360,6 +368,7 @@ def refused_store(url: str, error: ValueError, key: str = "lease") -> SettingsEr
     """The URL of a store can not work, and why; without the password in it."""
     from lease.urls import shown as shown_url
 
+    redact_error(error, url)
     name, words = shown_url(url), str(error)
     return SettingsError(f"{key}={words}" if words.startswith(name) else f"{key}={name}: {words}")
 
@@ -486,7 +495,7 @@ def nearest(word: str, known: Iterable[str]) -> str | None:
 def shown(value: object) -> str:
     """`value` as an error shows it: never longer than a line."""
     try:
-        text = repr(value)
+        text = redact_text(repr(value))
     except ValueError:  # a whole number of thousands of digits
         text = type(value).__name__
     return text if len(text) <= _SHOWN_MAX else f"{text[:_SHOWN_MAX]}…"

@@ -24,7 +24,7 @@ from sharding.events import EvacuateRequested, RebalanceRequested, RegionRequest
 from sharding.settings import ShardingSettings, mapping
 
 if TYPE_CHECKING:
-    from lease import Lease
+    from lease import LeaseBackend
     from node.cluster import Singletons
     from node.remembered import EntityStore
     from node.runtime import Runtime
@@ -105,7 +105,7 @@ class Sharding:
         args: tuple[object, ...] = (),
         shard_count: int = 256,
         role: str | None = None,
-        lease: str | bool | Lease | None = None,
+        lease: str | bool | LeaseBackend | None = None,
         allocation: str = "least-shard",
         idle_s: float | None = 120.0,
         entities_max: int | None = None,
@@ -177,7 +177,7 @@ class Sharding:
         count: int,
         args: tuple[object, ...] = (),
         role: str | None = None,
-        lease: str | bool | Lease | None = None,
+        lease: str | bool | LeaseBackend | None = None,
         supervision: Supervision | None = None,
     ) -> Entities[Any]:
         """`count` entities with the ids "0", "1", … that always run somewhere, spread evenly.
@@ -312,7 +312,7 @@ class Sharding:
         type_name: str,
         settings: ShardingSettings,
         kind: Kind,
-        lease: str | bool | Lease | None,
+        lease: str | bool | LeaseBackend | None,
     ) -> Entities[Any]:
         what: dict[str, object] = {
             "actor": kind.actor,

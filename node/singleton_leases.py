@@ -49,7 +49,7 @@ class SingletonLeases:
             gate.grace_s = min(gate.grace_s, runtime.gate.grace_s)
 
         def told(fact: object) -> None:
-            if isinstance(fact, LeaseGranted):
+            if isinstance(fact, LeaseGranted) and lease.token is not None:
                 self.tokens[type_name] = fact.token
             # First the gate: it must be closed before anybody hears that it is lost.
             self._follow(type_name)

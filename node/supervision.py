@@ -12,6 +12,8 @@ import math
 from collections import deque
 from dataclasses import dataclass
 
+from lease.redaction import redact_store_urls
+
 SECONDS_MAX = 1e9
 
 
@@ -143,7 +145,7 @@ def times_failed(count: int, last: str) -> str:
 def failure_text(error: BaseException) -> str:
     """The text of an error of user code, whose `__str__` may itself fail; at most 2,000 letters."""
     try:
-        return str(error)[:2_000]
+        return redact_store_urls(str(error)[:4_000])[:2_000]
     except KeyboardInterrupt:
         raise
     except BaseException:  # noqa: BLE001 - the failure to report is the first one

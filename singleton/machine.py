@@ -37,7 +37,7 @@ one that answered last must have asked the other after that, and the other no lo
 **With a lease** (`SingletonSettings.leased`) a candidate that everybody has answered acquires it
 before it starts, and starts only if the answers still cover everybody then. A candidate that yields
 to an older one, or is not elected any more, drops it at once. When it is lost, the instance stops;
-only after it has terminated the lease is asked for again. In order the instance stops first, then
+the retry interval starts when it has terminated. In a graceful stop the instance stops first, then
 the lease is released, then those that asked are told. While it is *at risk* no new message is taken
 in: what the instance has it handles, under its lease, and what comes waits in the proxies.
 
@@ -318,6 +318,7 @@ class SingletonMachine:
         self._release_by = math.inf  # a store that does not answer holds nobody up for longer
         self._lease_said = ""
         self._lease_not_before = -math.inf  # it was lost: wait until then
+        self._outlives_lease = False  # the instance has not terminated since the loss
         self._lease_watched = False
         self._lease_looked_for: tuple[NodeId, int] | None = None  # the latest host and its epoch
         self._lease_late_s = 0.0  # for so long it was over when its loss was noticed
@@ -325,6 +326,7 @@ class SingletonMachine:
         self._store_heard_at = math.inf  # while it does not answer: when it did last
         self._store_failed_at = math.inf  # and since when that is known
         self._store_reached = False
+        self._others_recovered_at = -math.inf  # infinity while the store fails them too
         self._store_said = ""
         self._unfit = False  # the latch is for want of the store, and opens by itself
         self._offered: str | None = None  # what our record shows of the type
@@ -627,10 +629,12 @@ class SingletonMachine:
             case LeaseUnknown():
                 self._lease_said = f"nobody can tell who holds it: {event.fact.why}"
             case LeaseLost():
-                self._lease_wanted = self._lease_granted = False
+                self._lease_wanted &= event.fact.needs_release
+                self._lease_granted = False
                 self._lease_said, self._lease_late_s = event.fact.why, event.fact.late_s
                 self._risk = ""
                 self._lease_not_before = now + self._settings.acquire_retry_interval_s
+                self._outlives_lease = self._live
                 if self.state in HOLDING or self.state is State.ACQUIRING:
                     self._fire(Trigger.LEASE_LOST, now)
             case LeaseReleased() if self._lease_dropped:
@@ -650,14 +654,25 @@ class SingletonMachine:
         """When it has been without the store for a ttl, while another one that may host is not.
 
         Where the store fails everybody, the others' records do not show it before they have looked
-        at it again in vain.
+        at it again in vain. After such an outage they may notice its end first, because this node
+        backs off.
         """
         settings = self._settings
         if not settings.leased or self._view is None or self._store_heard_at == math.inf:
             return math.inf
         looked_s = settings.acquire_retry_interval_s + LOOK_TIMEOUT_MAX_S + HEARSAY_S
         silent_at = self._store_heard_at + settings.lease_ttl_s
-        unfit_at = max(silent_at, self._store_failed_at + looked_s)
+        return max(silent_at, max(self._store_failed_at, self._others_recovered_at) + looked_s)
+
+    def _note_others_store(self, now: float) -> None:
+        if self._store_heard_at == math.inf or self._view is None:
+            self._others_recovered_at = -math.inf
+        elif self._store_answers_another():
+            self._others_recovered_at = min(self._others_recovered_at, now)
+        else:
+            self._others_recovered_at = math.inf
+
+    def _store_answers_another(self) -> bool:
         others = eligible(
             self._reach,
             self.type_name,
@@ -668,8 +683,8 @@ class SingletonMachine:
             shown = hosted(member, self.type_name)
             well = shown is not None and shown.reaches_store
             if well and member.id in self._told and member.id not in self._doubted:
-                return unfit_at
-        return math.inf
+                return True
+        return False
 
     # instances
 
@@ -685,6 +700,9 @@ class SingletonMachine:
             return
         self._live = False
         self._end_reason = event.reason
+        if self._outlives_lease:
+            self._outlives_lease = False
+            self._lease_not_before = now + self._settings.acquire_retry_interval_s
         if isinstance(event, InstanceStopped) and self.state is State.STOPPING:
             self._keep_state(event.state)
         self._history(InstanceEvent.STOPPED, event.reason)
@@ -846,6 +864,7 @@ class SingletonMachine:
     # what follows from what is known
 
     def _finish(self, now: float) -> list[object]:
+        self._note_others_store(now)
         while (trigger := self._due_trigger(now)) is not None:
             self._fire(trigger, now)
         self._watch_elders(now)

@@ -46,9 +46,18 @@ class SimStore:
         self._world = world
         self._dice = random.Random(f"store {seed}")
 
-    def door(self, name: str) -> LeaseStore:
-        """The way of one node."""
-        return _Door(self, name)
+    def door(self, name: str, identity: str | None = None) -> LeaseStore:
+        """Return the store as the node `name` reaches it. `identity` is what it reports."""
+        return _Door(self, name, identity)
+
+    def holder(self, name: str) -> str | None:
+        """Return the owner (a member's address) in the record of the lease `name`, or None."""
+        record = self.store.peek(name)
+        return None if record is None or record.free else record.owner
+
+    def delete(self, name: str) -> None:
+        """Delete the record of the lease `name`, as an operator might."""
+        self.store.delete(name)
 
     def heal(self) -> None:
         """From here on everything arrives; what was sent before may still."""
@@ -62,10 +71,14 @@ class SimStore:
         left_s = landed_at + record.ttl_s / CLOCK_RATE_MAX - self._world.now
         return record.token == token and not record.free and left_s > 0
 
+    def is_reachable(self, name: str) -> bool:
+        """Return whether the node `name` can reach the store now."""
+        return not self.down and name not in self.cut_off
+
     async def reach(self, name: str) -> None:
         """One way to the store. Raises `LeaseUnavailableError`, or never returns."""
         await asyncio.sleep(self._dice.uniform(*WAY_S))
-        if self.down or name in self.cut_off:
+        if not self.is_reachable(name):
             self.last_fault_at = self._world.now
             if self._dice.random() < 0.5:
                 raise LeaseUnavailableError("the store is not reached")
@@ -100,9 +113,14 @@ class SimStore:
 
 
 class _Door(LeaseStore):
-    def __init__(self, store: SimStore, name: str) -> None:
+    def __init__(self, store: SimStore, name: str, identity: str | None) -> None:
         self._store = store
         self._name = name
+        self._identity = identity
+
+    @property
+    def identity(self) -> str:
+        return self._identity or super().identity
 
     async def read(self, name: str) -> LeaseRecord | None:
         await self._store.reach(self._name)
@@ -112,6 +130,7 @@ class _Door(LeaseStore):
         await self._store.reach(self._name)
         return await self._store.write(self._name, record, if_version)
 
-    async def changed(self, name: str, version: str) -> None:
+    async def changed(self, name: str, version: str) -> LeaseRecord | None:
         await self._store.reach(self._name)
-        await self._store.store.changed(name, version)
+        record = await self._store.store.changed(name, version)
+        return record if self._store.is_reachable(self._name) else None

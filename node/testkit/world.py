@@ -14,6 +14,7 @@ from collections.abc import Callable
 from typing import Any
 
 from gossip.membership import MembershipView
+from lease import LeaseStore, MemoryStore, from_url
 from node.actor import Actor
 from node.environment import Environment
 from node.events import ActorFailed, DeadLetter
@@ -26,6 +27,7 @@ from node.testkit.checkers import view_differences
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe
 from node.testkit.stage import WITHIN_S, SimNode, Stage, Where
+from node.testkit.stores import SimStore
 from node.testkit.timeline import WorldError
 
 SEEDS_MAX = 3
@@ -89,6 +91,7 @@ class World(Stage):
         self.settings = settings or Settings()
         self.seeds_by_name = seeds_by_name
         self.setup = setup
+        self._lease_stores: dict[str, SimStore] = {}  # by identity
         self.dead_letters: list[DeadLetter] = []
         self.failures: list[ActorFailed] = []
         present = [node for node in self.nodes if node.is_due]
@@ -126,6 +129,7 @@ class World(Stage):
         return node.system
 
     async def _live_on(self, node: SimNode) -> None:
+        node.environment.open_store = lambda url: self._open_store(node, url)
         system = build_system(self.settings_of(node), node.environment)
         node.built = system
 
@@ -146,6 +150,30 @@ class World(Stage):
         if node.ended.exit_code == BUG:
             raise WorldError(self.timeline.report(f"{node.name}: {node.ended.reason}"))
         self.timeline.at(self.now, self.exit, node)
+
+    # -- leases
+
+    @property
+    def lease_store(self) -> SimStore:
+        """The simulated store that stands in for `settings.lease`. Use it to inject outages."""
+        if self.settings.lease is None:
+            raise WorldError(
+                "this world has no lease store: pass settings=Settings(lease='sqlite:leases.db')"
+            )
+        return self.lease_store_at(self.settings.lease)
+
+    def lease_store_at(self, url: str) -> SimStore:
+        """Return the simulated store that stands in for `url`. The real one is never opened."""
+        identity = from_url(url).identity
+        if identity not in self._lease_stores:
+            self._lease_stores[identity] = SimStore(self, self.seed)
+        return self._lease_stores[identity]
+
+    def _open_store(self, node: SimNode, url: str) -> LeaseStore:
+        real = from_url(url)
+        if isinstance(real, MemoryStore):
+            return real  # private to one process, as in production
+        return self.lease_store_at(url).door(node.name, real.identity)
 
     # -- actors
 

@@ -248,9 +248,9 @@ def test_wanted_it_is_asked_for_until_the_store_returns(sim: Sim) -> None:
     sim.store.down = True
     sim.tell("a", sim.keepers["a"].want)
     sim.world.run_for(s=30)
-    assert len(of_kind(sim.told["a"], LeaseUnknown)) >= 20
+    assert 9 <= len(of_kind(sim.told["a"], LeaseUnknown)) <= 16
     sim.store.down = False
-    assert sim.until(lambda: sim.alive("a")) <= 1.1
+    assert sim.until(lambda: sim.alive("a")) <= 5.1
 
 
 @pytest.mark.parametrize("fault", ["down", "answers_lost", "slow"])

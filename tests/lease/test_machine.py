@@ -418,8 +418,11 @@ def test_a_renewal_that_is_worth_too_little_leaves_it_at_risk() -> None:
     desk.tick(desk.machine.deadline)
     while not desk.machine.is_at_risk:
         desk.tick(desk.machine.deadline)
-    assert desk.machine.held(41.0)
-    facts = desk.refused(desk.stored("8", late), 41.0)
+    if desk.machine._request is None:
+        desk.tick(desk.machine.deadline)
+    now = desk.machine.deadline - 0.01
+    assert desk.machine.held(now)
+    facts = desk.refused(desk.stored("8", late), now)
     assert facts == [LeaseRenewed(NAME, 7, 70.0)]
     desk.tick(60.0)
     assert desk.machine.is_at_risk, "and it is told again when it comes to that"
@@ -484,13 +487,14 @@ def test_one_that_never_answered_is_counted_from_the_first_question() -> None:
 
 
 def test_three_answers_in_a_row_and_it_answers_again() -> None:
-    """Watched, it is asked each second meanwhile, not each `acquire_retry_interval_s`."""
+    """Watched, it is asked each second once it has answered, and rarely while it fails."""
     desk = Desk()
     desk.tell(WatchWanted(NAME), 0.0)
     desk.failed(0.0)
     now = 0.0
     for found in ("1", "2", None, "3", "4", "5"):
-        now += RETRY_MAX_S
+        waited_s, now = desk.machine.deadline - now, desk.machine.deadline
+        assert 5.0 <= waited_s <= 6.25 if found in ("1", "3") else waited_s <= RETRY_MAX_S + 1e-9
         desk.tick(now)
         assert desk.health[1:] == []
         if found is None:
@@ -741,7 +745,7 @@ def test_a_refusal_on_the_version_that_is_shown_is_unknown() -> None:
     desk.read(None, 0.0)
     (unknown,) = desk.refused(None, 0.1)
     assert isinstance(unknown, LeaseUnknown)
-    assert desk.machine.deadline == 1.1
+    assert 0.35 <= desk.machine.deadline <= 0.6
 
 
 def test_a_store_that_refuses_and_shows_the_same_version_makes_no_hot_loop() -> None:

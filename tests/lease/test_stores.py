@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+import shutil
 import sqlite3
 import time
 from pathlib import Path
@@ -55,6 +57,12 @@ class TestSqliteStore(LeaseStoreContract):
         with sqlite3.connect(self.file) as connection:
             connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         connection.close()
+
+    async def back_up(self) -> None:
+        for suffix in ("", "-wal", "-shm"):
+            shutil.copy(f"{self.file}{suffix}", self.folder / f"backup{suffix}")
+        for suffix in ("-wal", "-shm"):
+            os.unlink(f"{self.file}{suffix}")
 
     async def delete_record(self, name: str) -> None:
         with sqlite3.connect(self.file) as connection:

@@ -44,13 +44,15 @@ def test_the_first_block_is_a_whole_program(tmp_path: Path) -> None:
 
 
 def test_the_other_blocks_do_what_they_say() -> None:
-    assert len(BLOCKS) == 5
+    assert len(BLOCKS) == 7
     # In a process of its own: message names are unique in one.
+    program = f"{BLOCKS[1]}\n{BLOCKS[5]}\nprint(setup.__name__)"
     done = subprocess.run(
-        [sys.executable, "-c", f"{BLOCKS[1]}\nprint(setup.__name__)"], cwd=ROOT, text=True,
+        [sys.executable, "-c", program], cwd=ROOT, text=True,
         capture_output=True, timeout=60, check=True,
     )  # fmt: skip
     assert done.stdout == "setup\n"
+    assert run_block(6)[0]["TestTableLock"].test_concurrent_acquires_have_one_winner
     assert "token 7 of 'printer' is refused" in run_block(2)[1]
 
 

@@ -881,10 +881,10 @@ def test_a_lost_lease_stops_the_instance_and_is_asked_for_when_it_has_stopped() 
     assert of(DropLease, effects) == [], "there is nothing to give back"
     assert at(made) is S.ASKING
     covered(made, 3.0)
-    assert "asked for again in 3.0 s" in made.explain(3.0)
-    assert made.deadline <= 6.0
-    assert of(WantLease, made.tick(5.9)) == []
-    assert of(WantLease, made.tick(6.0)) == [WantLease(TYPE)]
+    assert "asked for again in 5.0 s" in made.explain(3.0)
+    assert made.deadline <= 8.0
+    assert of(WantLease, made.tick(7.9)) == []
+    assert of(WantLease, made.tick(8.0)) == [WantLease(TYPE)]
 
 
 def test_the_lease_is_released_after_the_instance_and_before_the_answer() -> None:

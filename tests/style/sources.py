@@ -19,7 +19,7 @@ PURE = (
     "gossip",
     *(
         f"lease/{name}.py"
-        for name in ("effects", "errors", "events", "machine", "record", "settings")
+        for name in ("backoff", "effects", "errors", "events", "machine", "record", "settings")
     ),
     "sharding",
     "singleton",

@@ -44,7 +44,7 @@ def test_the_tests_of_the_page_pass(page: dict[str, Any], name: str) -> None:
 
 def test_each_block_is_used() -> None:
     """A block without a test, the actor's own apart, would be a mere claim."""
-    assert len(TESTS) == 6
+    assert len(TESTS) == 7
     assert all("def test_" in block for block in BLOCKS[1:])
 
 

@@ -1,0 +1,67 @@
+"""What the keepers that share a store object know about that store's load and health."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import weakref
+
+from lease.record import LeaseRecord
+from lease.store import LeaseStore
+
+FRESH_S = 0.5
+"""For this long, the outcome of a `look` at one lease stands for the store as a whole."""
+
+
+class StoreTraffic:
+    """Times are on the event loop's clock.
+
+    `paused_until` is the end of the latest `Retry-After`. Until then no keeper reads or starts a
+    watch, which leaves the store's capacity to renewals.
+    """
+
+    def __init__(self) -> None:
+        self.paused_until = -math.inf
+        self._looked_at = -math.inf
+        self._look_error: Exception | None = None
+        self._looks: dict[asyncio.Event, None] = {}  # in progress, oldest first
+
+    def failed(self, now: float, retry_after_s: float) -> None:
+        """Record a failed request of any kind and its hint (0 for none)."""
+        if self._look_error is None:
+            self._looked_at = -math.inf
+        if retry_after_s:
+            self.paused_until = max(self.paused_until, now + retry_after_s)
+
+    async def look(self, store: LeaseStore, name: str) -> LeaseRecord | None:
+        """Call `store.look` and remember the outcome."""
+        now, ended = asyncio.get_running_loop().time, asyncio.Event()
+        self._looks[ended] = None
+        try:
+            record = await store.look(name)
+        except Exception as error:
+            self._looked_at, self._look_error = now(), error
+            raise
+        finally:
+            del self._looks[ended]
+            ended.set()
+        self._looked_at, self._look_error = now(), None
+        return record
+
+    async def recent_outcome(self) -> Exception | bool:
+        """Return True if a `look` has just succeeded, its error if it failed, or False if there
+        was none. Waits for one that is in progress."""
+        if self._looks:
+            await next(iter(self._looks)).wait()
+        if asyncio.get_running_loop().time() - self._looked_at >= FRESH_S:
+            return False
+        return self._look_error or True
+
+
+# Stores need not be hashable, so the key is their id. Each keeper keeps its store and loop alive.
+_SHARED: weakref.WeakValueDictionary[tuple[int, int], StoreTraffic] = weakref.WeakValueDictionary()
+
+
+def traffic_of(store: LeaseStore, loop: asyncio.AbstractEventLoop) -> StoreTraffic:
+    """Return the object shared by all keepers of `store` on `loop`."""
+    return _SHARED.setdefault((id(store), id(loop)), StoreTraffic())
