@@ -703,7 +703,7 @@ class LeaseStoreContract:
                 pass
             await asyncio.sleep(0)
         assert a.lease.check_alive()
-        assert a.lease.counts["timeouts"] == 0
+        assert a.lease.counts["renewals"] >= 2
 
     async def test_renewals_do_not_queue_behind_watches(self) -> None:
         """There are more watches than a connection pool has connections."""

@@ -56,6 +56,11 @@ class TestKubernetesStore(_Contract):
     async def delete_record(self, name: str) -> None:
         await self.in_thread(self.server.must, "DELETE", f"{LEASES}/{name}")
 
+    async def edit_metadata(self, name: str) -> None:
+        found = await self.in_thread(self.server.must, "GET", f"{LEASES}/{name}")
+        found["metadata"]["labels"] = {"team": "payments"}
+        await self.in_thread(self.server.must, "PUT", f"{LEASES}/{name}", found)
+
     async def damage_record(self, name: str) -> None:
         found = await self.in_thread(self.server.must, "GET", f"{LEASES}/{name}")
         del found["metadata"]["annotations"]

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import os
+import selectors
 import shutil
 import sqlite3
 import subprocess
@@ -183,3 +184,39 @@ async def test_closing_the_last_store_leaves_one_file_and_no_descriptor(tmp_path
     assert os.listdir(tmp_path) == ["leases.db"]
     targets = open_files()
     assert not [target for target in targets if target.startswith(str(tmp_path))]
+
+
+class GreedySelector(selectors.DefaultSelector):
+    """Keeps the GIL while the loop is busy.
+
+    A real poll releases the GIL, but retakes it before a thread on another core has woken up. That
+    race depends on the machine's load, so this selector makes its outcome certain.
+    """
+
+    def select(self, timeout=None):
+        return [] if timeout == 0 else super().select(timeout)
+
+
+@pytest.mark.parametrize("kind", ["leases", "entities"])
+def test_store_thread_gets_the_gil_beside_a_busy_event_loop(tmp_path, kind):
+    async def main():
+        if kind == "leases":
+            store = SqliteStore(tmp_path / "x.db", request_timeout_s=10)
+            request = asyncio.create_task(store.write(WISH, if_version=None))
+        else:
+            store = SqliteEntityStore(tmp_path / "x.db", request_timeout_s=10)
+            request = asyncio.create_task(store.update("cart", 1, add=["a"]))
+        while not request.done():
+            await asyncio.sleep(0)
+        await store.close()
+        request.result()
+
+    interval_s = sys.getswitchinterval()
+    sys.setswitchinterval(60)
+    try:
+        with asyncio.Runner(
+            loop_factory=lambda: asyncio.SelectorEventLoop(GreedySelector())
+        ) as run:
+            run.run(main())
+    finally:
+        sys.setswitchinterval(interval_s)
