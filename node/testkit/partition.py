@@ -65,6 +65,8 @@ ONE_HOST_SHARE = 0.2
 """The share of runs in which all members share a host, whose kernel proves crashes."""
 ONE_HOST_KINDS = ("replaced", "replaced", "group crash", "crashes in turn")
 """Half of those runs draw from these kinds, and the other half from the usual ones."""
+MOVING_SHARE = 0.25
+"""The share of the other runs in which seeds are names and members restart at new addresses."""
 
 
 @dataclass(slots=True)
@@ -142,6 +144,8 @@ class PartitionWorld(World):
         one_host = layout.random() < ONE_HOST_SHARE
         if one_host and layout.random() < 0.5:
             kind = layout.choice(ONE_HOST_KINDS)
+        has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
+        is_moving = not one_host and layout.random() < MOVING_SHARE and not has_referee
         seeds = dice.randint(1, min(3, count))
         spare = " ".join(NAMES[count : count + 2])
         self.told = Run(seed, kind, count)
@@ -176,6 +180,7 @@ class PartitionWorld(World):
             settings=dataclasses.replace(settings, hand_over_timeout_s=10.0),
             setup=self._set_up,
             seeds=" ".join(NAMES[:seeds]),
+            seeds_by_name=is_moving,
             absent=spare,
             one_host=one_host,
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
@@ -194,7 +199,11 @@ class PartitionWorld(World):
         return settings
 
     def start(self, where: Where | Iterable[Where]) -> None:
-        """As everywhere; when, is remembered."""
+        """Start processes, at new addresses if this run moves them, and record the time."""
+        for node in self._group(where):
+            if self.seeds_by_name and self._first_fault_at and node.starts and not node.running:
+                self.change_address(node)
+                self.told.covered.add("new address")
         super().start(where)
         self._started_at = self.now
 

@@ -67,7 +67,7 @@ COVERED = (
     "moved by leave", "moved by rebalance", "moved by crash", "coordinator takeover",
     "coordinator move", "term refused", "suspension", "coordinator suspended", "passivation",
     "heal near a decision", "restart", "one-way", "pause", "leave", "join", "one host",
-    "members replaced",
+    "members replaced", "new address",
 )  # fmt: skip
 COVERED_AT_NONE = ("claimed twice", "overlap")
 NOT_AT_NONE = ("suspension", "coordinator suspended", "heal near a decision", "restart")

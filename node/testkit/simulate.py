@@ -35,7 +35,7 @@ NODES_MIN, NODES_MAX = 3, 24  # two more join in the course of a run
 COVERED = (
     "takeover", "suspension", "heal near a decision", "minority host", "restart", "one-way",
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
-    "members replaced",
+    "members replaced", "new address",
 )  # fmt: skip
 SUBJECTS = ("singleton", "sharding")
 COVERED_LEASED = ("store outage", "lost answers", "late writes", "unheard renewal")
