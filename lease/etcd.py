@@ -135,16 +135,19 @@ class EtcdStore(LeaseStore):
                 self._server_leases.pop(record.name, None)
         raise AssertionError("two attempts end by an answer or an error")
 
-    async def changed(self, name: str, version: str) -> None:
+    async def changed(self, name: str, version: str) -> LeaseRecord | None:
         """See `LeaseStore`. Polls if the user may not watch the whole prefix."""
 
         async def unchanged() -> bool:
             record = await self.read(name)
             return record is not None and record.version == version
 
-        if version.isdecimal():
-            key = text(self.record_key(name))
-            await self._watch.wait(key, int(version), unchanged, self.poll_interval_s)
+        if not version.isdecimal():
+            return None
+        key = text(self.record_key(name))
+        kv = await self._watch.wait(key, int(version), unchanged, self.poll_interval_s)
+        with self._parsing():
+            return None if kv is None else _record(name, kv)
 
     async def close(self) -> None:
         """See `LeaseStore`."""

@@ -27,7 +27,7 @@ from lease.http_pool import (
     retry_after_s,
     whole_body,
 )
-from lease.shared_watch import Events, WatchForbiddenError
+from lease.shared_watch import Events, WatchForbiddenError, Write
 
 REQUEST_TIMEOUT_S = 2.0
 LOGIN_ATTEMPTS = 3
@@ -339,16 +339,19 @@ def _refusal(code: int, message: str) -> RefusedError:
     return RefusedError(code, message)
 
 
-def _writes(line: Mapping[str, Any]) -> list[tuple[str, int]]:
-    """Return the encoded key and the revision of each event in one line of a watch."""
+def _writes(line: Mapping[str, Any]) -> list[Write]:
+    """Return the events in one line of a watch. Their keys stay encoded."""
     result = line.get("result")
     if not isinstance(result, dict):
         raise _refusal(0, str(line.get("error", line))[:200])
     if result.get("canceled"):
         raise _refusal(0, str(result.get("cancel_reason", "etcd cancelled the watch")))
     try:
-        changed = [event["kv"] for event in result.get("events", ())]
-        return [(str(kv["key"]), int(kv["mod_revision"])) for kv in changed]
+        changes = [(event["kv"], event.get("type")) for event in result.get("events", ())]
+        return [
+            Write(str(kv["key"]), int(kv["mod_revision"]), None if kind == "DELETE" else kv)
+            for kv, kind in changes
+        ]
     except (KeyError, TypeError, ValueError) as error:
         raise TransportError(f"cannot parse an event: {error!r}") from error
 

@@ -48,7 +48,7 @@ from lease.http_pool import (
 )
 from lease.kubernetes_access import Access, AccessError, KubeconfigAccess, TokenAccess
 from lease.record import MAX_TTL_S, LeaseRecord, trusted_ttl_s
-from lease.shared_watch import Events, SharedWatch, WatchForbiddenError
+from lease.shared_watch import Events, SharedWatch, WatchForbiddenError, Write
 from lease.store import LeaseStore
 
 REQUEST_TIMEOUT_S = 5.0
@@ -181,7 +181,7 @@ class KubernetesStore(LeaseStore):
             f"update: another writer changed the Lease object during {UPDATE_ATTEMPTS} attempts"
         )
 
-    async def changed(self, name: str, version: str) -> None:
+    async def changed(self, name: str, version: str) -> LeaseRecord | None:
         """See `LeaseStore`. Polls if the role does not permit a watch."""
 
         async def unchanged() -> bool:
@@ -191,9 +191,12 @@ class KubernetesStore(LeaseStore):
         found = self._objects.get(name)
         if found is None or _version(found) != version:
             found = await self._get(name, Priority.OTHER)
-        if found is not None and _version(found) == version:
+        while found is not None and _version(found) == version:  # a metadata edit is no change
             key, revision = self.object_name(name), self._revision(found)
-            await self._watch.wait(key, revision, unchanged, self.poll_interval_s)
+            found = await self._watch.wait(key, revision, unchanged, self.poll_interval_s)
+            if found is not None:
+                self._object(name, _Reply("watch", HTTPStatus.OK, found, None))
+        return _record_or_none(name, found)
 
     async def close(self) -> None:
         """See `LeaseStore`."""
@@ -313,8 +316,11 @@ class KubernetesStore(LeaseStore):
                 async for event in JsonLines(response):
                     if event.get("type") == "ERROR":
                         return
-                    metadata = _section(_section(event, "object"), "metadata")
-                    yield str(metadata.get("name")), _token(None, metadata.get("resourceVersion"))
+                    found = _section(event, "object")
+                    metadata = _section(found, "metadata")
+                    revision = _token(None, metadata.get("resourceVersion"))
+                    deleted = event.get("type") == "DELETED"
+                    yield Write(str(metadata.get("name")), revision, None if deleted else found)
         except (TransportError, AccessError) as error:
             raise self._unavailable(f"watch: {error}") from error
 

@@ -12,6 +12,7 @@ import contextlib
 import logging
 import math
 from collections.abc import AsyncGenerator, Awaitable, Callable
+from typing import Any, NamedTuple
 
 log = logging.getLogger(__name__)
 
@@ -25,8 +26,17 @@ UNUSED_S = 30.0
 POLL_S = 60.0
 """How long a store polls after its watch was forbidden, before it tries to watch again."""
 
-Events = AsyncGenerator[tuple[str, int] | None, None]
-"""Yields None once the server has registered the watch, then the key and revision of each write."""
+
+class Write(NamedTuple):
+    """A change to a key. `value` is the server's JSON for the new state, or None if unknown."""
+
+    key: str
+    revision: int
+    value: dict[str, Any] | None = None
+
+
+Events = AsyncGenerator[Write | None, None]
+"""Yields None once the server has registered the watch, then each write."""
 
 
 class WatchForbiddenError(Exception):
@@ -39,7 +49,7 @@ class _Stream:
         self.ended = False
         self.error: Exception | None = None
         self.silence: asyncio.Timeout | None = None
-        self.revisions: dict[str, int] = {}  # of the keys that callers asked for; 0: not known yet
+        self.latest: dict[str, Write] = {}  # for keys that callers asked for; revision 0: unknown
         self.waiters: dict[str, set[asyncio.Event]] = {}
 
 
@@ -61,9 +71,10 @@ class SharedWatch:
         revision: int,
         unchanged: Callable[[], Awaitable[bool]],
         poll_interval_s: float,
-    ) -> None:
+    ) -> dict[str, Any] | None:
         """Return when `key` is written after `revision`, or earlier if the stream ends.
 
+        Returns the key's new value if the stream delivered it, and otherwise None.
         `unchanged` reads the key. It is called every `poll_interval_s` while watching is
         forbidden. Raises what the stream or `unchanged` raises.
         """
@@ -75,39 +86,36 @@ class SharedWatch:
             await asyncio.sleep(poll_interval_s)
         return None
 
-    def restart(self) -> None:
-        """End the current stream. Its waiters return."""
-        if self._task is not None:
-            self._task.cancel()
-
     async def close(self) -> None:
         """End the current stream and wait until its connection is released."""
-        self.restart()
         if self._task is not None:
+            self._task.cancel()
             await asyncio.wait([self._task])
 
     async def _watch(
         self, key: str, revision: int, unchanged: Callable[[], Awaitable[bool]]
-    ) -> None:
+    ) -> dict[str, Any] | None:
         loop = asyncio.get_running_loop()
         stream = self._current()
         woken = asyncio.Event()
         stream.waiters.setdefault(key, set()).add(woken)
         try:
             await stream.opened.wait()
-            if not stream.revisions.setdefault(key, 0) and not stream.ended:
+            latest = stream.latest
+            if not latest.setdefault(key, Write(key, 0)).revision and not stream.ended:
                 if not await unchanged():
-                    return
-                stream.revisions[key] = max(stream.revisions[key], revision)
+                    return None
+                self._deliver(stream, Write(key, revision))
             silence = stream.silence
-            if silence is not None and not silence.expired() and stream.revisions[key] < revision:
+            if silence is not None and not silence.expired() and latest[key].revision < revision:
                 # The caller has read a write that the stream has not delivered.
                 silence.reschedule(min(silence.when() or math.inf, loop.time() + LAG_S))
-            while not stream.ended and stream.revisions[key] <= revision:
+            while not stream.ended and latest[key].revision <= revision:
                 woken.clear()
                 await woken.wait()
             if stream.error is not None:
                 raise stream.error
+            return latest[key].value if latest[key].revision > revision else None
         finally:
             self._used_at = loop.time()
             stream.waiters[key].discard(woken)
@@ -136,7 +144,7 @@ class SharedWatch:
                         silence.reschedule(loop.time() + SILENCE_S)
                         stream.opened.set()
                         if event is not None:
-                            self._deliver(stream, *event)
+                            self._deliver(stream, event)
                         if not stream.waiters and loop.time() > self._used_at + UNUSED_S:
                             return
                 finally:
@@ -155,10 +163,11 @@ class SharedWatch:
             stream.error = error
 
     @staticmethod
-    def _deliver(stream: _Stream, key: str, revision: int) -> None:
-        if key in stream.revisions:
-            stream.revisions[key] = max(stream.revisions[key], revision)
-            for woken in stream.waiters.get(key, ()):
+    def _deliver(stream: _Stream, write: Write) -> None:
+        known = stream.latest.get(write.key)
+        if known is not None and known.revision < write.revision:
+            stream.latest[write.key] = write
+            for woken in stream.waiters.get(write.key, ()):
                 woken.set()
 
     @staticmethod

@@ -81,6 +81,24 @@ async def check_many_watches_leave_room_for_renewals(opened, url):
     assert [watch for watch in watches if watch.done()] == [watches[7]]
 
 
+async def check_a_watch_delivers_records_without_reads(opened, url, delete):
+    theirs, ours = opened.store(url), opened.store(url)
+    held = await theirs.write(record("delivered"), if_version=None)
+    for turn in range(5):
+        before = ours.requests
+        watch = opened.task(ours.changed(held.name, held.version))
+        held = await renew(theirs, held)
+        delivered = await asyncio.wait_for(watch, PATIENCE_S)
+        if turn == 0:  # the stream was still opening
+            await ours.read(held.name)
+            watch = opened.task(ours.changed(held.name, held.version))
+            assert not (await asyncio.wait([watch], timeout=0.5))[0]
+            watch.cancel()
+    assert (delivered, ours.requests) == (held, before)
+    await delete(held.name)
+    assert await asyncio.wait_for(ours.changed(held.name, held.version), PATIENCE_S) is None
+
+
 async def check_stalled_requests_leave_room_for_renewals(opened, store, held, stalled):
     """`stalled` counts the reads and acquisitions that the server has received and not answered."""
     for n in range(60):

@@ -126,7 +126,7 @@ async def test_a_watch_logs_in_again(etcd, opened):
         async with asyncio.timeout(PATIENCE_S):
             while (event := await anext(events)) is None:
                 pass
-    assert event == (text("tenure/leases/watched"), int(later.version))
+    assert event[:2] == (text("tenure/leases/watched"), int(later.version))
 
 
 async def test_a_user_who_may_not_watch_the_prefix_polls(etcd, opened, caplog):
@@ -165,6 +165,13 @@ async def test_compaction_does_not_end_a_watch(etcd, opened):
 
 async def test_many_watches_leave_room_for_renewals(etcd, opened):
     await http_stores.check_many_watches_leave_room_for_renewals(opened, etcd.store_url)
+
+
+async def test_a_watch_delivers_records_without_reads(etcd, opened):
+    async def delete(name):
+        etcd.call("kv/deleterange", key=text(f"tenure/leases/{name}"))
+
+    await http_stores.check_a_watch_delivers_records_without_reads(opened, etcd.store_url, delete)
 
 
 async def test_200_leases_on_three_members(etcd, opened):

@@ -169,6 +169,12 @@ async def test_unknown_spec_fields_survive(api, opened):
 # -- load
 
 
+async def test_a_watch_delivers_records_without_reads(api, opened):
+    await http_stores.check_a_watch_delivers_records_without_reads(
+        opened, api.store_url, lambda name: api.raw("DELETE", name)
+    )
+
+
 @pytest.mark.kubernetes
 async def test_many_watches_leave_room_for_renewals(server, opened):
     await http_stores.check_many_watches_leave_room_for_renewals(opened, service_url(server))
