@@ -253,6 +253,9 @@ class _Kubeconfig:
             tls = TlsFiles(loaded.ssl_ca_cert, loaded.cert_file, loaded.key_file)
             if token := getattr(self._loader, "token", None):
                 headers.append(_authorization(token.strip()))
+            elif "exec" in self._user and not loaded.cert_file:
+                # Older loaders only log a plugin's failure.
+                raise ValueError("the credential plugin returned no credentials; see the log")
         if self._user.get("as"):
             headers.append(("Impersonate-User", self._user["as"]))
             headers += [("Impersonate-Group", group) for group in self._user.get("as-groups") or ()]

@@ -431,11 +431,12 @@ async def test_requests_do_not_wait_for_a_plugin_that_refreshes_a_token(fake, op
     assert await store.read("absent") is None
 
 
-async def test_a_failing_plugin_is_unavailable(fake, opened, tmp_path):
+async def test_a_failing_plugin_is_unavailable(fake, opened, tmp_path, caplog):
     user = plugin(tmp_path, {})
     (tmp_path / "plugin").write_text("#!/bin/sh\necho log in first >&2\nexit 3\n")
-    with pytest.raises(LeaseUnavailableError, match="log in first"):
+    with pytest.raises(LeaseUnavailableError, match="cannot load credentials") as failure:
         await opened.store(kubeconfig(tmp_path / "config", fake, user)).read("absent")
+    assert "log in first" in f"{failure.value} {caplog.text}"
 
 
 async def test_a_rewritten_kubeconfig_changes_credentials_but_not_the_server(
