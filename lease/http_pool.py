@@ -45,6 +45,40 @@ class TransportError(Exception):
     """No complete reply arrived. The server may have applied the request."""
 
 
+class _Slots:
+    """A semaphore that serves the newest waiter first.
+
+    Under overload, a first-in-first-out queue sends each request just before its caller gives up,
+    so every reply is late. The newest request still has most of its time.
+    """
+
+    def __init__(self, count: int) -> None:
+        self._free = count
+        self._waiters: dict[asyncio.Future[None], None] = {}
+
+    async def acquire(self) -> None:
+        if self._free:
+            self._free -= 1
+            return
+        waiter = asyncio.get_running_loop().create_future()
+        self._waiters[waiter] = None
+        try:
+            await waiter
+        except asyncio.CancelledError:
+            self._waiters.pop(waiter, None)
+            if waiter.done() and not waiter.cancelled():
+                self.release()
+            raise
+
+    def release(self) -> None:
+        while self._waiters:
+            waiter, _ = self._waiters.popitem()
+            if not waiter.done():
+                waiter.set_result(None)
+                return
+        self._free += 1
+
+
 class HttpPool:
     """One store's connections. It ignores proxy variables and `.netrc`, and follows no redirect."""
 
@@ -54,7 +88,7 @@ class HttpPool:
         self._used_tls = False
         self._requests: set[asyncio.Task[_Reply]] = set()
         self._abandoned: dict[asyncio.Task[_Reply], None] = {}  # oldest first
-        self._slots = {priority: asyncio.Semaphore(n) for priority, n in REQUESTS_MAX.items()}
+        self._slots = {priority: _Slots(n) for priority, n in REQUESTS_MAX.items()}
 
     @contextlib.asynccontextmanager
     async def slot(self, priority: Priority, timeout_s: float) -> AsyncIterator[None]:
