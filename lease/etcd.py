@@ -17,6 +17,7 @@ gone when it comes back.
 
 from __future__ import annotations
 
+import asyncio
 import base64
 import binascii
 import contextlib
@@ -90,7 +91,8 @@ class EtcdStore(LeaseStore):
         self._watch = SharedWatch(
             lambda: self._client.events(self.record_key("")), 2 * request_timeout_s
         )
-        self._server_leases: dict[str, _ServerLease] = {}
+        self._server_leases: dict[float, _ServerLease] = {}  # by ttl
+        self._grants: dict[float, asyncio.Task[str]] = {}
         self._since: dict[str, tuple[int | None, float | None]] = {}  # name → token, acquired at
 
     @property
@@ -132,7 +134,7 @@ class EtcdStore(LeaseStore):
                 if refusal.code != NOT_FOUND or attempt == 2:
                     raise self._unavailable(str(refusal)) from refusal
                 # The server lease was revoked by hand: without it nothing was written.
-                self._server_leases.pop(record.name, None)
+                self._server_leases.pop(trusted_ttl_s(record), None)
         raise AssertionError("two attempts end by an answer or an error")
 
     async def changed(self, name: str, version: str) -> LeaseRecord | None:
@@ -153,6 +155,9 @@ class EtcdStore(LeaseStore):
         """See `LeaseStore`."""
         await self._watch.close()
         await self._client.close()
+        for grant in self._grants.values():
+            grant.cancel()
+        await asyncio.gather(*self._grants.values(), return_exceptions=True)
 
     # -- writing
 
@@ -195,20 +200,34 @@ class EtcdStore(LeaseStore):
         return since if token == record.token else None
 
     async def _server_lease(self, record: LeaseRecord) -> str:
-        """The id of a lease of etcd's that does not end before this record does."""
+        """Return the id of an etcd lease that does not end before this record does.
+
+        Records with the same ttl share one. etcd commits to disk for every lease that it revokes,
+        so one per record would delay renewals when hundreds expire together.
+        """
         ttl_s = trusted_ttl_s(record)
-        known = self._server_leases.get(record.name)
+        known = self._server_leases.get(ttl_s)
         if known is not None and known.outlasts(ttl_s * 1.05 + 0.5):
             return known.id
+        grant = self._grants.get(ttl_s)
+        if grant is None or grant.done():
+            grant = self._grants[ttl_s] = asyncio.create_task(self._grant(ttl_s))
+            grant.add_done_callback(lambda task: task.cancelled() or task.exception())
+        # Unlike awaiting the task, this does not cancel the grant when a request times out.
+        await asyncio.wait([grant])
+        if grant.cancelled():
+            raise self._was_closed()
+        return grant.result()
+
+    async def _grant(self, ttl_s: float) -> str:
         asked_boot_s, asked_wall_s = boot_time_s(), time.time()
         wanted_s = math.ceil(ttl_s * SERVER_LEASE_TTLS) + 1
-        answer = await self._client.call(
-            "lease/grant", {"TTL": str(wanted_s)}, priority=Priority.of(record)
-        )
+        request = {"TTL": str(wanted_s)}
+        answer = await self._client.call("lease/grant", request, priority=Priority.HOLDER)
         granted_s = int(answer.get("TTL", 0))
         if granted_s <= ttl_s:
             raise self._unavailable(f"it grants {granted_s} s where {wanted_s} s were asked for")
-        self._server_leases[record.name] = lease = _ServerLease(
+        self._server_leases[ttl_s] = lease = _ServerLease(
             str(answer["ID"]), asked_boot_s + granted_s, asked_wall_s + granted_s
         )
         return lease.id

@@ -125,7 +125,7 @@ async def test_stalled_requests_leave_room_for_renewals(gateway, opened):
 
     async def handle(request):
         body = await request.json()
-        if body.get("TTL") == "301":
+        if "TTL" in body:
             return web.json_response(GRANTED)
         if "compare" in body and body["compare"][0]["key"] == text("tenure/leases/own"):
             return web.json_response({**HEADER, "succeeded": True})
@@ -135,7 +135,7 @@ async def test_stalled_requests_leave_room_for_renewals(gateway, opened):
     gateway.handle = handle
     store = EtcdStore([gateway.url.replace("etcd:", "http:")], request_timeout_s=60.0)
     try:
-        # The renewal also needs a server lease, which only its ttl tells from the others.
+        # With a ttl of its own, the renewal also has to request a server lease.
         held = record("own", token=3, version="3", ttl_s=100.0)
         await http_stores.check_stalled_requests_leave_room_for_renewals(
             opened, store, held, lambda: len(stalled)

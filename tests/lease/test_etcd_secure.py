@@ -89,6 +89,10 @@ async def test_concurrent_requests_share_one_login(etcd, opened, logins):
         lease.want()
     await until(lambda: all(lease.check_alive() for lease in leases))
     assert len(logins) == 1
+    kvs = etcd.call(
+        "kv/range", key=text("tenure/leases/storm-"), range_end=text("tenure/leases/storm.")
+    )
+    assert len({kv["lease"] for kv in kvs["kvs"]}) <= 2, "records share a server lease"
     store._client.auth_token = "expired.1"
     await asyncio.gather(*(store.read(f"storm-{n}") for n in range(64)))
     assert len(logins) == 2
