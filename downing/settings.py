@@ -64,12 +64,14 @@ class DowningSettings:
     def grace_s(self) -> float:
         """The time from the end of an isolated member's contact until the others can down it.
 
-        One acknowledgement timeout is subtracted for grants given while the news was spreading.
+        It fills the wait for a stable view, less one acknowledgement timeout, so that waiting for
+        it (`quiet_needed_s`) does not normally delay a takeover.
         """
         contact_s = self.contact_s * (1.0 + self.clock_margin)
         return max(0.0, self.down_after_s - contact_s - self.ack_timeout_s)
 
     @property
     def quiet_needed_s(self) -> float:
-        """After so long without a grant of ours the last one is over, by anybody's clock."""
-        return self.contact_s * (1.0 + self.clock_margin)
+        """The time after a grant by which, on any clock, its holder has lost contact and its
+        cancelled handlers have finished their cleanup."""
+        return (self.contact_s + self.grace_s) * (1.0 + self.clock_margin)

@@ -47,6 +47,7 @@ from tests.downing.cases import node_of
 from tests.downing.driven import Driven
 
 LEASE = "lease-majority"
+GRACE_S = 2.2 * 1.02  # for the cleanup of cancelled handlers, with the margin for clocks
 
 
 # when a side wins
@@ -337,11 +338,11 @@ def test_own_pauses_do_not_count_as_unsettled() -> None:
 
 
 def test_it_waits_until_the_last_grants_are_over() -> None:
-    """`quiet_s`: c granted e half a second ago, so two more seconds (and the clocks' margin)."""
+    """`quiet_s`: c granted e half a second ago, so two more seconds and the grace period."""
     side = Driven("a b c d e")
     side.quiet_s = {"c": 0.5}
     side.see("a b c | d e")
-    side.go(5.0 + 2.5 * 1.02 - 0.5 - 0.01)
+    side.go(5.0 + 2.5 * 1.02 + GRACE_S - 0.5 - 0.01)
     assert side.marked == ""
     side.go(0.02)
     assert side.marked == "d e"
@@ -387,7 +388,7 @@ def test_one_more_that_falls_silent_while_a_round_runs_does_not_stop_it() -> Non
     side.see("a b c d | e")
     side.go(5.5)
     side.see("a b c | d e")
-    side.go(2.1)
+    side.go(2.1 + GRACE_S)
     assert side.marked == "e"
     side.quiet_s = {}
     side.go(4.8)
@@ -523,7 +524,7 @@ def test_a_reminder_of_one_alone_dooms_nobody_that_is_in_good_standing() -> None
     side.hear("c", reminder)
     assert side.machine.doomed == {node_of("e")}
     assert side.sent(StopOrder, "e")
-    side.go(3.0)
+    side.go(3.0 + GRACE_S)
     assert side.marked == "e"
 
 
@@ -761,7 +762,7 @@ def test_with_a_strategy_an_order_takes_promises_and_their_quiet_time() -> None:
     side = Driven("a b c d e")
     side.quiet_s = {"b": 0.1, "c": 0.1, "d": 0.1}
     side.order("e")
-    side.go(2.4)
+    side.go(2.4 + GRACE_S)
     assert side.marked == ""
     side.go(0.1)
     assert side.marked == "e"

@@ -588,7 +588,7 @@ def run_cluster(way, protection, subject, fault):
                     events.append((self.node, "step", world.now))
                     await asyncio.sleep(0.1)
             finally:
-                await asyncio.sleep(0.1)
+                await asyncio.sleep(0.6)
                 events.append((self.node, "cleaned", world.now))
 
     class Caller(Actor):
@@ -612,7 +612,11 @@ def run_cluster(way, protection, subject, fault):
     with world:
         world.until_all_up().run_for(s=3)
         host = events[0][0]
-        if fault == "partition":
+        if fault == "down":
+            world.cut(host)
+            other = next(node for node in world if node.name != host)
+            world.run(other.system.cluster.down(world[host].address), node=other)
+        elif fault == "partition":
             world.partition(f"{host} | {' '.join(name for name in 'abc' if name != host)}")
         elif fault == "store":
             store.cut_off.add(host)
@@ -630,6 +634,13 @@ def run_cluster(way, protection, subject, fault):
 )
 def test_cleanup_is_over_before_the_successor_starts(way, protection, subject):
     events, took_over = run_cluster(way, protection, subject, "partition")
+    assert events[-1][0] == "cleaned"
+    assert events[-1][1] < took_over
+
+
+@pytest.mark.parametrize("subject", ["singleton", "entity"])
+def test_manual_down_waits_for_the_cleanup_of_an_isolated_host(subject):
+    events, took_over = run_cluster(task_group, "downing", subject, "down")
     assert events[-1][0] == "cleaned"
     assert events[-1][1] < took_over
 
