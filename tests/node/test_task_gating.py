@@ -588,7 +588,7 @@ def run_cluster(way, protection, subject, fault):
                     events.append((self.node, "step", world.now))
                     await asyncio.sleep(0.1)
             finally:
-                await asyncio.sleep(0.6)
+                await asyncio.sleep(0.6 if fault == "down" else 0.1)
                 events.append((self.node, "cleaned", world.now))
 
     class Caller(Actor):
