@@ -358,7 +358,10 @@ def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -
     if form in _SCALARS:
         if type(value) is msgpack.ExtType and value.code not in kind.wires:
             raise _retyped(where, written, kind)
-        return kind.unpack(float(value) if form == "float" else value, depth)
+        read = kind.unpack(float(value) if form == "float" else value, depth)
+        if form == "int" and type(read) is float and read != value:
+            raise MessageError(f"{where}: the field is now a float, which cannot hold {value}")
+        return read
     if form == "enum":
         return _read_enum(value, written, kind, where)
     if depth >= DEPTH_MAX:

@@ -115,6 +115,7 @@ NO = Refused(r"Pay\.x")
     ("old", "value", "new", "expected"),
     [
         ("int", "1", "float", "1.0"),
+        ("int", "2**60 + 1", "float", NO),
         ("float", "1", "int", NO),
         ("float", "1.5", "int", NO),
         ("bool", "True", "int", NO),
