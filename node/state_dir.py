@@ -136,13 +136,17 @@ class FileStateStore:
         own = [file for file in files if file.key == self._key]
         others = [file for file in files if file.key != self._key]
         self._is_damaged = any(file.error for file in own)
-        chosen = own or self._predecessors(others)
+        chosen = own or _current(others)
         for file in chosen:
             if file.error:
                 _log_unreadable(file.path, file.error)
-        memories = [file.memory for file in own] or [_taken_over(file) for file in chosen]
-        if not own:
+        memories = [file.memory for file in own]
+        if own:
+            memories += [_taken_over(file) for file in _current(others) if file.is_locked]
+        else:  # any of the files may be ours, from an earlier address
             self._replaced = [file for file in chosen if _port(file.key) == _port(self._key)]
+            likely = self._replaced or chosen
+            memories = [_taken_over(file, is_ours=likely == [file]) for file in chosen]
         memories += _of_stopped_members(memories, others)
         return memories[0] if len(memories) == 1 else combine(memories)
 
@@ -157,18 +161,6 @@ class FileStateStore:
                 if key is not None and key.rsplit("/", 2)[0] == cluster:
                     keys.add(key)
         return sorted(keys)
-
-    def _predecessors(self, files: list[_File]) -> list[_File]:
-        """Choose the files that this member may have written at an earlier address."""
-        succeeded = {node for file in files for node in file.writers[1:]}
-        current = [file for file in files if succeeded.isdisjoint(file.writers[:1])]
-        same_port = [file for file in current if _port(file.key) == _port(self._key)]
-        if not same_port:
-            # Files of other ports may belong to other members that share the directory.
-            return current if len(current) == 1 and not current[0].is_locked else []
-        # Release 0.1 left a file behind at each change of address. Only the newest one counts.
-        newest = max(same_port, key=lambda file: file.modified_ns)
-        return [file for file in same_port if file.writers or file.error or file is newest]
 
     def _lock_own_file(self) -> None:
         if self._lock is None:
@@ -250,14 +242,25 @@ def _unescape(match: re.Match[str]) -> str:
     return chr(min(int(match[1], 16), sys.maxunicode))
 
 
-def _taken_over(file: _File) -> Memory:
-    """Return what a process learns from the file of an earlier address."""
+def _current(files: list[_File]) -> list[_File]:
+    """Leave out the files that other files have superseded."""
+    succeeded = {node for file in files for node in file.writers[1:]}
+    current = [file for file in files if succeeded.isdisjoint(file.writers[:1])]
+    # Release 0.1 left a file behind at each change of host. Only the newest one of a port counts.
+    newest = {_port(file.key): file for file in sorted(current, key=lambda file: file.modified_ns)}
+    return [
+        file for file in current if file.writers or file.error or file is newest[_port(file.key)]
+    ]
+
+
+def _taken_over(file: _File, *, is_ours: bool = False) -> Memory:
+    """Return what a process learns from a file that is not its own."""
     addresses, lineage = file.memory
     if file.is_locked:
         return Memory(addresses, replace(lineage, former=()))  # its writer is still running
-    if file.writers or file.error:
+    if file.writers or file.error or not is_ours:
         return file.memory
-    # Release 0.1 stored no uid, so the key is all that identifies the writer.
+    # Release 0.1 takes no lock and stores no uid, so only the key identifies the writer.
     _, host, port = ("", "", *file.key.rsplit("/", 2))[-3:]
     former = (NodeId(host, int(port), 0),) if port.isdecimal() and len(port) < 6 else ()
     return Memory(addresses, replace(lineage, former=former))

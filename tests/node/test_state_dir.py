@@ -89,16 +89,23 @@ def test_shared_directory_accounts_for_stopped_members_and_finds_their_successor
     save(open_store(b), b, [b, c], removals=1)
     save(open_store(c), c, [c, d], removals=2, stop=False)
     memory = open_store(a).recall()
-    assert (memory.members(), set(memory.lineage.former)) == ([b, c], {a, b})
+    assert (memory.members(), set(memory.lineage.former)) == ([c, d], {a, b})
 
 
-def test_unrelated_clusters_can_share_a_directory(open_store):
+def test_member_at_a_new_port_finds_its_cluster_in_a_shared_directory(open_store):
     a, b, c, d = ON_ONE_HOST
-    for node in (a, b):
-        save(open_store(node), node, [a, b])
-    save(open_store(c, cluster="other"), c, [c])
-    assert open_store(c).recall() == Memory()
-    assert open_store(d, cluster="c/other").recall() == Memory()
+    save(open_store(a), a, [a, b, c])
+    for node in (b, c):
+        save(open_store(node), node, [b, c], removals=1, stop=False)
+    memory = open_store(d).recall()
+    assert (memory.members(), memory.lineage.former) == ([b, c], (a,))
+
+
+def test_clusters_with_different_names_can_share_a_directory(open_store):
+    a, b, *_ = ON_ONE_HOST
+    save(open_store(a), a, [a, b])
+    for name in ("other", "c/other", "c/127.0.0.1"):
+        assert open_store(b, cluster=name).recall() == Memory()
 
 
 def test_members_with_chosen_ports_get_a_file_each(open_store, tmp_path):
