@@ -47,6 +47,7 @@ from node.ask import LocalAsk
 from node.authority import Authority, is_loss, lost
 from node.driving import Abandoned, Failed, cancelled_by_others, drive
 from node.errors import (
+    MAY_BE_DONE,
     ActorFailedError,
     AuthorityLostError,
     MailboxFullError,
@@ -81,7 +82,7 @@ from node.supervision import (
     times_failed,
 )
 from node.task_guard import Guard
-from node.task_hook import TaskHook
+from node.task_hook import GATED_CELL, TaskHook
 from node.task_scope import LOST_AUTHORITY, TaskScope
 
 if TYPE_CHECKING:
@@ -99,10 +100,6 @@ HANDS_OVER = GOES - {StopCause.LEASE_LOST}
 """It did so in order, and nobody else has acted since."""
 STASH_MAX = 1_000
 PIPES_MAX = 10_000
-MAY_BE_DONE = (
-    "the actor lost authority while handling this message, which may have been partly or fully "
-    "processed; retry only if the operation is idempotent or fenced"
-)
 CANCELS_MAX = 3  # then a coroutine that takes no notice is abandoned
 CANCEL_AGAIN = 0.25  # of the stop timeout
 KILLED_S = 0.3  # instead of the stop timeout, once an actor is killed
@@ -301,8 +298,16 @@ class Cell:
         gated = self._gated
         assert gated is not None
         if gated.tasks is None:
-            gated.tasks = TaskScope(self.runtime, gated.authority, self.path, self.cls)
+            gated.tasks = TaskScope(self, gated.authority)
         return gated.tasks
+
+    @property
+    def task_origin(self) -> TaskScope | None:
+        """The scope that may gate a task created now. Tasks of `post_stop` have none."""
+        gated = self._gated
+        return (
+            None if gated is None or gated.is_exempt or self.state is State.STOPPED else self.tasks
+        )
 
     # Messages in
 
@@ -845,7 +850,7 @@ class Cell:
         self._abandon(LOST_AUTHORITY, Why.AUTHORITY_LOST)
 
     def _end_tasks(self, then: Callable[[], None]) -> None:
-        """End the tasks that the instance awaited and left running, then go on."""
+        """End the gated tasks that the instance left running, then go on."""
         tasks = None if self._gated is None else self._gated.tasks
         if tasks is None:
             then()
@@ -1063,13 +1068,15 @@ class Cell:
             self._begin_stop(self._stop_reason)
             return
         if gated is not None:
-            gated.is_lost = False
+            gated.is_lost = gated.is_exempt = False
             if not may_act:
                 self._hold(gated, self.start)
                 return
         self.state = State.STARTING
         runtime = self.runtime
-        variables = self.variables = (runtime.gated_context if gated else runtime.context).copy()
+        variables = self.variables = runtime.context.copy()
+        if gated is not None:
+            variables.run(GATED_CELL.set, self)
         try:
             # As `cls(*args)`, with the context in place before the constructor runs.
             actor = self.cls.__new__(self.cls, *self.args)
@@ -1121,6 +1128,8 @@ class Cell:
     ) -> None:
         if self._gated is not None:
             self._gated.is_exempt = is_exempt
+            if is_exempt and self._gated.tasks is not None:
+                self._gated.tasks.begin_end()
         try:
             result = run_in(self.variables, call)
         except BaseException as error:  # noqa: BLE001 - user code; `then` decides

@@ -44,9 +44,16 @@ class DeadActorError(TenureError):
     """The actor is stopped, or there never was one at this path."""
 
 
+RETRY_ADVICE = "retry only if the operation is idempotent or fenced"
+MAY_BE_DONE = (
+    "the actor lost authority while handling this message, which may have been partly or fully "
+    f"processed; {RETRY_ADVICE}"
+)
+
+
 class AuthorityLostError(TenureError):
-    """The actor lost its authority while it handled the ask: what it had begun may have happened,
-    and no answer of it counts. Ask again what can be done twice, or is fenced."""
+    """The actor lost authority while handling the message, which may have been partly or fully
+    processed. Retry only if the operation is idempotent or fenced."""
 
 
 class AuthorityLost(BaseException):

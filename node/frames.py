@@ -1,17 +1,17 @@
 """Inspect the call stack of a suspended coroutine.
 
 asyncio has no API for the questions that `node.task_guard` must answer, such as whether a coroutine
-is still handling its cancellation. Everything that depends on CPython's frames is in this module.
-None of it runs while an actor has authority, except `is_library`.
+is still handling its cancellation. The answers depend on CPython's frames. Apart from `is_library`,
+this module is used only when an actor has no authority or its instance is ending.
 """
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import gc
 import sys
-from collections.abc import Iterator
-from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
+from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType, MethodType
 from typing import Any
 
 from node.errors import AuthorityLost
@@ -19,10 +19,12 @@ from node.errors import AuthorityLost
 Call = Any
 """A coroutine, generator or async generator."""
 
-_CALLS = (CoroutineType, GeneratorType, AsyncGeneratorType)
+CALLS = (CoroutineType, GeneratorType, AsyncGeneratorType)
 _PREFIXES = {CoroutineType: "cr", GeneratorType: "gi", AsyncGeneratorType: "ag"}
 _ALWAYS_LIBRARIES = frozenset({"asyncio", "contextlib", "node", "lease"})
+_CLOSES_MAX = 3
 _CONTEXTS_MAX = 100
+_IGNORED_ON_CLOSE = (Exception, BaseExceptionGroup, asyncio.CancelledError, AuthorityLost)
 _STACK_MAX = 1_000
 
 
@@ -31,13 +33,13 @@ def stack_of(coroutine: object) -> list[Call]:
     stack: list[Call] = []
     call: Any = coroutine
     while call is not None and len(stack) < _STACK_MAX:
-        if isinstance(call, _CALLS):
+        if isinstance(call, CALLS):
             stack.append(call)
             prefix = _PREFIXES[type(call)]
             call = getattr(call, "gi_yieldfrom" if prefix == "gi" else f"{prefix}_await")
         else:
             # `anext()` and `__await__()` return wrappers that do not expose what they wrap.
-            call = next((each for each in gc.get_referents(call) if isinstance(each, _CALLS)), None)
+            call = next((each for each in gc.get_referents(call) if isinstance(each, CALLS)), None)
     return stack
 
 
@@ -62,7 +64,11 @@ def is_library(frame: FrameType | None, application: str) -> bool:
     package = package_of(frame.f_globals.get("__name__", ""))
     if package == application:
         return False
-    path = frame.f_code.co_filename
+    return is_installed(package, frame.f_code.co_filename)
+
+
+def is_installed(package: str, path: str) -> bool:
+    """Return whether the file at `path` belongs to asyncio, tenure or an installed package."""
     return package in _ALWAYS_LIBRARIES or "site-packages" in path or "dist-packages" in path
 
 
@@ -94,21 +100,35 @@ def _handles_cancellation(call: Call) -> bool:
     return False
 
 
-def local_tasks(coroutine: object, application: str) -> Iterator[asyncio.Task[Any]]:
-    """Yield the tasks that application code on the stack holds in local variables.
+def finish_closing(stack: list[Call]) -> None:
+    """Close again each coroutine that awaited while it was handling `GeneratorExit`.
 
-    A task counts if it is the variable's value, or an item of a list, tuple, set or dict that is.
+    The second `GeneratorExit` leaves the `except` or `finally` block, so outer blocks get to run.
     """
-    for call in stack_of(coroutine):
-        frame = frame_of(call)
-        if frame is None or is_library(frame, application):
-            continue
-        for value in list(frame.f_locals.values()):
-            if type(value) is dict:
-                items = [*value, *value.values()]
-            else:
-                items = list(value) if type(value) in (list, tuple, set, frozenset) else [value]
-            yield from (item for item in items if issubclass(type(item), asyncio.Task))
+    for call in reversed(stack):
+        for _ in range(_CLOSES_MAX):
+            if type(call) is not CoroutineType or not call.cr_suspended:
+                break
+            if not isinstance(gc.get_referents(call)[-1], GeneratorExit):
+                break
+            with contextlib.suppress(*_IGNORED_ON_CLOSE):
+                call.close()
+
+
+def manager_of(value: object) -> object:
+    """Return the context manager if `value` is the exit method that a `with` block keeps."""
+    if type(value) is MethodType and getattr(value, "__name__", "") in ("__exit__", "__aexit__"):
+        return value.__self__
+    return None
+
+
+def wrapped_by(manager: Any) -> list[object]:
+    """Return the generator of a `contextlib` manager, or the exit methods of an exit stack."""
+    if type(manager).__module__ != "contextlib":
+        return []
+    if hasattr(manager, "gen"):
+        return [manager.gen]
+    return [callback for _, callback in getattr(manager, "_exit_callbacks", ())]
 
 
 def keep_wait_for_from_swallowing(stack: list[Call], error: BaseException) -> None:

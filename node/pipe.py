@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, cast
 from node.actor_context import start_task
 from node.authority import Authority, is_loss
 from node.driving import Abandoned, Failed, cancelled_by_others, drive
-from node.errors import AuthorityLostError
+from node.errors import RETRY_ADVICE, AuthorityLostError
 from node.task_guard import Guard, runs_tasks
 from node.task_scope import LOST_AUTHORITY
 
@@ -165,7 +165,10 @@ class Pipe:
         elif is_lost and is_loss(outcome.error):
             self._cell.runtime.count("authority: losses")
             is_wanted = is_wanted and self.on_error is not None
-            text = f"{self._cell.path}: its authority was lost during pipe_to_self"
+            text = (
+                f"{self._cell.path}: the actor lost authority during pipe_to_self, whose operation "
+                f"may have been partly or fully done; {RETRY_ADVICE}"
+            )
             outcome = Failed(AuthorityLostError(text))
         self.outcome = outcome
         self._ended(is_wanted=is_wanted)

@@ -30,6 +30,7 @@ from node.cell import Cell, HandOver
 from node.codec import ENVELOPE_BYTES_MAX, PATH_MAX, Codec, name_to_travel
 from node.environment import DataLink, LinkMemory
 from node.errors import (
+    MAY_BE_DONE,
     AuthorityLostError,
     DeadActorError,
     LinkFullError,
@@ -60,7 +61,6 @@ from node.supervision import (
     Supervision,
     failure_text,
 )
-from node.task_hook import IN_GATED_ACTOR
 from node.timer_wheel import TimerWheel
 
 LEVELS_MAX = 32
@@ -123,7 +123,6 @@ class Runtime:
         "entity_of",
         "events",
         "gate",
-        "gated_context",
         "is_idle",
         "looked_at",
         "loop",
@@ -158,10 +157,8 @@ class Runtime:
         self.rng = rng
         self.stop_timeout_s = stop_timeout_s
         self.blocked_after_s = blocked_after_s
-        # Each actor instance starts with a copy of one of these, so no sender's variables reach it.
+        # Each actor instance starts with a copy of this, so no sender's variables reach it.
         self.context = contextvars.copy_context()
-        self.gated_context = self.context.copy()
-        self.gated_context.run(IN_GATED_ACTOR.set, True)
         self._pump_context = self.context.copy()
         self.events = EventStream()
         self.counters: dict[str, int] = {}
@@ -971,5 +968,5 @@ def _ask_error(message: object, path: str, why: Why, detail: str) -> TenureError
     if why is Why.TOO_MANY_ASKS:
         return LinkFullError(text)
     if why is Why.AUTHORITY_LOST:
-        return AuthorityLostError(f"{text}; what it had begun may have happened")
+        return AuthorityLostError(f"{path}: {MAY_BE_DONE}")
     return MailboxFullError(text) if why is Why.MAILBOX_FULL else DeadActorError(text)

@@ -6,7 +6,8 @@ only steps it lets through then are the delivery of a cancellation and the clean
 
 Handlers, hooks and pipes of a gated actor have a guard from the start. So has every task that the
 actor's code creates (`node.task_hook`), but that guard does nothing until a guarded coroutine
-*claims* the task by awaiting it. `node.task_scope` decides when guards are cancelled and closed.
+*claims* the task by awaiting it, or the scope finds that the task is the actor's own.
+`node.task_scope` decides when guards are cancelled and closed.
 """
 
 from __future__ import annotations
@@ -15,8 +16,8 @@ import asyncio
 from collections.abc import Callable, Coroutine, Generator, Iterator
 from typing import TYPE_CHECKING, Any, cast
 
-from node import frames, httpcore_pools
-from node.authority import AuthorityCancelled, lost_text
+from node import frames, httpcore_pools, task_timeouts
+from node.authority import AuthorityCancelled, lost, lost_text
 from node.errors import AuthorityLost
 
 if TYPE_CHECKING:
@@ -25,7 +26,10 @@ if TYPE_CHECKING:
 
 GUARD_ATTRIBUTE = "_tenure_guard"
 CANCELS_MAX = 3
-"""How often a coroutine that swallows cancellations is cancelled before it is left parked."""
+"""How often a coroutine that swallows cancellations is cancelled before it is left parked.
+
+The last time, the exception is a plain `AuthorityLost`, which `except CancelledError` lets through.
+"""
 LEAD_S = 0.005
 """A task is parked this much earlier than the task that awaits it.
 
@@ -63,8 +67,10 @@ class Guard(Coroutine[Any, Any, Any]):
         "_parked",
         "_pending",
         "_pools",
+        "_timeouts",
         "abandon",
         "coroutine",
+        "is_background",
         "is_doomed",
         "is_lost",
         "origin",
@@ -83,6 +89,7 @@ class Guard(Coroutine[Any, Any, Any]):
         self.task: asyncio.Task[Any] | None = None  # None once the coroutine has finished
         self.parent: Guard | None = None  # the guard that claimed it
         self.abandon: Callable[[], None] | None = None  # how the owner of a root gives it up
+        self.is_background = False  # it stays parked until authority returns or the instance ends
         self.is_doomed = False  # it was cancelled or is about to be
         self.is_lost = False  # the reason for that is lost authority
         self._hook = hook
@@ -94,6 +101,7 @@ class Guard(Coroutine[Any, Any, Any]):
         self._cancels = 0  # cancellations delivered
         self._cancelled_stack: list[frames.Call] | None = None
         self._pools: httpcore_pools.Interrupted | None = None
+        self._timeouts: list[task_timeouts.Restart] | None = None  # while they are paused
         self._is_cleaning_up = False
         self._is_helper = False  # it was claimed by cleanup code
         self._is_closed = False
@@ -109,9 +117,12 @@ class Guard(Coroutine[Any, Any, Any]):
     def close(self) -> None:
         """Close the coroutine. It is never resumed, even if it ignores `GeneratorExit`."""
         self._is_closed = True
+        stack = frames.stack_of(self.coroutine)
         try:
             self.coroutine.close()
         finally:
+            if self.scope is not None:
+                frames.finish_closing(stack)
             self._finish()
 
     def __await__(self) -> Generator[Any, Any, Any]:
@@ -175,22 +186,38 @@ class Guard(Coroutine[Any, Any, Any]):
         if self._pools:
             self._free_pools()
         self._is_cleaning_up = self.is_doomed and self._may_clean_up  # for its remaining helpers
-        self.parent = self.abandon = self._cancelled_stack = self._cancelling = None
+        self.parent = self.abandon = self._cancelled_stack = self._cancelling = self._timeouts = (
+            None
+        )
         if self.scope is not None:
             self.scope.remove(self)
+        elif self.origin is not None:
+            self.origin.unclaimed.pop(self, None)
 
     # Parking
 
     def _park(self, scope: TaskScope, error: BaseException | None) -> asyncio.Future[None]:
         self._pending = error
         parked = self._parked = scope.park()
+        self.pause_timeouts()
         parked._asyncio_future_blocking = True  # as `Future.__await__` does
         return parked
 
     def wake(self) -> None:
         """Let a parked task check the gate again."""
+        self._restart_timeouts()
         if self._parked is not None and not self._parked.done():
             self._parked.set_result(None)
+
+    def pause_timeouts(self) -> None:
+        """Stop the clocks of the coroutine's timeouts until it is woken or cancelled."""
+        if self._timeouts is None and not self.is_doomed:
+            self._timeouts = task_timeouts.pause(self.coroutine, self._hook.loop)
+
+    def _restart_timeouts(self) -> None:
+        restarts, self._timeouts = self._timeouts, None
+        for restart in restarts or ():
+            restart()
 
     # Claiming
 
@@ -212,7 +239,15 @@ class Guard(Coroutine[Any, Any, Any]):
                 guard._lead_s = min(parent._lead_s + LEAD_S, 10 * LEAD_S)
                 guard._is_helper = self._may_clean_up
                 guard.is_doomed = self.is_doomed
+                guard.is_background = self.is_background
                 self.scope.add(guard)
+        elif child.is_background and not self.is_background:
+            for guard in child.subtree():
+                guard.is_background = False
+                if self._may_clean_up:
+                    guard.doom(is_lost=self.is_lost)
+            if child.awaits_cancellation:  # cleanup must not wait for a parked task
+                child.cancel()
 
     def claim_future(self, future: object) -> None:
         """Claim a task, or the tasks of a `gather`."""
@@ -274,7 +309,7 @@ class Guard(Coroutine[Any, Any, Any]):
         if not scope.authority.is_open:
             scope.cancel_without_authority()
             return
-        scope.claim_local_tasks(self.subtree())
+        scope.find_tasks()
         for guard in self.subtree():
             guard.doom(is_lost=False)
         self.cancel()
@@ -283,11 +318,14 @@ class Guard(Coroutine[Any, Any, Any]):
         """Return the exception that delivers the cancellation, whatever woke the task."""
         self._cancelling = None
         self._cancels += 1
+        self._restart_timeouts()
         self._is_cleaning_up = True
         stack = self._cancelled_stack = frames.stack_of(self.coroutine)
         self._pools = (self._pools or []) + httpcore_pools.interrupted_pools(stack)
         if not self.is_lost:
             return asyncio.CancelledError() if error is None else error
+        if self._cancels >= CANCELS_MAX:
+            return lost(scope.path)
         # A new message, so that an anyio scope whose deadline has passed does not absorb it.
         error = AuthorityCancelled(lost_text(scope.path))
         frames.keep_wait_for_from_swallowing(stack, error)
@@ -304,7 +342,9 @@ class Guard(Coroutine[Any, Any, Any]):
             guard._is_helper = False
         if scope.authority.is_open:
             self._cancels = 0
-        elif self._cancels < CANCELS_MAX and not scope.is_overdue:
+        elif self._cancels < CANCELS_MAX:
+            if scope.is_overdue:  # each swallowed cancellation runs code beside the next instance
+                self._cancels = CANCELS_MAX - 1
             for guard in subtree:
                 guard.doom(is_lost=True)
             self.cancel()
@@ -336,7 +376,7 @@ def _gathered(future: object) -> list[object]:
 
 
 def _is_only_cancellation(error: BaseException) -> bool:
-    """True for a cancellation that has lost its `AuthorityLost` type, or was put into a group."""
+    """True for a cancellation that lacks one of its two types, or was put into a group."""
     if isinstance(error, BaseExceptionGroup):
         return error.split((AuthorityLost, asyncio.CancelledError))[1] is None
-    return isinstance(error, asyncio.CancelledError) and not isinstance(error, AuthorityLost)
+    return isinstance(error, asyncio.CancelledError) != isinstance(error, AuthorityLost)

@@ -16,12 +16,17 @@ import functools
 import sys
 from collections.abc import Callable
 from types import FrameType
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from node import frames
 from node.task_guard import GUARD_ATTRIBUTE, Guard, guard_of
 
-IN_GATED_ACTOR = contextvars.ContextVar("tenure_in_gated_actor", default=False)
+if TYPE_CHECKING:
+    from node.cell import Cell
+
+GATED_CELL: contextvars.ContextVar[Cell | None] = contextvars.ContextVar(
+    "tenure_gated_cell", default=None
+)
 
 _HOOK_ATTRIBUTE = "_tenure_task_hook"
 _INTERCEPTED = "add_done_callback"
@@ -75,13 +80,20 @@ class TaskHook:
         self, create: Callable[..., asyncio.Task[Any]], /, coro: Any, **options: Any
     ) -> asyncio.Task[Any]:
         current = self.current
-        is_gated = current is not None or IN_GATED_ACTOR.get()
+        cell = GATED_CELL.get()
+        is_gated = current is not None or cell is not None
         if not is_gated or type(coro) is Guard or not asyncio.iscoroutine(coro):
             return create(coro, **options)
-        guard = Guard(coro, self, None if current is None else current.scope or current.origin)
+        if current is not None:
+            origin = current.scope or current.origin
+        else:
+            origin = None if cell is None else cell.task_origin
+        guard = Guard(coro, self, origin)
         task = create(guard, **options)
         if not task.done():  # an eager task can finish here
             self.attach(task, guard)
+            if origin is not None:
+                origin.created(guard, current)
             setattr(task, _INTERCEPTED, functools.partial(self._add_done_callback, task))
         return task
 

@@ -9,6 +9,9 @@ When the gate closes, another instance cannot start for `Authority.grace_s`. Tha
 4. At the end, whatever is left is closed.
 
 Steps 3 and 4 are skipped if authority has returned by then. `node.task_guard` enforces the gate.
+
+*Background* tasks are the actor's own tasks that no handler awaits. They are parked for as long as
+the gate is closed, and go through steps 2 to 4 only when the instance ends.
 """
 
 from __future__ import annotations
@@ -19,12 +22,13 @@ import math
 from collections.abc import Callable, Coroutine
 from typing import TYPE_CHECKING, Any
 
-from node import frames
+from node import frames, task_search
 from node.authority import Authority
 from node.task_guard import Guard, guard_of
 from node.task_hook import TaskHook
 
 if TYPE_CHECKING:
+    from node.cell import Cell
     from node.runtime import Runtime
 
 PARKED_SHARE = 0.6
@@ -37,10 +41,13 @@ class TaskScope:
     """The handlers, hooks and pipes (*roots*) of a gated actor, and the tasks they have claimed."""
 
     __slots__ = (
+        "_are_timeouts_paused",
+        "_cell",
         "_deadline",
         "_guards",
         "_has_scanned",
         "_hook",
+        "_is_ending",
         "_on_empty",
         "_runtime",
         "_timer",
@@ -48,19 +55,25 @@ class TaskScope:
         "application",
         "authority",
         "path",
+        "unclaimed",
     )
 
-    def __init__(self, runtime: Runtime, authority: Authority, path: str, cls: type) -> None:
+    def __init__(self, cell: Cell, authority: Authority) -> None:
+        runtime = cell.runtime
         self.authority = authority
-        self.path = path
-        self.application = frames.package_of(cls.__module__)
+        self.path = cell.path
+        self.application = frames.package_of(cell.cls.__module__)
+        self.unclaimed: dict[Guard, None] = {}  # running tasks that the actor's code created
+        self._cell = cell
         self._runtime = runtime
         self._hook = TaskHook.of(runtime.loop)
         if authority.watchdog is None:
             authority.watchdog = Watchdog(runtime, authority)
         self._watchdog = authority.watchdog
         self._guards: dict[Guard, None] = {}
-        self._has_scanned = False  # local variables, since the last step
+        self._has_scanned = False  # for tasks, since the gate closed
+        self._are_timeouts_paused = False
+        self._is_ending = False  # from `post_stop` on
         self._timer: asyncio.TimerHandle | None = None  # for the next stage of a cancellation
         self._deadline = math.inf
         self._on_empty: Callable[[], None] | None = None  # set while the instance is ending
@@ -99,12 +112,20 @@ class TaskScope:
 
     # Called by guards
 
+    def created(self, guard: Guard, creator: Guard | None) -> None:
+        """Remember a new task, which may turn out to be the actor's own."""
+        self.unclaimed[guard] = None
+        if creator is not None and creator.scope is self:
+            self._has_scanned = False
+
     def add(self, guard: Guard) -> None:
         """Gate a guard from now on."""
         if not self._guards:
             self._watchdog.add(self)
         self._guards[guard] = None
         guard.scope = self
+        if guard.origin is not None:
+            guard.origin.unclaimed.pop(guard, None)
 
     def remove(self, guard: Guard) -> None:
         """Forget a guard whose coroutine has finished."""
@@ -116,6 +137,7 @@ class TaskScope:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
+            self._has_scanned = self._are_timeouts_paused = False
             self.authority.forget(self.wake)
         if self._on_empty is not None and not self._runtime.loop.is_closed():
             self._runtime.loop.call_soon(self._ended)
@@ -131,29 +153,64 @@ class TaskScope:
     def park(self) -> asyncio.Future[None]:
         """Return a future for a task to wait on, and arrange for `wake` when the gate opens."""
         self.authority.hold(self.wake)
+        if not self._are_timeouts_paused:
+            # The other coroutines may be waiting for this one.
+            self._are_timeouts_paused = True
+            for guard in self._guards:
+                guard.pause_timeouts()
         return self._runtime.loop.create_future()
 
     def wake(self) -> None:
         """Let all parked tasks check the gate again."""
+        self._has_scanned = self._are_timeouts_paused = False
         for guard in self._guards:
             guard.wake()
 
     def prepare_for_closed_gate(self) -> None:
-        """Call `claim_local_tasks` for all guards, once each time the gate closes."""
-        if self._guards and not self._has_scanned and not self.authority.is_open:
+        """Call `find_tasks` once each time the gate closes."""
+        if not self._has_scanned and not self.authority.is_open:
             self._has_scanned = True
-            self.claim_local_tasks(list(self._guards))
+            self.authority.hold(self.wake)
+            self.find_tasks()
 
-    def claim_local_tasks(self, guards: list[Guard]) -> None:
-        """Claim the tasks that these coroutines hold in local variables.
+    def find_tasks(self) -> None:
+        """Gate the tasks that belong to the actor although nothing awaits them at the moment.
 
-        This covers `a = create_task(...); b = create_task(...); await a; await b` while it is still
-        waiting for `a`.
+        A task in the actor's attributes becomes a background task. A task in a coroutine's
+        variables is claimed by that coroutine, which covers `await a; await b` while it is waiting
+        for `a`. Any other task that runs the actor's own code becomes a background task too.
         """
+        actor, application = self._cell.actor, self.application
+        left_behind = [
+            guard
+            for guard in self._guards
+            if guard.is_outermost and not (guard.abandon or guard.is_doomed or guard.is_background)
+        ]
+        wanted = {id(guard.task) for guard in (*self.unclaimed, *left_behind)}
+        if not wanted:
+            return
+        for task in task_search.held_by_actor(actor, wanted, application):
+            self._keep_in_background(guard_of(task))
+        self._claim_local_tasks(list(self._guards), wanted)
+        for guard in (*self.unclaimed, *left_behind):
+            if task_search.is_actors_code(guard.coroutine, actor, self._cell.cls, application):
+                self._claim_local_tasks(self._keep_in_background(guard), wanted)
+
+    def _keep_in_background(self, root: Guard | None) -> list[Guard]:
+        if root is None or (root.scope is not None and not root.is_outermost):
+            return []
+        guards = root.subtree()
+        for guard in guards:
+            guard.is_background = True
+            self.add(guard)
+        return guards
+
+    def _claim_local_tasks(self, guards: list[Guard], wanted: set[int]) -> None:
+        actor, application = self._cell.actor, self.application
         for guard in guards:  # grows while it is read; each guard is added once
-            if guard.is_doomed:
+            if guard.is_doomed or not self.unclaimed:
                 continue
-            for task in frames.local_tasks(guard.coroutine, self.application):
+            for task in task_search.held_by_coroutine(guard.coroutine, actor, wanted, application):
                 child = guard_of(task)
                 if child is not None and child.scope is None:
                     guard.claim(child)
@@ -172,11 +229,20 @@ class TaskScope:
             self.prepare_for_closed_gate()
             self._cancel(self._watchdog.cleanup_deadline(), is_lost=True)
 
+    def begin_end(self) -> None:
+        """Prepare for `post_stop`, which must not wait for a parked background task."""
+        self._is_ending = True
+        self.find_tasks()
+        if not self.authority.is_open:
+            self.cancel_without_authority()
+
     def end(self, within_s: float, then: Callable[[], None]) -> None:
         """Cancel the tasks that the instance has left behind, and call `then` once they have ended.
 
         Their cleanup gets `within_s`, or less without authority.
         """
+        if not self._is_ending:  # the constructor failed, so there was no `post_stop`
+            self.begin_end()
         self._on_empty = then
         if not self._guards:
             self._ended()
@@ -195,14 +261,15 @@ class TaskScope:
     def _ended(self) -> None:
         then, self._on_empty = self._on_empty, None
         if then is not None:
+            self._is_ending = self._has_scanned = self._are_timeouts_paused = False
             self.authority.forget(self.wake)
             self._watchdog.stop_if_idle()
             then()
 
     def _cancel(self, deadline: float, *, is_lost: bool) -> None:
-        guards = list(self._guards)
+        guards = [guard for guard in self._guards if self._is_ending or not guard.is_background]
         is_under_way = self._timer is not None and all(guard.is_doomed for guard in guards)
-        if is_under_way and deadline >= self._deadline:
+        if not guards or (is_under_way and deadline >= self._deadline):
             return
         for guard in guards:
             guard.doom(is_lost=is_lost)

@@ -23,6 +23,7 @@ from contextvars import Context
 from itertools import count
 from typing import Any, NoReturn, TypeVar, TypeVarTuple, Unpack
 
+from node.errors import AuthorityLost
 from node.testkit.timeline import LivelockError, Timeline, WorldError
 
 _T = TypeVar("_T")
@@ -32,6 +33,7 @@ _ErrorContext = dict[str, Any]
 CALLBACKS_MAX = 1_000_000
 _CLOCK_RESOLUTION_S = 1e-9
 _CANCELLED_TIMERS_KEPT = 100
+_IGNORED_ON_CLOSE = (Exception, BaseExceptionGroup, asyncio.CancelledError, AuthorityLost)
 
 
 class SimClock:
@@ -161,7 +163,7 @@ class SimLoop(asyncio.AbstractEventLoop):
             for task in asyncio.all_tasks(self):
                 coroutine = task.get_coro()
                 if coroutine is not None:
-                    with contextlib.suppress(Exception, asyncio.CancelledError):
+                    with contextlib.suppress(*_IGNORED_ON_CLOSE):
                         coroutine.close()
         finally:
             events._set_running_loop(None)

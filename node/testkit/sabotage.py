@@ -119,7 +119,10 @@ def _gate_per_message() -> Patches:
 
 
 def _ungated_children() -> Patches:
-    return [(Guard, "claim", lambda self, child: None)]
+    return [
+        (Guard, "claim", lambda self, child: None),
+        (TaskScope, "find_tasks", lambda self: None),
+    ]
 
 
 def _candidate_answers() -> Patches:

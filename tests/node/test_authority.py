@@ -449,7 +449,7 @@ def test_what_it_was_asked_fails_and_what_follows_waits() -> None:
     second = stage.loop.create_task(stage.ref.ask(Add(2), timeout_s=60.0))
     stage.run_for(0.5)
     stage.shut()
-    with pytest.raises(AuthorityLostError, match="/singleton/one: its actor lost its authority"):
+    with pytest.raises(AuthorityLostError, match="/singleton/one: the actor lost authority"):
         stage.run(_result(first))
     stage.run_for(5.0)
     assert not second.done()
@@ -465,7 +465,7 @@ def test_that_error_travels(version: int) -> None:
     asking = pair.loop.create_task(pair.to_far("/singleton/one").ask(Add(1), timeout_s=60.0))
     pair.run_for(0.5)
     pair.far.gate.extend(CLOSED)
-    with pytest.raises(AuthorityLostError, match="what it had begun may have happened"):
+    with pytest.raises(AuthorityLostError, match="retry only if the operation is idempotent"):
         pair.run(_result(asking))
     assert [letter.why.name for letter in pair.far_letters] == ["AUTHORITY_LOST"]
 
@@ -486,7 +486,7 @@ def test_not_even_one_that_ignores_its_close_goes_on() -> None:
     stage.take()
     stage.shut()
     stage.run_for(100.0)
-    told = ["AuthorityCancelled"] * CANCELS_MAX + ["GeneratorExit"]
+    told = ["AuthorityCancelled"] * (CANCELS_MAX - 1) + ["AuthorityLost", "GeneratorExit"]
     assert stage.take() == [*told, "post_stop, held: False"]
     stage.open()
     stage.run_for(100.0)
@@ -1275,7 +1275,7 @@ def test_a_pipe_that_takes_no_notice_is_abandoned(survives: type[BaseException])
     stage.shut()
     stage.run_for(60.0)
     close = ["GeneratorExit"] if survives is BaseException else []
-    assert stage.log == ["AuthorityCancelled"] * CANCELS_MAX + close
+    assert stage.log == ["AuthorityCancelled"] * (CANCELS_MAX - 1) + ["AuthorityLost", *close]
     assert stage.runtime.counters["abandoned coroutines"] == 1
     stage.log.append("release")
     for left in stage.runtime._abandoned:
