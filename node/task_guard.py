@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Coroutine, Generator, Iterator
+from types import CodeType
 from typing import TYPE_CHECKING, Any, cast
 
 from node import frames, httpcore_pools, task_timeouts
@@ -76,6 +77,7 @@ class Guard(Coroutine[Any, Any, Any]):
         "origin",
         "parent",
         "scope",
+        "started_by",
         "task",
     )
 
@@ -85,6 +87,7 @@ class Guard(Coroutine[Any, Any, Any]):
         self.coroutine = coroutine
         self.__name__ = self.__qualname__ = getattr(coroutine, "__qualname__", "coroutine")
         self.origin = origin  # the scope whose code created the task, if known
+        self.started_by: tuple[object, CodeType] | None = None  # that code's module and function
         self.scope: TaskScope | None = None  # the scope that gates it; None while unclaimed
         self.task: asyncio.Task[Any] | None = None  # None once the coroutine has finished
         self.parent: Guard | None = None  # the guard that claimed it

@@ -30,6 +30,7 @@ GATED_CELL: contextvars.ContextVar[Cell | None] = contextvars.ContextVar(
 
 _HOOK_ATTRIBUTE = "_tenure_task_hook"
 _INTERCEPTED = "add_done_callback"
+_TASK_CREATORS = (__name__, "asyncio.tasks")
 _TASK_GROUPS = ("asyncio.taskgroups", "anyio._backends._asyncio")
 
 
@@ -89,6 +90,11 @@ class TaskHook:
         else:
             origin = None if cell is None else cell.task_origin
         guard = Guard(coro, self, origin)
+        caller = sys._getframe()
+        while caller.f_back is not None and caller.f_globals.get("__name__") in _TASK_CREATORS:
+            caller = caller.f_back
+        guard.started_by = caller.f_globals.get("__name__"), caller.f_code
+        del caller
         task = create(guard, **options)
         if not task.done():  # an eager task can finish here
             self.attach(task, guard)

@@ -193,7 +193,7 @@ class TaskScope:
             self._keep_in_background(guard_of(task))
         self._claim_local_tasks(list(self._guards), wanted)
         for guard in (*self.unclaimed, *left_behind):
-            if task_search.is_actors_code(guard.coroutine, actor, self._cell.cls, application):
+            if task_search.is_actors_code(guard, actor, self._cell.cls, application):
                 self._claim_local_tasks(self._keep_in_background(guard), wanted)
 
     def _keep_in_background(self, root: Guard | None) -> list[Guard]:

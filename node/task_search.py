@@ -16,9 +16,12 @@ from collections.abc import Collection, Iterable, Iterator, Reversible
 from inspect import CO_ASYNC_GENERATOR, CO_COROUTINE, unwrap
 from itertools import chain, islice
 from types import CellType, CodeType, FunctionType, SimpleNamespace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from node import frames
+
+if TYPE_CHECKING:
+    from node.task_guard import Guard
 
 OBJECTS_MAX = 5_000
 """Objects that one search visits, plus `PER_TASK` for each task that it looks for."""
@@ -43,22 +46,35 @@ def held_by_coroutine(
     return _search(frames.stack_of(coroutine), wanted, application, shared)
 
 
-def is_actors_code(coroutine: object, actor: object, cls: type, application: str) -> bool:
-    """Return whether the coroutine is defined in the actor's class, or was given the actor."""
+def is_actors_code(guard: Guard, actor: object, cls: type, application: str) -> bool:
+    """Return whether a task runs application code on behalf of the actor.
+
+    That is code defined in the actor's class, a plain function that such code has started, or a
+    function that was given the actor.
+    """
+    coroutine = guard.coroutine
     frame = frames.frame_of(coroutine)
     if frame is None or frames.is_library(frame, application):
         return False
-    module, name = frame.f_globals.get("__name__"), frame.f_code.co_qualname
-    for base in cls.__mro__:
-        prefix = f"{base.__qualname__}."
-        if base.__module__ == module and name.startswith(prefix):
-            member = vars(base).get(name.removeprefix(prefix).partition(".")[0])
-            if not isinstance(member, type):  # a nested class may be a client
-                return True
+    if _is_defined_in(cls, frame.f_globals.get("__name__"), frame.f_code):
+        return True
+    is_method = "." in frame.f_code.co_qualname.rpartition("<locals>.")[2]
+    if not is_method and guard.started_by is not None and _is_defined_in(cls, *guard.started_by):
+        return True
     return actor is not None and any(
         each is actor or (type(each) is CellType and id(actor) in map(id, gc.get_referents(each)))
         for each in gc.get_referents(coroutine)
     )
+
+
+def _is_defined_in(cls: type, module: object, code: CodeType) -> bool:
+    for base in cls.__mro__:
+        prefix = f"{base.__qualname__}."
+        if base.__module__ == module and code.co_qualname.startswith(prefix):
+            member = vars(base).get(code.co_qualname.removeprefix(prefix).partition(".")[0])
+            if not isinstance(member, type):  # a nested class may be a client
+                return True
+    return False
 
 
 def _search(

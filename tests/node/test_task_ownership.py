@@ -165,6 +165,24 @@ def test_unstored_task_that_uses_the_actor_is_parked_and_resumes():
     assert_parked_and_resumed(idle_actor_with(forget))
 
 
+def test_unstored_function_that_a_method_starts_is_gated_but_a_client_is_not():
+    stage = Gated()
+    client = SharedClient()
+
+    class Owner(Actor):
+        def pre_start(self):
+            client.worker = asyncio.create_task(client.serve())
+            asyncio.create_task(worker(stage.log)())  # noqa: RUF006
+
+    stage.runtime.spawn_at("/singleton/two", Owner, gated=True)
+    stage.run_for(0.35)
+    stage.take()
+    assert_parked_and_resumed(stage)
+    stage.shut()
+    stage.run(client.call("while parked"), within_s=0.1)
+    assert client.served == ["while parked"]
+
+
 def test_background_task_outlives_a_cancelled_handler():
     stage = Gated()
 
