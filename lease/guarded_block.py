@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import math
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class GuardedBlock:
-    """Runs one block at a time under a lease, and cancels it when the lease is lost.
+    """Runs one block at a time under a lease, and cancels it when the lease is lost or given up.
 
     A `Lease` is one holder. Tasks that share it take turns, because otherwise the first to leave
     its block would release the lease under the others.
@@ -24,6 +25,7 @@ class GuardedBlock:
     def __init__(self) -> None:
         self._turn = asyncio.Lock()
         self._task: asyncio.Task[Any] | None = None
+        self._left = asyncio.Event()
         self._cancellations = 0  # that the task had when it entered
         self._lost: str | None = None
         self._unsubscribe: Callable[[], object] = lambda: None
@@ -40,16 +42,18 @@ class GuardedBlock:
         await self._turn.acquire()
         try:
             await _hold(lease)
-            self._unsubscribe = lease.on_lost(self._cancel)
+            self._unsubscribe = lease.on_lost(self._on_lost)
         except BaseException:
             self._turn.release()
             raise
         self._task, self._cancellations, self._lost = task, task.cancelling(), None
+        self._left.clear()
 
     async def exit(self, lease: Lease, error: BaseException | None) -> None:
         """Release `lease`. Raises `LeaseLostError` if it was lost and the block raised nothing."""
         task, self._task = self._task, None
         assert task is not None
+        self._left.set()
         lost = self._lost
         try:
             self._unsubscribe()
@@ -70,9 +74,27 @@ class GuardedBlock:
                 f"lease {lease.settings.name!r} was lost inside `async with`: {lost}"
             )
 
-    def _cancel(self, fact: object = None) -> None:
+    def interrupt(self, why: str) -> bool:
+        """Cancel the block if another task is inside it, and return whether one is."""
+        if self._task is None or self._task is asyncio.current_task():
+            return False
+        self._cancel(why)
+        return True
+
+    async def stop(self, why: str, within_s: float) -> bool:
+        """Cancel another task's block and wait for it. Returns False if it is still running."""
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(within_s):
+                while self.interrupt(why):  # a queued task may have entered meanwhile
+                    await self._left.wait()
+        return not self.interrupt(why)
+
+    def _on_lost(self, fact: object = None) -> None:
+        self._cancel(getattr(fact, "why", "its backend reported the loss"))
+
+    def _cancel(self, why: str) -> None:
         if self._task is not None and self._lost is None:
-            self._lost = getattr(fact, "why", "its backend reported the loss")
+            self._lost = why
             self._task.cancel()
 
 
@@ -82,7 +104,8 @@ async def _hold(lease: Lease) -> None:
     failures, give_up_at = 0, math.inf
     while True:
         try:
-            if await lease.acquire():
+            # Another task may release the lease before this one resumes.
+            if await lease.acquire() and lease.check_alive():
                 return
         except LeaseUnavailableError as error:
             give_up_at = min(give_up_at, now() + settings.ttl_s)

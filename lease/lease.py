@@ -19,13 +19,16 @@ from lease.backoff import DELAY_MIN_S
 from lease.errors import LeaseUnavailableError
 from lease.events import LeaseLost
 from lease.guarded_block import GuardedBlock
-from lease.handlers import LossHandlers
+from lease.handlers import CLOSE_WAIT_S, LossHandlers
 from lease.host_clock import boot_time_s
 from lease.keeper import LeaseKeeper
 from lease.machine import State
 from lease.record import LeaseRecord
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
+
+_RELEASED = "it was released by another task or by the system's shutdown"
+_CLOSED = "it was closed by another task or by the system's shutdown"
 
 
 class Lease:
@@ -82,7 +85,18 @@ class Lease:
 
         Stop what acts under it first: it is not held from the first instant on. Raises
         `LeaseUnavailableError` when the store could not be told until the ttl was over.
+
+        If another task is inside `async with`, its block is cancelled and the lease stays held
+        until the block has ended. If that takes longer than the ttl, the lease is closed and left
+        to expire, and `LeaseUnavailableError` is raised.
         """
+        if not self._closed and not await self._block.stop(_RELEASED, self.settings.ttl_s):
+            await self.close()
+            raise LeaseUnavailableError(
+                f"lease {self.settings.name!r} was closed and left to expire, because its `async "
+                f"with` block still ran {self.settings.ttl_s:g} s after it was cancelled: let "
+                "CancelledError propagate out of the block"
+            )
         if self._keeper is not None:
             await self._keeper.release()
 
@@ -92,17 +106,23 @@ class Lease:
         self._open().watch(wanted)
 
     async def close(self) -> None:
-        """Stop at once, and for good; what is held is left to its ttl, so release it first."""
+        """Stop at once, and for good; what is held is left to its ttl, so release it first.
+
+        Another task's `async with` block is cancelled and gets `CLOSE_WAIT_S` to end.
+        """
         self._closed = True
+        self._block.interrupt(_CLOSED)
         if self._keeper is not None:
             await self._keeper.close()
+        await self._block.stop(_CLOSED, CLOSE_WAIT_S)
         await self._handlers.wait()
 
     async def __aenter__(self) -> Self:
         """Wait until the lease is held. Use `asyncio.timeout` to limit the wait.
 
         Raises `LeaseUnavailableError` once the store has failed for a whole ttl. If the lease is
-        lost inside the block, the block is cancelled and `LeaseLostError` is raised.
+        lost inside the block, or another task releases or closes it, the block is cancelled and
+        `LeaseLostError` is raised.
         """
         await self._block.enter(self)
         return self
@@ -171,8 +191,12 @@ class Lease:
         self._open().want()
 
     def unwant(self) -> None:
-        """Give it up, or stop trying; from here on it is not held."""
-        self._open().unwant()
+        """Give it up, or stop trying; from here on it is not held.
+
+        If another task is inside `async with`, its block is cancelled and releases the lease.
+        """
+        if not self._block.interrupt(_RELEASED):
+            self._open().unwant()
 
     def follow(self, told: Callable[[object], None]) -> None:
         """Tell each fact of `lease.events`, from `LeaseGranted` on, in order and on the loop."""

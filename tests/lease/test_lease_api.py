@@ -5,6 +5,7 @@ import asyncio
 import pytest
 
 from lease import Lease, LeaseLostError, LeaseSettings, LeaseUnavailableError
+from node import ActorSystem, Settings
 from node.testkit import World
 from node.testkit.stores import SimStore
 
@@ -148,3 +149,89 @@ def test_nested_block_is_refused(rig):
 
     with pytest.raises(RuntimeError, match="not reentrant"):
         rig.run(work(rig.lease()))
+
+
+async def run_job(lease, events, cleanup_s):
+    try:
+        async with lease:
+            try:
+                await asyncio.sleep(100)
+            finally:
+                await asyncio.sleep(cleanup_s)
+                events.append("unwound")
+    except LeaseLostError:
+        events.append("lost")
+
+
+async def take_over(rival, events):
+    async with rival:
+        events.append("rival")
+
+
+@pytest.mark.parametrize("how", ["release", "close", "unwant"])
+def test_block_ends_before_a_rival_starts_when_another_task_gives_the_lease_up(rig, how):
+    events = []
+
+    async def main(lease):
+        job = asyncio.create_task(run_job(lease, events, cleanup_s=0.5))
+        await asyncio.sleep(1)
+        rival = asyncio.create_task(take_over(rig.lease("b"), events))
+        if (call := getattr(lease, how)()) is not None:
+            await call
+            assert "unwound" in events
+        await asyncio.gather(job, rival)
+
+    rig.run(main(rig.lease()))
+    assert events[0] == "unwound"
+    assert sorted(events[1:]) == ["lost", "rival"]
+
+
+def test_lease_is_left_to_expire_under_a_block_that_does_not_end(rig):
+    events = []
+
+    async def main(lease):
+        job = asyncio.create_task(run_job(lease, events, cleanup_s=20))
+        await asyncio.sleep(1)
+        with pytest.raises(LeaseUnavailableError, match="left to expire"):
+            await lease.release()
+        assert (events, lease.check_alive(), rig.store.holder("job")) == ([], False, "a")
+        await asyncio.gather(job, take_over(rig.lease("b"), events))
+
+    rig.run(main(rig.lease()))
+    assert events == ["unwound", "lost", "rival"]
+
+
+def test_release_inside_the_block_does_not_deadlock(rig):
+    async def main(lease):
+        async with asyncio.timeout(1):
+            async with lease:
+                await lease.release()
+                assert rig.store.holder("job") is None
+            with pytest.raises(LeaseLostError):
+                async with lease:
+                    await asyncio.gather(lease.release())  # runs in a child task
+
+    rig.run(main(rig.lease()))
+    assert rig.store.holder("job") is None
+
+
+@pytest.mark.parametrize(("cleanup_s", "is_released"), [(0.5, True), (10, False)])
+def test_shutdown_cancels_the_block_and_releases_only_after_it(cleanup_s, is_released):
+    events = []
+    with World(seed=1, nodes="a", settings=Settings(lease="sqlite:leases.db")) as world:
+        system = world.until_all_up().system()
+        lease = world[0].call(system.lease, "job")
+        world[0].call(world[0].loop.create_task, run_job(lease, events, cleanup_s))
+        world.run_for(s=1)
+        assert lease.check_alive()
+        world.leave("a")
+        assert events == (["unwound", "lost"] if is_released else [])
+        assert (world.lease_store.holder(lease.settings.name) is None) is is_released
+
+
+async def test_block_can_shut_its_own_system_down(tmp_path):
+    async with asyncio.timeout(30), ActorSystem(lease=f"sqlite:{tmp_path}/leases.db") as system:
+        with pytest.raises(LeaseLostError):
+            async with system.lease("job"):
+                await system.leave()
+        assert (await system.terminated).exit_code == 0
