@@ -17,6 +17,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import quote, unquote
 
+from lease.url_typos import check_separators
+
 SCHEMES = ("postgresql", "postgres")
 CONNECT_TIMEOUT_S = 3.0
 
@@ -24,6 +26,7 @@ CONNECT_TIMEOUT_S = 3.0
 _VARIABLES = {
     "application_name": "PGAPPNAME",
     "channel_binding": "PGCHANNELBINDING",
+    "client_encoding": "",
     "connect_timeout": "PGCONNECT_TIMEOUT",
     "dbname": "PGDATABASE",
     "gssencmode": "PGGSSENCMODE",
@@ -46,6 +49,11 @@ _VARIABLES = {
     "target_session_attrs": "PGTARGETSESSIONATTRS",
     "user": "PGUSER",
 }
+# Accepted without effect. The stores' own request timeouts detect a dead connection.
+_IGNORED = (
+    *("keepalives", "keepalives_count", "keepalives_idle", "keepalives_interval"),
+    *("fallback_application_name", "tcp_user_timeout"),
+)
 # Ignoring one of these would reach another server, or check it less strictly, than psql does.
 _UNSUPPORTED_VARIABLES = ("PGHOSTADDR", "PGREQUIREAUTH", "PGREQUIREPEER", "PGSSLCRLDIR")
 _TLS_VERSIONS = ("TLSv1.2", "TLSv1.3")
@@ -107,6 +115,11 @@ class Dsn:
         return f"Dsn({self.identity!r})"
 
 
+def is_postgresql(scheme: str) -> bool:
+    """Return whether `scheme` names PostgreSQL. A SQLAlchemy driver suffix is ignored."""
+    return scheme.partition("+")[0] in SCHEMES
+
+
 def parse_dsn(url: str) -> Dsn:
     """Resolve `url`, then its service, then the PG* variables. Raises ValueError if invalid."""
     given = _parse_uri(url)
@@ -128,8 +141,9 @@ def parse_dsn(url: str) -> Dsn:
 
 def _parse_uri(url: str) -> dict[str, str]:
     scheme, slashes, rest = url.partition("://")
-    if not slashes or scheme not in SCHEMES:
+    if not slashes or not is_postgresql(scheme):
         raise ValueError("expected postgresql://[user[:password]@]host[:port]/database")
+    check_separators(url)
     location, _, query = rest.partition("?")
     authority, _, database = location.partition("/")
     if "@" in database:
@@ -147,12 +161,25 @@ def _parse_uri(url: str) -> dict[str, str]:
     values["port"] = ",".join(ports) if any(ports) else ""
     for pair in filter(None, query.split("&")):
         name, equals, value = pair.partition("=")
-        if name not in _VARIABLES or not equals:
+        if name not in (*_VARIABLES, *_IGNORED, "ssl") or not equals:
             # After an unencoded ? or & in a password, the rest of it looks like a parameter.
             is_safe = name.isidentifier() and "@" not in query and "password=" not in query
             raise _unknown(f"parameter {name!r}" if is_safe else f"parameter ({_ENCODE})")
         values[name] = value
+    if "ssl" in values:
+        values["sslmode"] = _sslmode(values.pop("ssl"), values.get("sslmode"))
     return {name: _decode(name, value) for name, value in values.items()}
+
+
+def _sslmode(ssl: str, sslmode: str | None) -> str:
+    """Translate libpq's `ssl=true`, and the `ssl=MODE` of SQLAlchemy's asyncpg URLs."""
+    modes = _CHOICES["sslmode"]  # from weakest to strongest
+    wanted = "require" if ssl == "true" else ssl
+    if wanted not in modes:
+        raise ValueError(f"unsupported value of ssl: expected true, {', '.join(modes)}")
+    if sslmode in modes[: modes.index(wanted)]:
+        raise ValueError("ssl asks for more protection than sslmode: keep only sslmode")
+    return sslmode or wanted
 
 
 def _decode(name: str, value: str) -> str:
@@ -182,7 +209,7 @@ def _read_service(service: str) -> dict[str, str]:
             raise ValueError(f"cannot parse {file}: expected [service] and NAME=VALUE") from None
         if parser.has_section(service):
             for name in parser[service]:
-                if name not in _VARIABLES:
+                if name not in (*_VARIABLES, *_IGNORED):
                     raise _unknown(f"parameter {name!r} in {file}")
             return dict(parser[service])
     raise ValueError(f"service {service!r} is not defined in {' or '.join(files)}")
@@ -198,6 +225,8 @@ def _check(values: Mapping[str, str]) -> None:
                 f"unsupported value of {name} (or {_VARIABLES[name]}): "
                 f"expected {', '.join(choices)}"
             )
+    if not re.fullmatch(r"utf-?8|unicode|auto", values.get("client_encoding", "utf8").lower()):
+        raise ValueError("unsupported value of client_encoding: expected utf8")
     system_roots = values.get("sslrootcert") == "system"
     if system_roots and values.get("sslmode", "verify-full") != "verify-full":
         raise ValueError("sslrootcert=system requires sslmode=verify-full")

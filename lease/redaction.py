@@ -25,9 +25,10 @@ PUBLIC_PARAMETERS = frozenset(
 """Parameters whose values are shown. Any other name may be a misspelling of `password`."""
 
 _SCHEME = re.compile(r"\s*(?:[A-Za-z][\w+.-]*://|(?:etcd|kubernetes|postgres|postgresql):/?)")
-_STORE_URL = re.compile(r"\b(?:etcd|kubernetes|postgres|postgresql):\S")
+_STORE_URL = re.compile(r"\b(?:etcd|kubernetes|postgres(?:ql)?(?:\+\w+)?):\S")
 _FILE_URL = re.compile(r"sqlite:(?!//[^/])")
-_PARAMETER = re.compile(r"(?:^|(?<=[?&;#/\s]))([\w.%-]+)\s*=")
+_PARAMETER = re.compile(r"(?:^|(?<=[?&;,#/\s])|(?<=%20))([\w.%-]+)\s*=")
+_FILE_SECRET = re.compile(r"(?:[&;,#\s]|%20)[\w.-]{0,32}(?:pas|pwd|secret|token)\w*\s*=", re.I)
 _INVALID_PORT = re.compile(r"(?:\[[^\]]*\]|[^:,/?\[])*+:(?!\d{0,5}(?:[,/?]|$))")
 _SECRET_NAME = r"[\w.-]{0,32}(?:password|passwd|pwd|secret)"
 _IN_TEXT = re.compile(
@@ -106,8 +107,11 @@ def _secret_spans(url: str) -> Iterator[tuple[int, int]]:
 def _parameter_spans(url: str) -> Iterator[tuple[int, int]]:
     """A secret value extends to the next public parameter, because it may contain & or spaces."""
     query_at = url.find("?")
-    if _FILE_URL.match(url) and query_at < 0:
-        return
+    if _FILE_URL.match(url):
+        if stray := _FILE_SECRET.search(url):
+            yield stray.end(), len(url)
+        if query_at < 0:
+            return
     found = list(_PARAMETER.finditer(url, query_at if _FILE_URL.match(url) else 0))
     if query_at >= 0 and not any(match.start() == query_at + 1 for match in found):
         yield query_at + 1, len(url)

@@ -9,9 +9,11 @@ from urllib.parse import parse_qsl, unquote
 
 from lease.credentials import SecretFile, TlsFiles
 from lease.memory import MemoryStore
+from lease.postgresql_dsn import is_postgresql
 from lease.redaction import redact_error, redact_url
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
+from lease.url_typos import check_separators
 
 _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
@@ -48,7 +50,7 @@ def from_url(url: str) -> LeaseStore:
     `postgresql://` and `postgres://` are libpq connection URIs, with the extra parameter `schema=`.
     `sqlite:///x` and `sqlite:////x` are the same absolute file, `sqlite:x` is relative to the
     working directory.
-    `etcd://[user[:password]@]host:port[,host:port…]` takes `prefix=`, `known_as=`,
+    `etcd://[user[:password]@]host:port[,host:port…][/prefix]` takes `prefix=`, `known_as=`,
     `password_file=`, and for TLS `ca_file=`, `cert_file=` with `key_file=`, or `tls=true` for the
     system's authorities. `kubernetes://namespace` is for a pod; outside it takes `server=`,
     `token_file=` and `ca_file=`, or `kubeconfig=` and `context=`.
@@ -65,7 +67,8 @@ def _store_of(url: str) -> LeaseStore:
     scheme, colon, rest = url.partition(":")
     if not colon:
         raise ValueError(f"{shown(url)} is no URL of a lease store: there are {_KNOWN}")
-    match scheme:
+    check_separators(url)
+    match store_kind(scheme):
         case "memory":
             if rest:
                 raise ValueError(
@@ -74,13 +77,18 @@ def _store_of(url: str) -> LeaseStore:
             return MemoryStore(wall_clock=time.time)
         case "sqlite":
             return SqliteStore(sqlite_path(url))
-        case "postgresql" | "postgres":
+        case "postgresql":
             return _postgresql(url)
         case "etcd":
             return _etcd(etcd_place(url))
         case "kubernetes":
             return _kubernetes(url, rest)
     raise ValueError(f"{scheme!r} is no lease store that is known: there are {_KNOWN}")
+
+
+def store_kind(scheme: str) -> str:
+    """Return `postgresql` for its aliases, such as `postgresql+asyncpg`, or else `scheme`."""
+    return "postgresql" if is_postgresql(scheme) else scheme
 
 
 def sqlite_path(url: str) -> str:
@@ -106,6 +114,11 @@ def etcd_place(url: str) -> EtcdPlace:
     what = shown(url)
     authority, parameters = _parts(what, url.partition(":")[2], _ETCD_PARAMETERS)
     credentials, at, hosts = authority.rpartition("@")
+    hosts, _, path = hosts.partition("/")
+    if path := unquote(path.strip("/")):
+        if "prefix" in parameters:
+            raise ValueError(f"{what}: the prefix is given twice, as path and parameter: keep one")
+        parameters["prefix"] = path
     if any(sign in credentials for sign in "@,/"):
         raise ValueError(
             f"{what}: user and password stand once, before all endpoints, and with %40, %2C and "

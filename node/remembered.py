@@ -15,15 +15,9 @@ from __future__ import annotations
 import secrets
 from abc import ABC, abstractmethod
 from collections.abc import Iterable
-from dataclasses import replace
-from typing import TYPE_CHECKING
-from urllib.parse import unquote
 
 from node.errors import EntityStoreFullError, EntityStoreUnavailableError
 from node.settings import refused_store
-
-if TYPE_CHECKING:
-    from lease.urls import EtcdPlace
 
 ID_CHARACTERS_MAX = 256
 """Of an entity's id, and of the name of a type."""
@@ -179,9 +173,8 @@ def entity_store_of(url: str, *, key: str = SETTING) -> EntityStore:
     """The store that `url` names; nothing is opened yet.
 
     `memory:` is another, empty store with each call. `sqlite:`, `postgresql:` and `etcd:` URLs are
-    the same as for leases (`lease.urls`), and both may share a file, schema or prefix. The etcd
-    prefix may also be the path: `etcd://host:port/prefix`. Raises `SettingsError`, naming `key`,
-    if the URL is invalid.
+    the same as for leases (`lease.urls`), and both may share a file, schema or prefix. Raises
+    `SettingsError`, naming `key`, if the URL is invalid.
     """
     try:
         return _store_of(url)
@@ -190,27 +183,30 @@ def entity_store_of(url: str, *, key: str = SETTING) -> EntityStore:
 
 
 def _store_of(url: str) -> EntityStore:
+    from lease.url_typos import check_separators
+    from lease.urls import etcd_place, sqlite_path, store_kind
+
     scheme, colon, rest = url.partition(":")
     if not colon or (scheme == "etcd" and not rest.startswith("//")):
         raise ValueError(f"it is no URL of an entity store: there are {_KNOWN}")
-    match scheme:
+    check_separators(url)
+    match store_kind(scheme):
         case "memory":
             if rest:
                 raise ValueError("memory: has no name; hand the store itself on to share it")
             return MemoryEntityStore()
         case "sqlite":
-            from lease.urls import sqlite_path
             from node.remembered_sqlite import SqliteEntityStore
 
             return SqliteEntityStore(sqlite_path(url))
-        case "postgresql" | "postgres":
+        case "postgresql":
             from node.remembered_postgresql import PostgresqlEntityStore
 
             return PostgresqlEntityStore(url)
         case "etcd":
             from node.remembered_etcd import EtcdEntityStore  # most nodes need no HTTP client
 
-            place = _etcd_place(url)
+            place = etcd_place(url)
             return EtcdEntityStore(
                 place.endpoints,
                 prefix=place.prefix,
@@ -220,20 +216,3 @@ def _store_of(url: str) -> EntityStore:
                 known_as=place.known_as,
             )
     raise ValueError(f"{scheme!r} is no entity store that is known: there are {_KNOWN}")
-
-
-def _etcd_place(url: str) -> EtcdPlace:
-    """As `lease.urls` reads it, but for a prefix that stands as the path."""
-    from lease.urls import etcd_place
-
-    place, question, query = url.partition("?")
-    # Before the last @ a slash may be a part of a password that was not encoded: it is refused.
-    credentials, at, hosts = place.removeprefix("etcd://").rpartition("@")
-    hosts, _, path = hosts.partition("/")
-    path = path.strip("/")
-    found = etcd_place(f"etcd://{credentials}{at}{hosts}{question}{query}")
-    if not path:
-        return found
-    if any(part.startswith("prefix=") for part in query.split("&")):
-        raise ValueError("the prefix is given twice, as path and as parameter: keep one")
-    return replace(found, prefix=unquote(path))

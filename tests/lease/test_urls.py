@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import traceback
 from pathlib import Path
 
 import pytest
@@ -9,6 +10,8 @@ import pytest
 from lease import from_url
 from lease.etcd import EtcdStore
 from lease.urls import shown
+from node import Settings, SettingsError
+from node.remembered import entity_store_of
 
 
 @pytest.mark.parametrize(
@@ -80,3 +83,32 @@ def test_no_message_has_a_password_wherever_it_was_put(url: str) -> None:
     for text in (str(refused.value), shown(url)):
         for part in ("SECRET", "SEC", "RET", "CRET"):
             assert part not in text, text
+
+
+@pytest.mark.parametrize("name", ["password", "Password", "sslpassword", "pwd", "token"])
+@pytest.mark.parametrize("separator", ["&", ";", " ", "%20", ",", "#"])
+@pytest.mark.parametrize(
+    "start",
+    [
+        "postgresql://app@127.0.0.1:1/app",
+        "postgresql://127.0.0.1",
+        "postgresql://127.0.0.1:1/app?user=app",
+        "etcd://127.0.0.1:1/app",
+        "etcd://127.0.0.1:1?prefix=app",
+        "kubernetes://app",
+        "sqlite:leases.db",
+    ],
+)
+def test_secret_after_the_wrong_separator_is_refused_and_hidden(start, separator, name):
+    if "?" in start and separator == "&":
+        separator = "?"
+    url = f"{start}{separator}{name}=HUNTER2"
+    for build in (from_url, entity_store_of, lambda url: Settings(lease=url)):
+        with pytest.raises((ValueError, SettingsError), match="wrong separator") as refused:
+            build(url)
+        assert "HUNTER2" not in "".join(traceback.format_exception(refused.value))
+
+
+def test_printed_etcd_identity_is_a_valid_url():
+    identity = from_url("etcd://a:1,b:2?prefix=shop/eu").identity
+    assert from_url(identity).identity == identity == "etcd://a:1,b:2/shop/eu"

@@ -24,6 +24,9 @@ from node.settings import Settings
                 "postgresql://db/app",
                 "postgres://u:p%40ss@DB.:5432/%61pp?sslmode=require&schema=public",
                 "postgresql://app@db",
+                "postgresql+asyncpg://db/app?ssl=require",
+                "postgresql+psycopg2://db/app?keepalives=1&keepalives_idle=30",
+                "postgresql+psycopg://db/app?client_encoding=UTF8",
                 "postgresql:///?host=db&port=5432&dbname=app&password=x",
                 "postgresql://other/x?host=db&dbname=app",
             ],
@@ -68,6 +71,10 @@ def test_url_overrides_service_which_overrides_environment(monkeypatch, tmp_path
 @pytest.mark.parametrize(
     ("url", "message"),
     [
+        ("postgresql+asyncpg://u:SECRET@db/app?ssl=true&sslmode=prefer", "keep only sslmode"),
+        ("postgresql://u:SECRET@db/app?ssl=maybe", "value of ssl"),
+        ("postgresql://u:SECRET@db/app?client_encoding=latin1", "expected utf8"),
+        ("postgresql://u:SECRET@db/app&sslmode=require", "wrong separator"),
         ("postgresql:db", "expected postgresql://"),
         ("postgresql://u:SECRET@db/app?sslmod=require", "unsupported parameter 'sslmod'"),
         ("postgresql://u:SECRET@db/app?sslmode=yes", "value of sslmode"),
@@ -115,3 +122,16 @@ def test_missing_asyncpg_names_the_extra(monkeypatch):
 def test_asyncpg_is_imported_only_for_a_postgresql_store():
     code = "import sys, lease.postgresql, node.remembered; assert 'asyncpg' not in sys.modules"
     subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
+
+
+@pytest.mark.parametrize(
+    ("query", "sslmode"),
+    [
+        ("ssl=true", "require"),
+        ("ssl=verify-full", "verify-full"),
+        ("sslmode=verify-full&ssl=true", "verify-full"),
+    ],
+)
+def test_ssl_parameter_becomes_sslmode(query, sslmode):
+    parameters = parse_dsn(f"postgresql://db/app?{query}").parameters
+    assert (parameters["sslmode"], "ssl" in parameters) == (sslmode, False)
