@@ -106,7 +106,7 @@ class BackendLease(Lease):
 
     async def acquire(self) -> bool:
         """Confirm a held lease with a round trip. Returns False if it is not held."""
-        if self.check_alive() and not await self._call(self.backend.acquire):
+        if self.check_alive() and not await self._call_acquire(self.settings.ttl_s):
             self._lose("its backend reports another holder")
         return self.check_alive()
 
@@ -252,13 +252,32 @@ class BackendLease(Lease):
             )
             self._is_subscribed = True
         self._loss, self._may_be_held = None, True
-        if not await self._call(self.backend.acquire, self._acquire_timeout_s):
+        if not await self._call_acquire(self._acquire_timeout_s):
             self._may_be_held = False
             return False
         why = self._loss or self._why_not_alive()
         if why is not None:
             raise LeaseUnavailableError(f"acquire succeeded, but then {why}")
         return True
+
+    async def _call_acquire(self, timeout_s: float) -> bool:
+        """Call the backend's `acquire`. After a result that is not a bool, it may hold the lock."""
+        result = await self._call(self.backend.acquire, timeout_s)
+        if isinstance(result, bool):
+            return result
+        why = (
+            f"{type(self.backend).__qualname__}.acquire returned a value of type "
+            f"{type(result).__name__}: return True if the lease is held and False if it is not"
+        )
+        if why not in self._said:
+            extra = {"lease": self.settings.name, "error": why}
+            log.error("a custom lease backend's acquire did not return a bool", extra=extra)
+        if self._is_alive:
+            self._lose(why)  # released once the instance has stopped
+        else:
+            with contextlib.suppress(LeaseUnavailableError):
+                await self._call(self.backend.release)
+        raise LeaseUnavailableError(why)
 
     @property
     def _acquire_timeout_s(self) -> float:
@@ -328,7 +347,8 @@ class BackendLease(Lease):
     def _call_ended(self, task: asyncio.Task[object], *, is_acquire: bool) -> None:
         """An abandoned acquire may still succeed, even after the release that followed it."""
         del self._calls[task]
-        if not task.cancelled() and task.exception() is None and is_acquire and task.result():
+        has_returned = not task.cancelled() and task.exception() is None
+        if has_returned and is_acquire and task.result() is not False:
             self._may_be_held = True
             self._wake(interrupt=False)
 

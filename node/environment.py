@@ -22,6 +22,7 @@ from node.streams import Piece, Streams
 
 if TYPE_CHECKING:
     from lease import LeaseStore
+    from node.remembered import EntityStore
 
 
 class Lane(enum.Enum):
@@ -268,6 +269,13 @@ def open_store(url: str) -> LeaseStore:
     return from_url(url)
 
 
+def open_entity_store(url: str) -> EntityStore:
+    """Return the store for a sharded type's `remember=` URL. Raises `SettingsError`."""
+    from node.remembered import entity_store_of  # most nodes need none
+
+    return entity_store_of(url, key="remember")
+
+
 @dataclass(slots=True)
 class Environment:
     """Everything a node may touch. `clock` is CLOCK_BOOTTIME seconds (simulated: virtual)."""
@@ -280,3 +288,4 @@ class Environment:
     host: HostFacts
     wall_clock: Callable[[], float] = time.time  # seconds since 1970, only ever shown to people
     open_store: Callable[[str], LeaseStore] = open_store  # by its URL
+    open_entity_store: Callable[[str], EntityStore] = open_entity_store

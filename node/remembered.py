@@ -80,14 +80,14 @@ class MemoryEntityStore(EntityStore):
     It outlives every `close`. While `is_down` is set every request is unknown, and nothing is done.
     """
 
-    def __init__(self) -> None:
-        self._identity = f"memory:{secrets.token_hex(8)}"
+    def __init__(self, identity: str | None = None) -> None:
+        self._identity = identity or f"memory:{secrets.token_hex(8)}"
         self._shards: dict[tuple[str, int], set[str]] = {}
         self.is_down = False
 
     @property
     def identity(self) -> str:
-        """Another one for each object: nobody else can mean this store."""
+        """Unique to this object, unless it stands in for a store whose identity was passed."""
         return self._identity
 
     async def load(self, type_name: str, shard: int) -> frozenset[str]:

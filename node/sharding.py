@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from node.actor import Actor
 from node.core import COORDINATOR_PREFIX, NodeCore
 from node.entity_ref import EntityRef
+from node.environment import open_entity_store
 from node.errors import MessageError, SettingsError
 from node.messages import Ask, entity_field
 from node.regions import PREFIX, Kind, Region, Regions, escaped
@@ -86,7 +87,9 @@ class Sharding:
         settings: Settings,
         core: NodeCore,
         clock: Callable[[], float],
+        open_store: Callable[[str], EntityStore] = open_entity_store,
     ) -> None:
+        self._open_store = open_store
         self._runtime = runtime
         self._regions = regions
         self._singletons = singletons
@@ -288,7 +291,7 @@ class Sharding:
     def _store_of(self, type_name: str, remember: object) -> EntityStore | None:
         if remember is None:
             return None
-        from node.remembered import EntityStore, entity_store_of  # most nodes need none
+        from node.remembered import EntityStore  # most nodes need none
 
         if isinstance(remember, EntityStore):
             return remember
@@ -299,7 +302,7 @@ class Sharding:
             )
         store = self._stores.get(remember)
         if store is None:
-            store = self._stores[remember] = entity_store_of(remember, key="remember")
+            store = self._stores[remember] = self._open_store(remember)
         return store
 
     async def close(self) -> None:

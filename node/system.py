@@ -327,7 +327,15 @@ class ActorSystem:
         self._cluster = Cluster(
             core,
             singletons,
-            Sharding(runtime, regions, singletons, settings, core, environment.clock),
+            Sharding(
+                runtime,
+                regions,
+                singletons,
+                settings,
+                core,
+                environment.clock,
+                environment.open_entity_store,
+            ),
             host,
             settings,
             environment.clock,

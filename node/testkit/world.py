@@ -16,10 +16,11 @@ from typing import Any
 from gossip.membership import MembershipView
 from lease import LeaseStore, MemoryStore, from_url
 from node.actor import Actor
-from node.environment import Environment
+from node.environment import Environment, open_entity_store
 from node.events import ActorFailed, DeadLetter
 from node.mailbox import WhenFull
 from node.ref import ActorRef
+from node.remembered import EntityStore, MemoryEntityStore
 from node.settings import Settings
 from node.supervision import Supervision
 from node.system import ActorSystem, Terminated
@@ -92,6 +93,7 @@ class World(Stage):
         self.seeds_by_name = seeds_by_name
         self.setup = setup
         self._lease_stores: dict[str, SimStore] = {}  # by identity
+        self._entity_stores: dict[str, MemoryEntityStore] = {}  # by identity
         self.dead_letters: list[DeadLetter] = []
         self.failures: list[ActorFailed] = []
         present = [node for node in self.nodes if node.is_due]
@@ -130,6 +132,7 @@ class World(Stage):
 
     async def _live_on(self, node: SimNode) -> None:
         node.environment.open_store = lambda url: self._open_store(node, url)
+        node.environment.open_entity_store = self._open_entity_store
         system = build_system(self.settings_of(node), node.environment)
         node.built = system
 
@@ -174,6 +177,19 @@ class World(Stage):
         if isinstance(real, MemoryStore):
             return real  # private to one process, as in production
         return self.lease_store_at(url).door(node.name, real.identity)
+
+    # -- remembered entities
+
+    def entity_store_at(self, url: str) -> MemoryEntityStore:
+        """Return the in-memory store that stands in for a `remember=` URL on all nodes."""
+        identity = open_entity_store(url).identity
+        return self._entity_stores.setdefault(identity, MemoryEntityStore(identity))
+
+    def _open_entity_store(self, url: str) -> EntityStore:
+        real = open_entity_store(url)
+        if isinstance(real, MemoryEntityStore):
+            return real  # private to one process, as in production
+        return self.entity_store_at(url)
 
     # -- actors
 

@@ -337,3 +337,18 @@ def test_unusable_backend_is_refused_at_start(make, says):
             actor=Entity,
             lease=make(rig),
         )
+
+
+@pytest.mark.parametrize("result", [None, 1, "no"])
+def test_acquire_that_returns_no_bool_is_reported_once_and_released(result, caplog):
+    class Careless(Backend):
+        async def acquire(self):
+            await super().acquire()
+            return result
+
+    with Rig(Careless) as rig:
+        rig.world.run_for(s=20)
+        assert (rig.times("start"), rig.owner) == ([], None)
+        assert len(rig.times("release")) == len(rig.times("acquire")) > 1
+        assert "Careless.acquire returned" in rig.world.system().leases.state()[0]["explain"]
+    assert caplog.messages.count("a custom lease backend's acquire did not return a bool") == 1
