@@ -8,14 +8,13 @@ reached as `system.cluster.sharding`.
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from node.actor import Actor
 from node.core import COORDINATOR_PREFIX, NodeCore
 from node.entity_ref import EntityRef
-from node.environment import open_entity_store
+from node.environment import Environment
 from node.errors import MessageError, SettingsError
 from node.messages import Ask, entity_field
 from node.regions import PREFIX, Kind, Region, Regions, escaped
@@ -86,16 +85,15 @@ class Sharding:
         singletons: Singletons,
         settings: Settings,
         core: NodeCore,
-        clock: Callable[[], float],
-        open_store: Callable[[str], EntityStore] = open_entity_store,
+        environment: Environment,
     ) -> None:
-        self._open_store = open_store
         self._runtime = runtime
         self._regions = regions
         self._singletons = singletons
         self._settings = settings
         self._core = core
-        self._clock = clock
+        self._clock = environment.clock
+        self._open_store = environment.open_entity_store
         runtime.path_refs[PREFIX] = self._ref_at
         self._started: dict[str, dict[str, object]] = {}
         self._stores: dict[str, EntityStore] = {}

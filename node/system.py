@@ -327,15 +327,7 @@ class ActorSystem:
         self._cluster = Cluster(
             core,
             singletons,
-            Sharding(
-                runtime,
-                regions,
-                singletons,
-                settings,
-                core,
-                environment.clock,
-                environment.open_entity_store,
-            ),
+            Sharding(runtime, regions, singletons, settings, core, environment),
             host,
             settings,
             environment.clock,
