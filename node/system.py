@@ -950,8 +950,8 @@ class ActorSystem:
             case ClusterFounded():
                 if self.settings.state_dir is None:
                     logger.warning(
-                        "founded a cluster, and will again after a restart: without --state-dir "
-                        "a restarted seed does not know that its cluster lives on"
+                        "bootstrapped a cluster without --state-dir; after a restart this member "
+                        "cannot know that the cluster is still running, and may start a second one"
                     )
                 self._say("founded", f"{fact.cluster_id:016x}")
             case ClusterJoined():
