@@ -79,7 +79,7 @@ class Admission:
         member = request.member
         if not ground.is_sure:
             ground.counters["joins-dropped"] += 1
-            self._ask_its_tenant(sender, member, now)
+            self._ask_predecessor(sender, request, now)
             return  # we may have been removed while we did not run
         if member.id != sender:
             ground.counters["join-forged"] += 1
@@ -99,23 +99,28 @@ class Admission:
                 return
             pending = _Pending(member, ground.rng.getrandbits(62), now)
             self._pending[sender] = pending
-            self._ask_tenant(pending)
+            self._ask_tenant(pending, ground.member_at(sender[:2]))
         pending.at = now
         self._rearm()
         if pending.tenant is None:
             ground.send(sender, JoinChallenge(pending.nonce))
 
-    def _ask_its_tenant(self, sender: NodeId, member: Member, now: float) -> None:
-        """It has the address of a member of ours, who does not answer then: where all others were
-        replaced while we did not run, nobody else tells us."""
-        tenant = self._ground.member_at((member.id.host, member.id.port))
-        is_bounded = len(self._pending) < self._ground.settings.pending_joins_max
-        if tenant is None or member.id != sender or tenant.id == sender or not is_bounded:
+    def _ask_predecessor(self, sender: NodeId, request: JoinRequest, now: float) -> None:
+        """Probe the member whose address or state directory the joiner has.
+
+        If all other members were replaced while this process was paused, none of them can tell it.
+        """
+        ground = self._ground
+        members = ground.table.members
+        former = (members[node] for node in request.lineage.former if node in members)
+        tenant = ground.member_at(sender[:2]) or next(former, None)
+        is_bounded = len(self._pending) < ground.settings.pending_joins_max
+        if tenant is None or request.member.id != sender or not is_bounded:
             return
-        if sender not in self._pending:
-            pending = _Pending(member, self._ground.rng.getrandbits(62), now)
+        if sender not in self._pending and tenant.id not in (sender, ground.self_id):
+            pending = _Pending(request.member, ground.rng.getrandbits(62), now)
             self._pending[sender] = pending
-            self._ask_tenant(pending)
+            self._ask_tenant(pending, tenant)
             self._rearm()
 
     def _refusal(self, request: JoinRequest) -> JoinRefused | None:
@@ -188,9 +193,8 @@ class Admission:
 
     # the old tenant of an address
 
-    def _ask_tenant(self, pending: _Pending) -> None:
+    def _ask_tenant(self, pending: _Pending, tenant: Member | None) -> None:
         ground = self._ground
-        tenant = ground.member_at((pending.member.id.host, pending.member.id.port))
         if tenant is None or tenant.id == pending.member.id:
             return
         pending.tenant = tenant.id
@@ -205,6 +209,8 @@ class Admission:
             if pending.tenant == sender and pending.tenant_seq == seq:
                 del self._pending[node]
                 self._rearm()
+                if node[:2] != sender[:2]:
+                    return True  # the joiner only has a copy of this member's state
                 self._ground.send(
                     node,
                     JoinRefused(

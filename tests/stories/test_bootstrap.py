@@ -222,6 +222,19 @@ def test_majority_is_lost_and_returns_at_new_addresses(seed):
         assert len(world.founders) == 2
 
 
+@pytest.mark.parametrize("seed", range(2))
+def test_paused_member_learns_quickly_that_all_others_have_moved(seed):
+    with Pods(seed, "a b c d e f g", seeds="a") as world:
+        world.settle()
+        world.supervise()
+        world.pause("g", s=20)
+        world.crash("a b c d e f", silent=True)
+        world.replace("a b c d e f")
+        world.run_for(s=20)
+        world.run_until(lambda: world["g"].starts == 2, within_s=12)
+        world.settle()
+
+
 def test_last_member_restarts_alone_after_a_scale_down():
     with Pods(service="a b c") as world:
         world.settle()
