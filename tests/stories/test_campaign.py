@@ -19,7 +19,6 @@ from node.errors import TenureError
 from node.testkit import WorldError, check_one_view
 from node.testkit.network import UNACKED_S
 from tests.conftest import HowMany
-from tests.marks import slow_after_first
 from tests.stories.subject import Entry, Story
 from tests.stories.witness import Witness
 
@@ -212,7 +211,8 @@ def run_seed(seed: int) -> Counter[str]:
         return world.did
 
 
-@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
+@pytest.mark.slow
+@pytest.mark.parametrize("part", range(PARTS))
 def test_campaign(part: int, how_many: HowMany) -> None:
     """A part of the seeds, so that all cores can work."""
     did: Counter[str] = Counter()

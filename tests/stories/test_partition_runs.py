@@ -17,7 +17,8 @@ from tests.marks import slow_after_first
 PARTS = 8
 
 
-@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
+@pytest.mark.slow
+@pytest.mark.parametrize("part", range(PARTS))
 def test_no_split_lets_two_act_and_all_is_one_in_the_end(part: int, how_many: HowMany) -> None:
     """A part of the seeds, so that all cores can work."""
     seeds = range(part, how_many(short=100, long=5_000), PARTS)
