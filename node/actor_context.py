@@ -1,7 +1,7 @@
 """Run an actor's code in the actor's own `contextvars.Context`.
 
 Each instance has one context, in which its constructor and hooks run. Its handlers run in a copy,
-made anew for each turn, so what one request binds does not stay with the actor. Python refuses to
+created for each turn, so one request's values do not stay with the actor. Python refuses to
 enter a context twice, and one hook can be reached from inside another; this module handles that.
 """
 

@@ -294,7 +294,7 @@ class Guard(Coroutine[Any, Any, Any]):
         return guard is not None
 
     def doom(self, *, is_lost: bool) -> None:
-        """Let the task's next cancellation through the gate, whoever requests it."""
+        """Let the task's next cancellation through the gate, regardless of its source."""
         self.is_doomed = True
         self.is_lost = self.is_lost or is_lost
         if self.task is not None and self._cancelling is None and not self._may_clean_up:

@@ -127,7 +127,7 @@ class TaskHook:
         """Return the guard that awaits `child` by way of `caller`, which added a done callback."""
         module, current = caller.f_globals.get("__name__"), self.current
         if module in _TASK_GROUPS:
-            # The task that entered the group awaits its children, whoever started them.
+            # The task that entered the group awaits its children, whichever task started them.
             group = caller.f_locals.get("self")
             cancel_scope = getattr(group, "cancel_scope", None)
             host = getattr(group, "_parent_task", None) or getattr(cancel_scope, "_host_task", None)

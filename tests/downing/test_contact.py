@@ -119,7 +119,7 @@ def test_too_few_grants_are_none() -> None:
 
 @pytest.mark.parametrize("grant", [Grant.UNREACHABLE, Grant.PROMISED, Grant.GONE])
 def test_only_a_given_grant_counts(grant: Grant) -> None:
-    """Whoever holds us for unreachable or down gives us nothing."""
+    """A member grants no contact to a peer that it considers unreachable or down."""
     node = Asking()
     node.round(0.0)
     node.answer("b c d e", 0.01, grant)

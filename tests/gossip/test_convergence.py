@@ -137,7 +137,7 @@ def test_a_member_that_is_cut_off_blocks_joiners_until_they_are_weakly_up() -> N
 
 
 def test_who_blocks_convergence_is_said_soon_and_then_each_minute() -> None:
-    """Nothing stands still without a word."""
+    """Blocked convergence is reported."""
     cluster = formed("a b c")
     cluster.cut("c", "a b")
     cluster.run(200)

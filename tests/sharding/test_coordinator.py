@@ -273,7 +273,7 @@ def test_one_gone_without_proof_is_settled_when_the_proof_comes() -> None:
 
 @pytest.mark.parametrize("when", ["before it leads", "while it is suspended"])
 def test_one_that_went_without_proof_before_the_term_is_waited_for_too(when: str) -> None:
-    """Whoever led then knew what it had; nobody does now."""
+    """Only the previous coordinator knew what this region had."""
     allowed = Permission()
     office = Office(may_act=allowed, lead=False, hand_over_timeout_s=5.0)
     if when != "before it leads":
