@@ -21,7 +21,7 @@ from rich.text import Text
 
 from bench import demo_levels
 from bench.processes import Line, Member, Members, NotSeenError
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 SINGLETON = "counter"
 CALM_S = 1.5  # between two acts, so that an eye can follow

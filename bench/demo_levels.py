@@ -32,7 +32,7 @@ from bench.partition.cluster import (
 )
 from bench.partition.judging import Instance
 from bench.ports import free_ports
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 NODES = 3
 FAULT_S, AFTER_S = 11.0, 5.0

@@ -25,7 +25,7 @@ from bench.ports import free_port
 from bench.processes import Member, Members, NotSeenError
 from examples.carts import SHARD_COUNT, AddItem
 from node import ActorSystem, Entities, TenureError
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 CARTS = 120
 ROUND_S = 0.05  # each cart is asked so often

@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, Self
 
 from bench.ports import free_port, free_ports
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 ROOT = Path(__file__).resolve().parent.parent
 COUNTER_APP = "examples.counter:setup"
@@ -31,7 +31,7 @@ END_TIMEOUT_S = 15.0
 
 
 class Line(NamedTuple):
-    """One fact of a history file; see `node.history`."""
+    """One fact of a history file; see `node.system.history`."""
 
     at_s: float
     node: str

@@ -19,7 +19,7 @@ from pathlib import Path
 from bench.ports import free_port
 from bench.processes import ROOT, Member, Members, NotSeenError, clean_environment
 from bench.report import Row, row
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 SINGLETON = "counter"
 IDLE_S = 5.0
@@ -27,7 +27,7 @@ IDLE_S = 5.0
 # What a member without --http imports, and nothing else: the floor under join3_s.
 IMPORTS = """
 import asyncio, uvloop, node.cli, node.system, node.zmq_environment
-from node.history import boottime_s
+from node.system.history import boottime_s
 print(boottime_s())
 """
 

@@ -2,7 +2,7 @@
 
 Besides these it takes a `gossip.membership.MembershipView`, `gossip.effects.PeerMessage` with a
 message of `downing.messages`, and `gossip.effects.Paused`; it orders `Send`, `Publish` and
-`gossip.events.Exit`. Routed by `node.core`.
+`gossip.events.Exit`. Routed by `node.control.core`.
 """
 
 from __future__ import annotations

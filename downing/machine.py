@@ -4,7 +4,7 @@ Decides: when a view is stable and *known*, whether our side wins or loses, whom
 all of the side have promised it first, when this node itself has to go, what becomes of an
 operator's order, and (in `downing.contact`) until when whatever is unique here may act. Does not
 decide who is reachable (`gossip`), which side a strategy prefers (`downing.strategies`), nor who
-hosts what. Called by `node.core`; pure: no clock, no socket, no randomness.
+hosts what. Called by `node.control.core`; pure: no clock, no socket, no randomness.
 
 **Winning.** Something is unreachable. The leader of this side waits until the view has been stable
 for `down_after_s`, and until it is *known*: every counted member is unreachable or has answered a

@@ -1,4 +1,4 @@
-"""Control messages of downing and contact, as they travel. Tags are given in `node.wire`.
+"""Control messages of downing and contact, as they travel. Tags are given in `node.transport.wire`.
 
 Sent and read by `downing.machine`. Those in its `RELAYABLE` may come through another member
 (`gossip.messages.Relay`).

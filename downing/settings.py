@@ -1,4 +1,4 @@
-"""Timings and bounds of downing and contact. Read by `downing`; built by `node.settings`."""
+"""Timings and bounds of downing and contact. Read by `downing`; built by `node.settings.model`."""
 
 from __future__ import annotations
 

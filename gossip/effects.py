@@ -1,7 +1,8 @@
 """Orders and facts that every machine of the house shares.
 
 They live here because whoever sends needs `NodeId`; the packages above import them from here.
-Performed (orders) or routed on (facts inside `Publish`) by `node.core` and `node.daemon`.
+Performed (orders) or routed on (facts inside `Publish`) by `node.control.core` and
+`node.control.driver`.
 """
 
 from __future__ import annotations

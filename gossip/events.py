@@ -1,7 +1,7 @@
 """Facts that membership is told, facts it publishes, and the orders only it gives.
 
 Every event is past tense and comes from the shell; every order that starts work names the event
-that answers it. Routed by `node.core`.
+that answers it. Routed by `node.control.core`.
 """
 
 from __future__ import annotations

@@ -4,8 +4,8 @@ Decides, with the parts it owns: joining and founding (`seeking`, `admission`), 
 (`probing`, `watching`, `evidence`), how news spreads (`dissemination`), whose word is merged
 (`authority`, `hearsay`), when a view has converged (`convergence`), and what the leader then does
 with statuses (`leading`). Does not decide which side of a split lives (downing), nor who hosts
-what. Called by `node.core` with events of `gossip.events`; answers with effects. Holds no clock,
-no socket, no randomness but the generator it is given.
+what. Called by `node.control.core` with events of `gossip.events`; answers with effects. Holds no
+clock, no socket, no randomness but the generator it is given.
 
 Convergence (evidence that everybody holds our very view): each member that counts and is reachable
 has reported both our digests, in a frame received after our own view took that value, from that

@@ -1,4 +1,5 @@
-"""Control messages of membership, as they travel. Tags are given in `node.wire`, append-only.
+"""Control messages of membership, as they travel. Tags are given in `node.transport.wire`,
+append-only.
 
 A frame's head carries the sender's cluster id and its two digests beside every message.
 """

@@ -1,4 +1,4 @@
-"""Timings and bounds of membership. Read by `gossip.machine`; built by `node.settings`."""
+"""Timings and bounds of membership. Read by `gossip.machine`; built by `node.settings.model`."""
 
 from __future__ import annotations
 

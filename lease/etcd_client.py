@@ -1,6 +1,6 @@
 """A client for etcd's JSON gateway, with endpoint failover and one shared login.
 
-It needs neither gRPC nor protobuf. `lease.etcd` and `node.remembered_etcd` use it, on one event
+It needs neither gRPC nor protobuf. `lease.etcd` and `node.entity_stores.etcd` use it, on one event
 loop, and supply the exception types that their callers expect.
 """
 

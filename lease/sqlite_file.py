@@ -10,7 +10,7 @@ Three rules prevent that:
    after each commit, and periodically while idle. If they do not, it closes.
 3. No connection opens an incomplete set of files while another one still uses the previous set.
 
-Used by `lease.sqlite` and `node.remembered_sqlite`, which create their own tables.
+Used by `lease.sqlite` and `node.entity_stores.sqlite`, which create their own tables.
 """
 
 from __future__ import annotations

@@ -10,10 +10,33 @@ from __future__ import annotations
 import importlib
 from typing import TYPE_CHECKING
 
+from node.aliases import MOVED
+
 if TYPE_CHECKING:
-    from node.actor import Actor, Context, Terminated, on
-    from node.authority import Authority
-    from node.entity_ref import EntityRef
+    from node.actors.actor import Actor, Context, Terminated, on
+    from node.actors.authority import Authority
+    from node.actors.events import ActorFailed, DeadLetter, LoopBlocked, Why
+    from node.actors.ref import ActorRef
+    from node.actors.routers import (
+        Broadcast,
+        ConsistentHash,
+        Pool,
+        RandomChoice,
+        RoundRobin,
+        Router,
+    )
+    from node.actors.supervision import (
+        AllForOne,
+        Escalate,
+        Restart,
+        Resume,
+        Stop,
+        StopCause,
+        StopReason,
+    )
+    from node.entities.api import Entities
+    from node.entities.ref import EntityRef
+    from node.entity_stores.store import EntityStore
     from node.errors import (
         ActorFailedError,
         AddressInUseError,
@@ -37,20 +60,14 @@ if TYPE_CHECKING:
         WrongProcessError,
         WrongThreadError,
     )
-    from node.events import ActorFailed, DeadLetter, LoopBlocked, Why
-    from node.messages import Ask, message
-    from node.ref import ActorRef
-    from node.remembered import EntityStore
-    from node.routers import Broadcast, ConsistentHash, Pool, RandomChoice, RoundRobin, Router
-    from node.settings import Settings
-    from node.sharding import Entities
-    from node.supervision import AllForOne, Escalate, Restart, Resume, Stop, StopCause, StopReason
-    from node.system import ActorSystem
+    from node.serialization.messages import Ask, message
+    from node.settings.model import Settings
+    from node.system.actor_system import ActorSystem
 
 _HOMES = {
-    "node.actor": ("Actor", "Context", "Terminated", "on"),
-    "node.authority": ("Authority",),
-    "node.entity_ref": ("EntityRef",),
+    "node.actors.actor": ("Actor", "Context", "Terminated", "on"),
+    "node.actors.authority": ("Authority",),
+    "node.entities.ref": ("EntityRef",),
     "node.errors": (
         "ActorFailedError",
         "AddressInUseError",
@@ -74,14 +91,21 @@ _HOMES = {
         "WrongProcessError",
         "WrongThreadError",
     ),
-    "node.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
-    "node.messages": ("Ask", "message"),
-    "node.ref": ("ActorRef",),
-    "node.remembered": ("EntityStore",),
-    "node.routers": ("Broadcast", "ConsistentHash", "Pool", "RandomChoice", "RoundRobin", "Router"),
-    "node.settings": ("Settings",),
-    "node.sharding": ("Entities",),
-    "node.supervision": (
+    "node.actors.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
+    "node.serialization.messages": ("Ask", "message"),
+    "node.actors.ref": ("ActorRef",),
+    "node.entity_stores.store": ("EntityStore",),
+    "node.actors.routers": (
+        "Broadcast",
+        "ConsistentHash",
+        "Pool",
+        "RandomChoice",
+        "RoundRobin",
+        "Router",
+    ),
+    "node.settings.model": ("Settings",),
+    "node.entities.api": ("Entities",),
+    "node.actors.supervision": (
         "AllForOne",
         "Escalate",
         "Restart",
@@ -90,7 +114,7 @@ _HOMES = {
         "StopCause",
         "StopReason",
     ),
-    "node.system": ("ActorSystem",),
+    "node.system.actor_system": ("ActorSystem",),
 }
 _HOME_OF = {name: module for module, names in _HOMES.items() for name in names}
 
@@ -153,6 +177,8 @@ def __getattr__(name: str) -> object:
     """Load a public name at its first use. Raises AttributeError for others."""
     module = _HOME_OF.get(name)
     if module is None:
+        if name in MOVED:
+            return importlib.import_module(f"node.{name}")
         raise AttributeError(f"module 'node' has no attribute {name!r}")
     value: object = getattr(importlib.import_module(module), name)
     globals()[name] = value

@@ -1,8 +1,9 @@
 """Host names and numbers: how they are written, which are loopback, what a name stands for.
 
 Decides nothing about the cluster. Called by whatever reads an address from a user, by
-`node.zmq_transport` before it binds and by `node.zmq_links` before it dials; libzmq itself would
-look names up in its I/O thread and stall every link of the lane meanwhile.
+`node.transport.zeromq.transport` before it binds and by `node.transport.zeromq.links` before it
+dials; libzmq itself would look names up in its I/O thread and stall every link of the lane
+meanwhile.
 """
 
 from __future__ import annotations

@@ -3,7 +3,8 @@
 Decides: the term under which it speaks, what the regions have told it, which shards are allocated
 to whom and moved where, and when it must not allocate. Does not decide where the coordinator is: it
 is a singleton, so the protection level and the lease are the singleton's (`Lead` and `Resign` come
-from there through `node.core`), nor what a region does with its entities. Called by `node.core`.
+from there through `node.control.core`), nor what a region does with its entities. Called by
+`node.control.core`.
 
 A *term* is (number, node); its number is greater than that of every term any region has accepted,
 and than the fencing token of its lease. Under a new term all members are asked what they have, the

@@ -1,6 +1,6 @@
 """Orders of the machines of sharding; `Send` and `Publish` come from `gossip.effects`.
 
-Performed by `node.regions`, except `Evacuated`, which is for `node.core`.
+Performed by `node.entities.region`, except `Evacuated`, which is for `node.control.core`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Facts that the machines of sharding are told, and facts they publish.
 
 Besides these they take a `gossip.membership.MembershipView` and a `gossip.effects.PeerMessage` with
-a message of `sharding.messages`. Routed by `node.core`.
+a message of `sharding.messages`. Routed by `node.control.core`.
 """
 
 from __future__ import annotations

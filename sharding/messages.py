@@ -1,7 +1,7 @@
 """Control messages between the coordinator of one type and its regions, as they travel.
 
 Every directive carries the coordinator's term; a region keeps the greatest it has accepted and
-refuses smaller ones. Tags are given in `node.wire`, append-only. Sent and read by
+refuses smaller ones. Tags are given in `node.transport.wire`, append-only. Sent and read by
 `sharding.coordinator` and `sharding.region`.
 """
 

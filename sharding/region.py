@@ -2,8 +2,8 @@
 
 Decides: which term it obeys, which shards it has, where messages for the others go, what is held,
 and when nothing of the type runs here any more. Does not decide who gets a shard
-(`sharding.coordinator`) nor what becomes of one message (`node.regions`, whose routes it sets).
-Called by `node.core`.
+(`sharding.coordinator`) nor what becomes of one message (`node.entities.region`, whose routes it
+sets). Called by `node.control.core`.
 
 The rules that keep an entity in one place: a region starts a shard only by an order under the term
 it has reported to; it gives a shard up only when all its entities have terminated, never because it

@@ -1,4 +1,5 @@
-"""Timings, bounds and choices of one sharded type. Read by the machines and by `node.regions`."""
+"""Timings, bounds and choices of one sharded type. Read by the machines and by
+`node.entities.region`."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Orders of a singleton manager; `Send` and `Publish` come from `gossip.effects`.
 
-Performed by `node.daemon`, except `RouteSingleton`, which is for the proxy of the type.
+Performed by `node.control.driver`, except `RouteSingleton`, which is for the proxy of the type.
 """
 
 from __future__ import annotations

@@ -4,7 +4,7 @@ One rule for managers and proxies: *the oldest member that holds the office, els
 eligible one*. So a running host is not displaced by an older member that starts the type later,
 and of two hosts that learn of each other the younger is the one that its own view no longer
 elects. Pure functions over a view; called by `singleton.machine`, whose routes the proxies
-read, and by `node.core` for whom a view concerns.
+read, and by `node.control.core` for whom a view concerns.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Facts a singleton manager is told, and facts it publishes.
 
 Besides these it takes a `gossip.membership.MembershipView`, `gossip.effects.PeerMessage` with a
-message of `singleton.messages`, and `gossip.effects.Paused`. Routed by `node.core`.
+message of `singleton.messages`, and `gossip.effects.Paused`. Routed by `node.control.core`.
 """
 
 from __future__ import annotations

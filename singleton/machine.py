@@ -3,8 +3,9 @@
 Decides who of the members may run the instance and proves, before starting one, that no other
 runs. Does not decide who is a member (`gossip`), how an actor is started or stopped (the shell
 answers `StartInstance` and `StopInstance` with facts), nor how messages reach the host
-(`node.proxy` follows `RouteSingleton`). Called by `node.core`; one machine per type on every node
-that hosts the type or holds a proxy of it. Before `StartRequested` it only answers and routes.
+(`node.singletons.proxy` follows `RouteSingleton`). Called by `node.control.core`; one machine per
+type on every node that hosts the type or holds a proxy of it. Before `StartRequested` it only
+answers and routes.
 
 **Holding.** A member *holds the office* from `StartInstance` until its instance has terminated and
 is not to be restarted. It tells so (`HOLDS`) to every reachable member when it begins, to those

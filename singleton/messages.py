@@ -2,7 +2,7 @@
 
 Every message carries the `round` of its sender: a counter of the sender's manager that only grows
 within one process, so that a late message is told from a fresh one without a clock. Tags are given
-in `node.wire`, append-only. Sent and read by `singleton.machine`.
+in `node.transport.wire`, append-only. Sent and read by `singleton.machine`.
 """
 
 from __future__ import annotations

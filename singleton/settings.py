@@ -1,4 +1,4 @@
-"""Timings and bounds of a singleton. Read by `singleton.machine` and `node.proxy`."""
+"""Timings and bounds of a singleton. Read by `singleton.machine` and `node.singletons.proxy`."""
 
 from __future__ import annotations
 

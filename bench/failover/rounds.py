@@ -18,7 +18,7 @@ from pathlib import Path
 from bench.failover.stores import Store
 from bench.partition.cluster import Cluster
 from bench.partition.judging import Handled, Instance, both_s
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 FAULTS = (
     "leave", "crash", "crash-unproven", "partition", "partition-store", "one-way", "pause",

@@ -21,7 +21,7 @@ from typing import Protocol, Self
 
 from bench.etcd import EtcdServer
 from bench.gossip.namespaces import Hosts
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 LOOK_S = 0.02
 

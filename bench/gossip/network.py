@@ -1,5 +1,5 @@
 """Many machines of membership on one simulated network, in virtual time: nothing but the product's
-`GossipMachine`, driven as `node.daemon` drives it.
+`GossipMachine`, driven as `node.control.driver` drives it.
 
 Decides what a frame meets (delay, loss, cuts, a process that does not run), what a kernel answers
 to a dial, who notices that a link ended, and in which order things happen; the same seed gives the
@@ -37,7 +37,7 @@ from gossip.machine import GossipMachine
 from gossip.membership import Member, NodeId, Status
 from gossip.messages import Gossip, Head, JoinChallenge, Welcome
 from gossip.settings import GossipSettings
-from node import wire
+from node.transport import wire
 
 PORT = 25520
 DELAY_S = (0.0002, 0.001)

@@ -20,7 +20,7 @@ from bench.lease import servers
 from bench.lease.command import INTRODUCTION, PAGE
 from bench.processes import Member, Members, NotSeenError
 from lease import LeaseSettings, from_url
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 APP = "bench.lease.load_app:setup"
 START_TIMEOUT_S = 120.0

@@ -19,9 +19,10 @@ from bench.messaging.driver import Figures, latency
 from bench.messaging.session import serve
 from gossip.membership import NodeId
 from gossip.messages import Ack, Ping
-from node import ActorSystem, wire
-from node.environment import Inbox, Transport
-from node.zmq_environment import real_environment
+from node import ActorSystem
+from node.environment.interface import Inbox, Transport
+from node.environment.real import real_environment
+from node.transport import wire
 
 INTERVAL_S = 0.005
 LATE_S = 2.0

@@ -25,7 +25,7 @@ from bench.partition.judging import Instance, StepsFile
 from bench.partition.subject import COUNTERS, EACH_HOSTS, STEPS
 from bench.processes import Line, Member, NotSeenError, spawn
 from gossip.membership import Cause
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 APP = "bench.partition.subject:setup"
 PORT = 25520

@@ -30,7 +30,7 @@ from bench.partition.virtual import frames_per_s
 from bench.ports import free_ports
 from bench.processes import NotSeenError
 from bench.report import Row
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 SWEPT = ("lone-host", "one-way", "side")
 CLUSTERS_MAX = 4

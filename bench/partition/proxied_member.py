@@ -14,8 +14,11 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from node import addresses, cli, processes, zmq_links
-from node.zmq_transport import ZmqTransport
+from node import addresses
+from node.cli import entry as cli
+from node.cli import supervisor as processes
+from node.transport.zeromq import links as zmq_links
+from node.transport.zeromq.transport import ZmqTransport
 
 
 def go_by(

@@ -17,7 +17,7 @@ from itertools import pairwise
 
 from bench.partition.cluster import Cluster, Life
 from bench.partition.judging import Instance
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 DOWNED = 10
 NO_MEMBER = 12

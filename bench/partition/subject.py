@@ -19,8 +19,8 @@ import time
 
 from bench.gossip.peers.facts import ORPHANS_END_AFTER_S, boottime_s
 from node import Actor, ActorRef, ActorSystem, message, on
-from node.authority import Authority
-from node.supervision import StopReason
+from node.actors.authority import Authority
+from node.actors.supervision import StopReason
 
 STEPS, COUNTERS, EACH_HOSTS = "BENCH_STEPS", "BENCH_COUNTERS", "BENCH_EACH_HOSTS"
 SHARDED = "BENCH_SHARDED"

@@ -12,7 +12,7 @@ from pathlib import Path
 from bench.messaging.child import NotMeasuredError
 from bench.sharding.fleet import SHARDS, Fleet
 from bench.sharding.results import Results
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 FILL_S = 600.0
 WARM_ENTITIES = 3000

@@ -27,7 +27,7 @@ from bench.sharding.histories import (
     proves_itself,
 )
 from bench.sharding.results import Results
-from node.history import boottime_s
+from node.system.history import boottime_s
 from sharding.settings import shard_of
 
 DOWNING = ("--protection", "downing")

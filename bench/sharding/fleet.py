@@ -16,7 +16,7 @@ from typing import Any, Self
 
 from bench.messaging.child import Child, NotMeasuredError
 from bench.sharding.histories import Life, lives_of
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 APP = "bench.sharding.member:setup"
 ROLE = "host"

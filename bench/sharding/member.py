@@ -25,9 +25,9 @@ from bench.messaging.session import facts, resident_bytes, say
 from bench.sharding.histories import START, STEP, STOP
 from gossip.membership import Status
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
-from node.history import boottime_s
-from node.sharding import Entities
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
+from node.entities.api import Entities
+from node.system.history import boottime_s
 
 TICK_S = 0.005
 ASK_TIMEOUT_S = 5.0

@@ -12,8 +12,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from gossip.membership import NodeId
-from node.environment import HostFacts
-from node.state_dir import MemoryStateStore
+from node.discovery.state_dir import MemoryStateStore
+from node.environment.interface import HostFacts
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
 
@@ -74,7 +74,7 @@ class SimHost:
 
 
 class SimProcessWatch:
-    """A node's pidfds: see `node.environment.ProcessWatch`.
+    """A node's pidfds: see `node.environment.interface.ProcessWatch`.
 
     Like the real one it knows its own kernel only: asked for a pid of another host it finds nobody,
     which reads as ended. To ask only for processes of the own host is the node's duty.

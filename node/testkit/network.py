@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
-from node.environment import DialOutcome, Lane
+from node.environment.interface import DialOutcome, Lane
 from node.errors import AddressInUseError
 from node.testkit.timeline import Timeline
 

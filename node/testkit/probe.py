@@ -11,9 +11,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar, overload
 
-from node.actor import Actor, on
-from node.messages import Ask
-from node.ref import ActorRef
+from node.actors.actor import Actor, on
+from node.actors.ref import ActorRef
+from node.serialization.messages import Ask
 from node.testkit.timeline import WorldError
 
 if TYPE_CHECKING:

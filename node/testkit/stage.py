@@ -16,7 +16,7 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from gossip.membership import MembershipView
-from node.environment import Environment
+from node.environment.interface import Environment
 from node.errors import TenureError
 from node.testkit.dns import DOMAIN, SimDns
 from node.testkit.host import SimHost, SimProcessWatch, SimStateStore
@@ -26,7 +26,7 @@ from node.testkit.timeline import Timeline, Trace, WorldError
 from node.testkit.transport import SimTransport
 
 if TYPE_CHECKING:
-    from node.system import ActorSystem, Terminated
+    from node.system.actor_system import ActorSystem, Terminated
 
 _T = TypeVar("_T")
 

@@ -11,9 +11,9 @@ import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from node.actor import Actor, on
-from node.messages import Ask, message
-from node.supervision import StopReason
+from node.actors.actor import Actor, on
+from node.actors.supervision import StopReason
+from node.serialization.messages import Ask, message
 from node.testkit.checkers import StepLog
 
 

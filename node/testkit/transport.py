@@ -1,4 +1,5 @@
-"""One process' sockets in a simulated world: what `node.zmq_transport` is in the real one.
+"""One process' sockets in a simulated world: what `node.transport.zeromq.transport` is in the real
+one.
 
 Decides what waits, what is flushed together, what is dropped and when a dial is repeated, by the
 same rules and figures as the real transport. Does not decide what arrives: the `SimNetwork` does.
@@ -13,11 +14,11 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 
 from gossip.membership import NodeId
-from node.environment import DataLink, DialOutcome, Inbox, Lane, LinkMemory, LinkRecord
-from node.outbox import ControlOutbox, DataOutbox
+from node.environment.interface import DataLink, DialOutcome, Inbox, Lane, LinkMemory, LinkRecord
 from node.testkit.loop import SimLoop
 from node.testkit.network import SimNetwork
-from node.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
+from node.transport.outbox import ControlOutbox, DataOutbox
+from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 
 CONTROL_PAYLOAD_BYTES_MAX = 255 * 1024
 CONTROL_PENDING_BYTES_MAX = 4 * 1024 * 1024
@@ -101,7 +102,7 @@ class _Pace:
 
 
 class SimTransport:
-    """One process' sockets; see `node.environment.Transport`.
+    """One process' sockets; see `node.environment.interface.Transport`.
 
     `control_dropped_count` counts control payloads that were not sent. `Inbox.data_dropped` may be
     called from within `close_links` and `close`.
@@ -198,7 +199,7 @@ class SimTransport:
             self.control_dropped_count += 1
 
     def keep_links(self, peers: Iterable[NodeId]) -> None:
-        """Keep control links to exactly these; see `node.environment.Transport`.
+        """Keep control links to exactly these; see `node.environment.interface.Transport`.
 
         A link that becomes kept needs no second connection here: it has heartbeats from then on.
         """
@@ -230,7 +231,7 @@ class SimTransport:
                     link.has_heartbeat = True
 
     def data_link(self, to: NodeId) -> DataLink | None:
-        """The link to a peer's data lane; see `node.environment.Transport`."""
+        """The link to a peer's data lane; see `node.environment.interface.Transport`."""
         link = self._data_links.get(to)
         if link is None:
             port = self._known(to)[0]

@@ -15,15 +15,15 @@ from typing import Any
 
 from gossip.membership import MembershipView
 from lease import LeaseStore, MemoryStore, from_url
-from node.actor import Actor
-from node.environment import Environment, open_entity_store
-from node.events import ActorFailed, DeadLetter
-from node.mailbox import WhenFull
-from node.ref import ActorRef
-from node.remembered import EntityStore, MemoryEntityStore
-from node.settings import Settings
-from node.supervision import Supervision
-from node.system import ActorSystem, Terminated
+from node.actors.actor import Actor
+from node.actors.events import ActorFailed, DeadLetter
+from node.actors.mailbox import WhenFull
+from node.actors.ref import ActorRef
+from node.actors.supervision import Supervision
+from node.entity_stores.store import EntityStore, MemoryEntityStore
+from node.environment.interface import Environment, open_entity_store
+from node.settings.model import Settings
+from node.system.actor_system import ActorSystem, Terminated
 from node.testkit.checkers import view_differences
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe

@@ -10,8 +10,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-import node
 from node.metrics import metric_name
+
+import node
 from tests.api import observed, surface
 from tests.api import test_public_api as api
 from tests.compat import release

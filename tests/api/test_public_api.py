@@ -19,12 +19,12 @@ import tomllib
 from pathlib import Path
 
 import pytest
+from node.metrics import metric_name
+from node.settings_loader import environment_name
 
 import node
 from bench.ports import free_port
 from bench.processes import ROOT, Members, clean_environment
-from node.metrics import metric_name
-from node.settings_loader import environment_name
 from tests.api import observed, surface
 
 RECORD = Path(__file__).with_name("released.json")

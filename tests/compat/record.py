@@ -17,11 +17,12 @@ import tempfile
 import urllib.request
 from pathlib import Path
 
+from node.remembered import entity_store_of
+
 from bench.etcd import EtcdCluster
 from bench.processes import Members
 from lease import LeaseRecord, from_url
 from node import cli
-from node.remembered import entity_store_of
 from tests.compat import release
 from tests.servers.fake_apiserver import FakeApiServer
 

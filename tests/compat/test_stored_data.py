@@ -18,8 +18,8 @@ from bench.processes import Line
 from examples.counter import Add, Counter
 from lease import from_url
 from node import ActorSystem
-from node.keys import KeyDirectory
-from node.remembered import entity_store_of
+from node.entity_stores.store import entity_store_of
+from node.transport.keys import KeyDirectory
 from sharding.settings import shard_of
 from tests.compat.record import DATA, ENTITIES, PORTS, etcd_call
 from tests.servers.fake_apiserver import FakeApiServer

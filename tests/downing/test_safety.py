@@ -17,7 +17,7 @@ from downing.contact import Contact
 from downing.machine import DowningMachine
 from downing.messages import ContactAck
 from gossip.membership import NodeId
-from node.testkit.sabotage import sabotage
+from node.simulation.sabotage import sabotage
 from tests.conftest import HowMany
 from tests.downing.net import Breach, Net
 from tests.marks import slow

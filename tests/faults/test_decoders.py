@@ -19,14 +19,14 @@ import pytest
 
 from gossip import messages as g
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
-from node import wire
-from node.actor import Actor, on
-from node.environment import LinkMemory
-from node.messages import Ask, message
-from node.names import NAMES_MAX
-from node.ref import ActorRef
-from node.streams import OPEN_MAX, pieces
-from node.supervision import Resume
+from node.actors.actor import Actor, on
+from node.actors.ref import ActorRef
+from node.actors.supervision import Resume
+from node.environment.interface import LinkMemory
+from node.serialization.messages import Ask, message
+from node.transport import wire
+from node.transport.chunking import OPEN_MAX, pieces
+from node.transport.interning import NAMES_MAX
 from singleton import messages as s
 from tests.conftest import HowMany
 from tests.faults.garbage import damaged, nested

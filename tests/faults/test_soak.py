@@ -30,7 +30,7 @@ from node import (
     on,
     wire,
 )
-from node.schema import schema_of
+from node.serialization.schema import schema_of
 from node.testkit import World
 from tests.conftest import HowMany
 

@@ -12,8 +12,8 @@ from aiohttp import web
 from lease import LeaseUnavailableError
 from lease.etcd import EtcdStore
 from lease.etcd_client import text
+from node.entity_stores.store import entity_store_of
 from node.errors import EntityStoreUnavailableError
-from node.remembered import entity_store_of
 from tests.lease import http_stores
 from tests.lease.http_stores import record
 

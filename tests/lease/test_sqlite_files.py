@@ -16,7 +16,7 @@ import pytest
 import pytest_asyncio
 
 from lease import LeaseRecord, LeaseUnavailableError, SqliteStore, WriteConflict
-from node.remembered_sqlite import SqliteEntityStore
+from node.entity_stores.sqlite import SqliteEntityStore
 from tests.lease.test_sqlite import listen_to
 from tests.style.sources import ROOT
 

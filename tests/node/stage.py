@@ -7,17 +7,17 @@ from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, TypeVar
 
 from gossip.membership import NodeId
-from node.actor import Actor
-from node.environment import LinkMemory
-from node.events import ActorFailed, DeadLetter
-from node.messages import Ask, message
-from node.names import Names
-from node.ref import ActorRef
-from node.runtime import Runtime
-from node.shape_tables import SentShapes
-from node.streams import Piece
+from node.actors.actor import Actor
+from node.actors.events import ActorFailed, DeadLetter
+from node.actors.ref import ActorRef
+from node.actors.runtime import Runtime
+from node.environment.interface import LinkMemory
+from node.serialization.messages import Ask, message
+from node.serialization.shape_tables import SentShapes
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
+from node.transport.chunking import Piece
+from node.transport.interning import Names
 
 T = TypeVar("T")
 

@@ -1,4 +1,4 @@
-"""What `node.management` and `node.client` read of a system, with fixed answers."""
+"""What `node.management.server` and `node.cli.admin` read of a system, with fixed answers."""
 
 from __future__ import annotations
 

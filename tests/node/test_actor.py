@@ -7,7 +7,8 @@ from typing import Any, assert_type
 
 import pytest
 
-from node.actor import Actor, on
+from node.actors.actor import Actor, on
+from node.actors.ref import ActorRef
 from node.errors import (
     ActorFailedError,
     AskTimeoutError,
@@ -15,8 +16,7 @@ from node.errors import (
     MessageError,
     UnhandledMessageError,
 )
-from node.messages import Ask, message
-from node.ref import ActorRef
+from node.serialization.messages import Ask, message
 from tests.node.stage import Add, Collector, Greet, Stage, Unheard
 
 

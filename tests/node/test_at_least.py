@@ -19,8 +19,8 @@ from node import (
     message,
     on,
 )
-from node.authority import ALWAYS, Authority, Gate, LeasedAuthority
-from node.settings import Settings
+from node.actors.authority import ALWAYS, Authority, Gate, LeasedAuthority
+from node.settings.model import Settings
 from node.testkit import World
 
 CONTACT_S = 2.5

@@ -24,12 +24,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from node import AuthorityLost, AuthorityLostError, DeadActorError
-from node.actor import Actor, Terminated, on
-from node.authority import Gate
-from node.cell import Cell
-from node.ref import ActorRef
-from node.runtime import Runtime
-from node.supervision import (
+from node.actors.actor import Actor, Terminated, on
+from node.actors.authority import Gate
+from node.actors.cell import Cell
+from node.actors.gating.guard import CANCELS_MAX
+from node.actors.ref import ActorRef
+from node.actors.runtime import Runtime
+from node.actors.supervision import (
     AllForOne,
     Escalate,
     Restart,
@@ -39,9 +40,8 @@ from node.supervision import (
     StopReason,
     Supervision,
 )
-from node.task_guard import CANCELS_MAX
+from node.simulation.sabotage import sabotage
 from node.testkit import World
-from node.testkit.sabotage import sabotage
 from tests.conftest import loop_name
 from tests.node.stage import Add, Greet, Pair, Stage
 
@@ -1331,8 +1331,8 @@ def test_a_node_that_stood_still_begins_nothing_before_it_is_extended() -> None:
 
 SCRIPT = """
 import asyncio, random, sys, time
-from node.actor import Actor, on
-from node.runtime import Runtime
+from node.actors.actor import Actor, on
+from node.actors.runtime import Runtime
 from tests.node.stage import Add, Greet
 from tests.conftest import LOOPS
 

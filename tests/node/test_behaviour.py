@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, Terminated, on
+from node.actors.actor import Actor, Terminated, on
+from node.actors.supervision import Restart
 from node.errors import UnhandledMessageError
-from node.messages import Ask, message
-from node.supervision import Restart
+from node.serialization.messages import Ask, message
 from tests.node.stage import Add, Greet, Stage, Unheard
 
 

@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, on
+from node.actors.actor import Actor, on
+from node.actors.events import ActorFailed
+from node.actors.runtime import Runtime
+from node.actors.supervision import Restart, Resume, Stop, StopReason
 from node.errors import ActorFailedError, DeadActorError
-from node.events import ActorFailed
-from node.messages import Ask, message
-from node.runtime import Runtime
-from node.supervision import Restart, Resume, Stop, StopReason
+from node.serialization.messages import Ask, message
 from tests.node.stage import Add, Greet, Stage
 
 

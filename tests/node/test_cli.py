@@ -17,11 +17,12 @@ from zlib import crc32
 import pytest
 
 from bench.ports import free_port
-from node import cli, client
+from node.cli import admin as client
+from node.cli import entry as cli
 from node.errors import SettingsError
-from node.management import reserve, start_management
-from node.settings import setting_types
-from node.system import ActorSystem
+from node.management.server import reserve, start_management
+from node.settings.model import setting_types
+from node.system.actor_system import ActorSystem
 from tests.node.standin import MEMBERS, SINGLETONS, StandInSystem
 from tests.style.sources import ROOT
 
@@ -50,7 +51,7 @@ def test_help_stays_light() -> None:
         check=True,
     )
     loaded = {line.rsplit("|", 1)[-1].strip() for line in result.stderr.splitlines()}
-    assert "node.cli" in loaded
+    assert "node.cli.entry" in loaded
     heavy = ("aiohttp", "kubernetes_asyncio", "prometheus_client", "rich", "uvloop", "tomllib")
     assert not loaded & {*heavy, "difflib", "node.testkit"}
 
@@ -67,8 +68,15 @@ def test_a_member_without_a_lease_loads_no_store() -> None:
         check=True,
     )
     loaded = set(result.stdout.split())
-    assert "node.system" in loaded
-    heavy = {"sqlite3", "lease.sqlite", "lease.keeper", "lease.lease", "node.remembered", "aiohttp"}
+    assert "node.system.actor_system" in loaded
+    heavy = {
+        "sqlite3",
+        "lease.sqlite",
+        "lease.keeper",
+        "lease.lease",
+        "node.entity_stores.store",
+        "aiohttp",
+    }
     assert not loaded & heavy
 
 
@@ -285,7 +293,7 @@ async def test_a_setup_that_raises_names_its_line(
     not the one of ours at which it was refused."""
     name = f"app_bad_{crc32(f'{content}{kind}'.encode())}"
     file = app_folder / f"{name}.py"
-    imports = "import asyncio\nfrom node.settings import settings_from\n"
+    imports = "import asyncio\nfrom node.settings.model import settings_from\n"
     file.write_text(f"{kind} setup(system):\n    {content}\n{imports}")
     setup = cli.load_application(f"{name}:setup")
     system = cast(ActorSystem, StandInSystem())

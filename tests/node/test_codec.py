@@ -7,8 +7,8 @@ from typing import Any
 import msgpack
 import pytest
 
-from node.codec import ITEMS_MAX, PATH_MAX, Codec, Envelope, Kind
 from node.errors import MessageError
+from node.remote.codec import ITEMS_MAX, PATH_MAX, Codec, Envelope, Kind
 from tests.node.stage import A, Pair, Stage
 
 

@@ -8,8 +8,8 @@ from collections.abc import Callable
 import pytest
 
 from gossip.membership import NodeId
-from node.environment import Lane
-from node.zmq_listener import Listener
+from node.environment.interface import Lane
+from node.transport.zeromq.listener import Listener
 from tests.node.zmq_stage import (
     HEAD,
     HOST,
@@ -97,7 +97,7 @@ async def test_nothing_is_lost_when_a_link_becomes_kept_or_is_kept_no_more(
     This holds only if the peer reads the old connection while the sender pauses. The default pause
     is shorter than a busy machine can delay the peer, so the test uses a longer one.
     """
-    monkeypatch.setattr("node.zmq_links._REPLACED_AFTER_S", 0.5)
+    monkeypatch.setattr("node.transport.zeromq.links._REPLACED_AFTER_S", 0.5)
     quick = limits(keep_delay_s=0.0, unkept_idle_s=0.05)
     async with Stage() as stage:
         a, b = await stage.node(1, limits=quick), await stage.node(2)

@@ -13,11 +13,11 @@ import pytest
 import uvloop
 
 from lease import Lease, LeaseSettings, SqliteStore
-from node.cli import without_own_flags
-from node.crash_guard import Guard, Report, Reported, parse
+from node.cli.entry import without_own_flags
+from node.cli.supervisor import flags_of
 from node.errors import SettingsError
-from node.processes import flags_of
-from node.settings import Settings
+from node.leases.crash_guard import Guard, Report, Reported, parse
+from node.settings.model import Settings
 
 TTL_S = 0.6
 

@@ -9,10 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from node.actor import Actor, Terminated, on
-from node.errors import ActorFailedError, DeadActorError
-from node.messages import Ask, message
-from node.supervision import (
+from node.actors.actor import Actor, Terminated, on
+from node.actors.supervision import (
     AllForOne,
     Escalate,
     Restart,
@@ -22,6 +20,8 @@ from node.supervision import (
     StopReason,
     Supervision,
 )
+from node.errors import ActorFailedError, DeadActorError
+from node.serialization.messages import Ask, message
 from tests.node.stage import Add, Greet, Stage
 
 FAST = Restart(backoff_s=0.0)

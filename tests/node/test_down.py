@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from gossip.membership import MembershipView, Status
-from node.settings import Settings
-from node.system import ActorSystem
+from node.settings.model import Settings
+from node.system.actor_system import ActorSystem
 from node.testkit import StepLog, Subject, World
 from node.testkit.stage import Where
 

@@ -8,7 +8,7 @@ import pytest
 
 from gossip.membership import NodeId
 from lease import SqliteStore
-from node.downed_list import ENTRIES_MAX, update_downed_list
+from node.leases.downed_list import ENTRIES_MAX, update_downed_list
 
 
 def member(uid):

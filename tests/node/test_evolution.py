@@ -6,11 +6,12 @@ import logging
 import msgpack
 import pytest
 
-from node import Actor, ActorFailedError, UnhandledMessageError, shape_tables
-from node.codec import DEFINE_SHAPE, DEFINE_TAG, DEFINE_TARGET, SHORT_TELL
-from node.environment import LinkMemory
-from node.events import Why
-from node.shapes import describe
+from node import Actor, ActorFailedError, UnhandledMessageError
+from node.actors.events import Why
+from node.environment.interface import LinkMemory
+from node.remote.codec import DEFINE_SHAPE, DEFINE_TAG, DEFINE_TARGET, SHORT_TELL
+from node.serialization import shape_tables
+from node.serialization.shapes import describe
 from node.testkit import World
 from tests.node.releases import releases
 from tests.node.stage import A, Collector, Greet, Pair

@@ -18,10 +18,10 @@ import zmq
 from gossip import messages as g
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from node import ActorSystem
-from node import wire as w
-from node.daemon import Daemon
-from node.environment import Lane
-from node.hello import Hello, pack_hello
+from node.control.driver import Daemon
+from node.environment.interface import Lane
+from node.transport import wire as w
+from node.transport.handshake import Hello, pack_hello
 from tests.api.snippets import Add, Counter
 
 FRAMES = 20_000

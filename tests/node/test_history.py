@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from node.errors import SettingsError
-from node.history import LINE_BYTES_MAX, History, boottime_s
+from node.system.history import LINE_BYTES_MAX, History, boottime_s
 
 
 def lines(path: Path) -> list[dict[str, object]]:
@@ -86,7 +86,7 @@ def test_lines_survive_sigkill(tmp_path: Path) -> None:
     """What was written before the kill is read whole after it, by another process."""
     path = tmp_path / "history"
     program = (
-        "import sys; from node.history import History; h = History(sys.argv[1])\n"
+        "import sys; from node.system.history import History; h = History(sys.argv[1])\n"
         "n = 0\n"
         "while True:\n"
         "    n += 1; h.write('event', detail=str(n))\n"

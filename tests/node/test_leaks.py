@@ -11,16 +11,16 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, Terminated, on
-from node.ask import LocalAsk, RemoteAsk
-from node.cell import Cell
+from node.actors.actor import Actor, Terminated, on
+from node.actors.ask import LocalAsk, RemoteAsk
+from node.actors.cell import Cell
+from node.actors.mailbox import Delivery, TimerTick
+from node.actors.pipe import Pipe
+from node.actors.ref import ActorRef
+from node.actors.runtime import Runtime
+from node.actors.supervision import AllForOne, Restart, StopReason
 from node.errors import TenureError
-from node.mailbox import Delivery, TimerTick
-from node.messages import Ask, message
-from node.pipe import Pipe
-from node.ref import ActorRef
-from node.runtime import Runtime
-from node.supervision import AllForOne, Restart, StopReason
+from node.serialization.messages import Ask, message
 from tests.conftest import HowMany
 from tests.node.stage import Greet, Pair
 

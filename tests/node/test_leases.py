@@ -19,8 +19,8 @@ from lease import (
     SqliteStore,
 )
 from node.errors import SettingsError
-from node.settings import Settings
-from node.system import ActorSystem
+from node.settings.model import Settings
+from node.system.actor_system import ActorSystem
 
 
 async def until(is_so: Callable[[], bool]) -> None:
@@ -203,7 +203,7 @@ async def test_a_store_that_falls_silent_is_logged_once_and_so_is_its_return(
 ) -> None:
     """However many leases ask it, and no lines while all is well."""
     store = Moody()
-    caplog.set_level(logging.INFO, logger="node.leases")
+    caplog.set_level(logging.INFO, logger="node.leases.registry")
 
     def lines() -> list[tuple[str, str]]:
         return [(line.levelname, line.message) for line in caplog.records]

@@ -6,7 +6,7 @@ import logging
 
 import pytest
 
-from node.log_limiter import PATHS_MAX, PERIOD_S, TEXTS_MAX
+from node.actors.log_limiter import PATHS_MAX, PERIOD_S, TEXTS_MAX
 from tests.node.stage import Greet, Stage
 
 

@@ -26,7 +26,7 @@ def logged(form: str, level: str = "info") -> str:
     """What three records look like in this form."""
     stream = io.StringIO()
     configure_logging(form, level, stream)
-    logger = logging.getLogger("node.daemon")
+    logger = logging.getLogger("node.control.driver")
     logger.debug("too much")
     logger.warning("downing decided", extra={"reachable": 2, "why": "a b", "empty": ""})
     try:
@@ -53,7 +53,7 @@ def test_json_is_one_object_per_line() -> None:
     assert at.endswith("Z")
     assert first == {
         "level": "warning",
-        "logger": "node.daemon",
+        "logger": "node.control.driver",
         "event": "downing decided",
         "reachable": 2,
         "why": "a b",

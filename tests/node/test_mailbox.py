@@ -9,8 +9,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from node.actor import Actor, on
-from node.ask import RemoteAsk
+from node.actors.actor import Actor, on
+from node.actors.ask import RemoteAsk
+from node.actors.mailbox import Delivery, WhenFull
+from node.actors.ref import ActorRef
+from node.actors.supervision import Stop
 from node.errors import (
     ActorFailedError,
     DeadActorError,
@@ -18,10 +21,7 @@ from node.errors import (
     MessageError,
     SendTimeoutError,
 )
-from node.mailbox import Delivery, WhenFull
-from node.messages import Ask, message
-from node.ref import ActorRef
-from node.supervision import Stop
+from node.serialization.messages import Ask, message
 from tests.node.stage import A, Add, B, Collector, Greet, Pair, Stage
 
 

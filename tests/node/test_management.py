@@ -12,9 +12,16 @@ from typing import Any, NamedTuple, cast
 import pytest
 
 from node.errors import AddressInUseError, SettingsError
-from node.management import Request, Routes, is_loopback, read_token, reserve, start_management
-from node.metrics import exposition, metric_name
-from node.system import ActorSystem
+from node.management.metrics import exposition, metric_name
+from node.management.server import (
+    Request,
+    Routes,
+    is_loopback,
+    read_token,
+    reserve,
+    start_management,
+)
+from node.system.actor_system import ActorSystem
 from tests.node.standin import LEASES, SHARDS, SINGLETONS, STATE, StandInSystem
 
 ORDER = b'{"address": "127.0.0.1:25521"}'

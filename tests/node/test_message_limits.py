@@ -17,10 +17,10 @@ from node import (
     codec,
     message,
 )
-from node.ask import LocalAsk
-from node.codec import ITEMS_MAX, V2_ENVELOPE_BYTES_MAX
-from node.mailbox import Delivery
-from node.schema import answer_schema
+from node.actors.ask import LocalAsk
+from node.actors.mailbox import Delivery
+from node.remote.codec import ITEMS_MAX, V2_ENVELOPE_BYTES_MAX
+from node.serialization.schema import answer_schema
 from node.testkit import World
 from tests.node.releases import releases
 from tests.node.stage import B, Pair

@@ -10,7 +10,7 @@ from dataclasses import make_dataclass
 import pytest
 
 import node
-from node.shapes import Shape, describe
+from node.serialization.shapes import Shape, describe
 from node.testkit import World
 from tests.style.sources import ROOT
 

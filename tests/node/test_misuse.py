@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, on
+from node.actors.actor import Actor, on
+from node.actors.runtime import Runtime
 from node.errors import WrongProcessError, WrongThreadError
-from node.runtime import Runtime
 from tests.node.stage import A, Add, B, Collector, Greet, Stage
 
 

@@ -8,8 +8,8 @@ from collections import defaultdict
 
 import pytest
 
-from node.outbox import FRAME_BYTES_TARGET, ITEM_BYTES, ControlOutbox, DataOutbox, Frame
-from node.streams import PIECE_BYTES_MAX, Streams
+from node.transport.chunking import PIECE_BYTES_MAX, Streams
+from node.transport.outbox import FRAME_BYTES_TARGET, ITEM_BYTES, ControlOutbox, DataOutbox, Frame
 from tests.conftest import HowMany
 
 KIB = 1024

@@ -14,7 +14,7 @@ import pytest
 from gossip.effects import Paused
 from gossip.events import PeerFrame
 from node import ActorSystem
-from node.daemon import DRAIN_S
+from node.control.driver import DRAIN_S
 from node.testkit import World
 from tests.conftest import HowMany, loop_name
 

@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, on
-from node.messages import Ask, message
-from node.supervision import Restart, Resume, Stop, StopReason
+from node.actors.actor import Actor, on
+from node.actors.supervision import Restart, Resume, Stop, StopReason
+from node.serialization.messages import Ask, message
 from tests.node.stage import Add, Greet, Stage
 
 
@@ -259,7 +259,7 @@ def test_instance_that_ends_begins_nothing_and_leaves_no_warning() -> None:
 
 
 def test_pipes_are_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("node.cell.PIPES_MAX", 3)
+    monkeypatch.setattr("node.actors.cell.PIPES_MAX", 3)
     stage = Stage()
     ref, log = busy(stage, Resume())
     for _ in range(4):

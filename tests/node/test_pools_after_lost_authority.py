@@ -9,7 +9,7 @@ import time
 import pytest
 
 from node import Actor, AuthorityLostError, on
-from node.runtime import Runtime
+from node.actors.runtime import Runtime
 from tests.node.stage import Add
 from tests.servers.postgresql import USER, Postgresql
 

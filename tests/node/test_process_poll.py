@@ -11,9 +11,10 @@ import pytest
 
 from bench.ports import free_ports
 from examples.counter import Add, Counter
-from node import ActorSystem, process_poll
-from node.process_poll import POLL_S, PollingWatch
-from node.zmq_environment import real_environment
+from node import ActorSystem
+from node.environment import process_poll
+from node.environment.process_poll import POLL_S, PollingWatch
+from node.environment.real import real_environment
 from singleton.events import SingletonStateChanged
 from tests.node.test_zmq_environment import PEER, Ends, child, open_descriptors, state_of, ticks
 from tests.style.sources import ROOT

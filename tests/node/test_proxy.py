@@ -11,16 +11,23 @@ from typing import Any
 import pytest
 
 from gossip.membership import NodeId
-from node.actor import Actor, on
-from node.cell import HandOver
-from node.environment import LinkMemory
+from node.actors.actor import Actor, on
+from node.actors.cell import HandOver
+from node.actors.events import DeadLetter, Why
+from node.actors.mailbox import Delivery
+from node.actors.ref import ActorRef
+from node.actors.runtime import Runtime
+from node.actors.supervision import StopCause, StopReason
+from node.environment.interface import LinkMemory
 from node.errors import AskTimeoutError, DeadActorError, MessageError
-from node.events import DeadLetter, Why
-from node.mailbox import Delivery
-from node.proxy import DRAIN_TIMEOUT_S, HOPS_MAX, PREFIX, RETRY_S, DrainMark, SingletonProxies
-from node.ref import ActorRef
-from node.runtime import Runtime
-from node.supervision import StopCause, StopReason
+from node.singletons.proxy import (
+    DRAIN_TIMEOUT_S,
+    HOPS_MAX,
+    PREFIX,
+    RETRY_S,
+    DrainMark,
+    SingletonProxies,
+)
 from singleton.effects import RouteSingleton
 from tests.node.stage import Add, Greet, Stage, Wire
 
@@ -186,7 +193,7 @@ def test_a_full_buffer_drops_the_newest_and_warns_once_per_episode(
     def warnings() -> int:
         return sum("buffer of a singleton proxy" in record.message for record in caplog.records)
 
-    with caplog.at_level(logging.WARNING, logger="node.proxy"):
+    with caplog.at_level(logging.WARNING, logger="node.singletons.proxy"):
         for episode in (1, 2):
             trio.greet(A, *(f"{episode}.{number}" for number in range(6)))
             assert warnings() == episode

@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, on
-from node.events import LoopBlocked
-from node.mailbox import BATCH
-from node.messages import Ask, message
-from node.runtime import PUMP_S, Runtime
+from node.actors.actor import Actor, on
+from node.actors.events import LoopBlocked
+from node.actors.mailbox import BATCH
+from node.actors.runtime import PUMP_S, Runtime
+from node.serialization.messages import Ask, message
 from tests.conftest import HowMany
 from tests.node.stage import Add, Collector, Greet, Stage
 

@@ -16,11 +16,11 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
+from node.actors.events import Why
+from node.actors.supervision import Stop, StopReason
+from node.entities.api import Entities
+from node.entities.region import escaped, unescaped
 from node.errors import AskTimeoutError, DeadActorError, MessageError, SettingsError
-from node.events import Why
-from node.regions import escaped, unescaped
-from node.sharding import Entities
-from node.supervision import Stop, StopReason
 from node.testkit import World
 from sharding.settings import shard_of
 
@@ -378,7 +378,7 @@ def test_what_is_held_is_bounded_with_one_warning_and_dead_letters(
     """I-118: and what fits arrives in order, once there is a home."""
     with Carts("a b", absent="a", buffer_size=3) as world:
         world.system("b")
-        with caplog.at_level(logging.WARNING, logger="node.regions"):
+        with caplog.at_level(logging.WARNING, logger="node.entities.region"):
             for number in range(6):
                 world.tell("b", "c1", Put("c1", number))
             world.run_for(s=0.0)

@@ -24,17 +24,19 @@ import pytest_asyncio
 from bench.etcd import EtcdCluster
 from bench.ports import free_ports
 from lease import sqlite_file
-from node import remembered, remembered_etcd, remembered_sqlite
+from node.entity_stores import etcd as remembered_etcd
+from node.entity_stores import sqlite as remembered_sqlite
+from node.entity_stores import store as remembered
+from node.entity_stores.etcd import EtcdEntityStore
+from node.entity_stores.sqlite import SqliteEntityStore
+from node.entity_stores.store import EntityStore, MemoryEntityStore, entity_store_of
 from node.errors import (
     EntityStoreFullError,
     EntityStoreUnavailableError,
     SettingsError,
     TenureError,
 )
-from node.remembered import EntityStore, MemoryEntityStore, entity_store_of
-from node.remembered_etcd import EtcdEntityStore
-from node.remembered_sqlite import SqliteEntityStore
-from node.settings import Settings
+from node.settings.model import Settings
 from tests.conftest import HowMany
 
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -318,7 +320,7 @@ class TestEtcdEntityStore(EntityStoreContract):
 
 _WRITER = """
 import asyncio, sys
-from node.remembered_sqlite import SqliteEntityStore
+from node.entity_stores.sqlite import SqliteEntityStore
 
 async def main():
     store = SqliteEntityStore(sys.argv[1])

@@ -12,8 +12,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from gossip.membership import NodeId
-from node.actor import Actor, on
-from node.environment import LinkMemory
+from node.actors.actor import Actor, on
+from node.actors.mailbox import Delivery, WhenFull
+from node.actors.ref import ActorRef
+from node.environment.interface import LinkMemory
 from node.errors import (
     ActorFailedError,
     AskTimeoutError,
@@ -23,9 +25,7 @@ from node.errors import (
     MessageError,
     UnhandledMessageError,
 )
-from node.mailbox import Delivery, WhenFull
-from node.messages import Ask, message
-from node.ref import ActorRef
+from node.serialization.messages import Ask, message
 from tests.node.stage import A, Add, B, Collector, Greet, Pair, Unheard, Wire
 
 

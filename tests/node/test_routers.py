@@ -10,10 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from node.actor import Actor, Terminated, on
-from node.errors import ActorFailedError, DeadActorError
-from node.messages import Ask, message
-from node.routers import (
+from node.actors.actor import Actor, Terminated, on
+from node.actors.routers import (
     Broadcast,
     ConsistentHash,
     Pool,
@@ -23,7 +21,9 @@ from node.routers import (
     Router,
     Routing,
 )
-from node.supervision import Restart, Stop
+from node.actors.supervision import Restart, Stop
+from node.errors import ActorFailedError, DeadActorError
+from node.serialization.messages import Ask, message
 from tests.node.stage import A, Add, Greet, Pair, Stage
 
 

@@ -11,13 +11,13 @@ import pytest
 import uvloop
 
 from gossip.membership import NodeId
-from node.actor import Actor, on
+from node.actors.actor import Actor, on
+from node.actors.events import DeadLetter, EventStream
+from node.actors.mailbox import BATCH, Delivery
+from node.actors.ref import ActorRef
+from node.actors.runtime import Runtime
+from node.actors.supervision import StopCause, StopReason
 from node.errors import ActorFailedError, DeadActorError, MailboxFullError, MessageError
-from node.events import DeadLetter, EventStream
-from node.mailbox import BATCH, Delivery
-from node.ref import ActorRef
-from node.runtime import Runtime
-from node.supervision import StopCause, StopReason
 from tests.node.stage import A, Add, B, Collector, Greet, Stage
 
 

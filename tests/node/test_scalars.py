@@ -20,8 +20,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from node.errors import MessageError
-from node.messages import message
-from node.schema import schema_of, value_schema
+from node.serialization.messages import message
+from node.serialization.schema import schema_of, value_schema
 
 
 class Size(enum.Enum):
@@ -350,6 +350,6 @@ def test_containers_without_item_types_hold_any_plain_value() -> None:
 
 
 def test_a_class_that_does_not_use_them_loads_neither_decimal_nor_uuid() -> None:
-    """A node starts without them: `node.schema` finds them by name."""
+    """A node starts without them: `node.serialization.schema` finds them by name."""
     text = "import sys, node.schema; sys.exit('uuid' in sys.modules or 'decimal' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", text], timeout=30, check=False).returncode == 0

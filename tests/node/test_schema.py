@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 
 from gossip.membership import Member, NodeId, Status, Tombstone
 from node.errors import MessageError
-from node.messages import Ask, message
-from node.schema import (
+from node.serialization.messages import Ask, message
+from node.serialization.schema import (
     CHECKS,
     DEPTH_MAX,
     LARGE_BYTES_MIN,

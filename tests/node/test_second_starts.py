@@ -12,8 +12,8 @@ import pytest
 
 from lease import Lease
 from node import Actor, ActorSystem
+from node.entity_stores.store import MemoryEntityStore
 from node.errors import SettingsError
-from node.remembered import MemoryEntityStore
 from node.testkit import World
 from node.testkit.stores import SimStore
 from sharding.settings import shard_of

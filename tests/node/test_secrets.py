@@ -8,10 +8,11 @@ import pytest
 
 from lease import cli as lease_cli
 from lease import from_url
-from node import Settings, SettingsError, cli
+from node import Settings, SettingsError
+from node.actors.supervision import failure_text
+from node.cli import entry as cli
+from node.entity_stores.store import entity_store_of
 from node.logs import JsonFormatter, TextFormatter
-from node.remembered import entity_store_of
-from node.supervision import failure_text
 from tests.lease.test_redaction import WITH_SECRETS
 
 VALID = ["etcd://app:SECRET@127.0.0.1:1", "postgresql://app@127.0.0.1:1/db?password=SECRET"]

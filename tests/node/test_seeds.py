@@ -8,7 +8,7 @@ import pytest
 from bench.ports import free_port
 from gossip.events import ClusterFounded
 from node import ActorSystem
-from node.seeds import SeedResolver
+from node.discovery.seeds import SeedResolver
 
 
 @pytest.fixture

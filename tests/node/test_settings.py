@@ -12,7 +12,7 @@ import pytest
 
 from node.addresses import is_host, parse_address
 from node.errors import SettingsError
-from node.settings import Settings, setting_types, settings_from, split_seed
+from node.settings.model import Settings, setting_types, settings_from, split_seed
 
 WRONG_VALUES: dict[type, list[object]] = {
     int: ["25520", 1.0, True, [1], {}, 10**5_000],

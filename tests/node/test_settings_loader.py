@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from node.errors import SettingsError
-from node.settings import Settings, setting_types
-from node.settings_loader import (
+from node.settings.loader import (
     environment_name,
     flag_name,
     load_settings,
     service_variables,
 )
+from node.settings.model import Settings, setting_types
 
 SEEDS = {"seeds": ["127.0.0.1:25520"]}
 

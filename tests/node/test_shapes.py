@@ -13,8 +13,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from node import MessageError, message
-from node.schema import schema_of
-from node.shapes import Shape, describe
+from node.serialization.schema import schema_of
+from node.serialization.shapes import Shape, describe
 from tests.node.releases import releases
 
 

@@ -8,8 +8,8 @@ import pytest
 
 from gossip.lineage import Lineage, Memory
 from gossip.membership import NodeId
-from node import state_file
-from node.state_dir import FileStateStore, state_key
+from node.discovery import state_file
+from node.discovery.state_dir import FileStateStore, state_key
 
 A, B, C = (NodeId(f"10.0.0.{number}", 25520, number) for number in (1, 2, 3))
 MOVED = NodeId("10.0.0.9", 25520, 9)

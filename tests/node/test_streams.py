@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from node.streams import (
+from node.transport.chunking import (
     OPEN_MAX,
     PARTS_MAX,
     PIECE_BYTES_MAX,

@@ -9,10 +9,8 @@ from typing import Any
 
 import pytest
 
-from node.actor import Actor, on
-from node.errors import ActorFailedError, DeadActorError
-from node.messages import Ask, message
-from node.supervision import (
+from node.actors.actor import Actor, on
+from node.actors.supervision import (
     AllForOne,
     Escalate,
     Restart,
@@ -22,6 +20,8 @@ from node.supervision import (
     StopReason,
     restart_delay_s,
 )
+from node.errors import ActorFailedError, DeadActorError
+from node.serialization.messages import Ask, message
 from tests.node.stage import Add, Greet, Stage
 
 

@@ -10,8 +10,8 @@ import anyio
 import pytest
 
 from node import Actor, AuthorityLostError, on
-from node.runtime import Runtime
-from node.supervision import Restart
+from node.actors.runtime import Runtime
+from node.actors.supervision import Restart
 from tests.conftest import LOOPS
 from tests.node.stage import Add, Greet
 from tests.node.test_task_gating import WAYS, anyio_group, gather, task, wait

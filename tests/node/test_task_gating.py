@@ -9,10 +9,10 @@ import anyio
 import pytest
 
 from node import Actor, AuthorityLost, AuthorityLostError, Settings, message, on
-from node.authority import GRACE_S
-from node.task_scope import PARKED_SHARE
+from node.actors.authority import GRACE_S
+from node.actors.gating.scope import PARKED_SHARE
+from node.simulation.sabotage import sabotage
 from node.testkit import World
-from node.testkit.sabotage import sabotage
 from node.testkit.stores import SimStore
 from tests.node.stage import Add
 from tests.node.test_authority import FAST, Do, Doer, DoLater, Gated, letters

@@ -9,8 +9,9 @@ import types
 import anyio
 import pytest
 
-from node import Actor, AuthorityLostError, on, task_search
-from node.authority import GRACE_S
+from node import Actor, AuthorityLostError, on
+from node.actors.authority import GRACE_S
+from node.actors.gating import task_search
 from node.testkit import World
 from tests.node.stage import Add
 from tests.node.test_authority import FAST, Do, DoLater, Gated, letters

@@ -10,9 +10,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from node.actor import Actor, on
+from node.actors.actor import Actor, on
+from node.actors.timer_wheel import Bucket, TimerWheel, grain_s
 from node.errors import AskTimeoutError
-from node.timer_wheel import Bucket, TimerWheel, grain_s
 from tests.conftest import HowMany
 from tests.node.stage import Add, Stage
 

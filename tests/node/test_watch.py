@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 
 from gossip.membership import NodeId
-from node import remote
-from node.actor import Actor, Terminated, on
-from node.codec import Codec, Envelope, Kind
-from node.environment import LinkMemory
-from node.messages import message
-from node.ref import ActorRef
-from node.remote import AT_ONCE, ENDS_RETRY_S
-from node.supervision import StopCause, StopReason
+from node.actors.actor import Actor, Terminated, on
+from node.actors.ref import ActorRef
+from node.actors.supervision import StopCause, StopReason
+from node.environment.interface import LinkMemory
+from node.remote import endpoint as remote
+from node.remote.codec import Codec, Envelope, Kind
+from node.remote.endpoint import AT_ONCE, ENDS_RETRY_S
+from node.serialization.messages import message
 from tests.node.stage import A, Add, B, Collector, Greet, Pair, Stage
 
 

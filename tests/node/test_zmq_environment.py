@@ -16,10 +16,9 @@ import pytest
 
 from gossip.lineage import Lineage
 from gossip.membership import NodeId
-from node import zmq_environment
-from node.environment import StateStore
-from node.errors import SettingsError
-from node.zmq_environment import (
+from node.environment import real as zmq_environment
+from node.environment.interface import StateStore
+from node.environment.real import (
     FileStateStore,
     MemoryStateStore,
     PidfdWatch,
@@ -29,7 +28,8 @@ from node.zmq_environment import (
     real_environment,
     start_ticks_of,
 )
-from node.zmq_transport import ZmqTransport
+from node.errors import SettingsError
+from node.transport.zeromq.transport import ZmqTransport
 from tests.node.zmq_stage import WAIT_S, on_both_loops, open_descriptors
 
 PEER = NodeId("127.0.0.1", 25520, 7)

@@ -15,12 +15,12 @@ import pytest
 
 from bench.ports import free_port
 from gossip.membership import NodeId
-from node.environment import DialOutcome, Lane
+from node.environment.interface import DialOutcome, Lane
 from node.errors import AddressInUseError, SettingsError
-from node.hello import MAGIC
-from node.outbox import FRAME_BYTES_TARGET, ITEM_BYTES
-from node.zmq_links import STALE_ATTEMPT_S
-from node.zmq_transport import ZmqTransport
+from node.transport.handshake import MAGIC
+from node.transport.outbox import FRAME_BYTES_TARGET, ITEM_BYTES
+from node.transport.zeromq.links import STALE_ATTEMPT_S
+from node.transport.zeromq.transport import ZmqTransport
 from tests.conftest import HowMany
 from tests.node.zmq_stage import (
     DATA_HEAD,

@@ -9,9 +9,9 @@ import pytest
 
 from lease import from_url
 from lease.conformance import LeaseStoreContract
-from node import remembered_postgresql
+from node.entity_stores import postgresql as remembered_postgresql
+from node.entity_stores.store import entity_store_of
 from node.errors import EntityStoreUnavailableError
-from node.remembered import entity_store_of
 from tests.lease.races import small_or_whole
 from tests.node.test_remembered import KIND, ODD_IDS, SHARD, EntityStoreContract
 from tests.postgresql.requests import eventually

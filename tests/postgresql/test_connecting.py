@@ -11,8 +11,8 @@ import pytest
 from bench.ports import free_port
 from lease import LeaseUnavailableError, from_url, postgresql_tables
 from lease.host_clock import boot_time_s
-from node import remembered_postgresql
-from node.remembered import entity_store_of
+from node.entity_stores import postgresql as remembered_postgresql
+from node.entity_stores.store import entity_store_of
 from tests.postgresql.requests import acquire, renew, until
 from tests.servers.postgresql import PASSWORD
 from tests.style.pages import page

@@ -12,8 +12,8 @@ from bench.relays import Relays
 from lease import LeaseUnavailableError, WriteConflict
 from lease.conformance import Contender
 from lease.settings import LeaseSettings
+from node.entity_stores.store import entity_store_of
 from node.errors import EntityStoreUnavailableError
-from node.remembered import entity_store_of
 from tests.postgresql.requests import PATIENCE_S, acquire, eventually, renew, until
 from tests.servers.postgresql import Postgresql
 

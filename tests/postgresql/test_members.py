@@ -15,8 +15,8 @@ from bench.ports import free_port
 from bench.processes import ROOT, Members
 from examples.carts import AddItem, Cart
 from node import ActorSystem
-from node.history import boottime_s
-from node.remembered import entity_store_of
+from node.entity_stores.store import entity_store_of
+from node.system.history import boottime_s
 from tests.conftest import loop_name
 from tests.postgresql.requests import PATIENCE_S
 from tests.processes.test_lease import ask

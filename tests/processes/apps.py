@@ -16,7 +16,7 @@ import threading
 from pathlib import Path
 
 from node import Actor, ActorRef, ActorSystem, message, on
-from node.events import DeadLetter
+from node.actors.events import DeadLetter
 
 FLOOD_BACKLOG = 500
 MOVE_COUNT = 3_000

@@ -5,7 +5,7 @@ import signal
 import pytest
 
 from bench.ports import free_ports
-from node.cli import main
+from node.cli.entry import main
 
 
 def start(members, name, port, seeds, state):

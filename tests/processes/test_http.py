@@ -11,7 +11,7 @@ import pytest
 
 from bench.ports import free_port, free_ports
 from bench.processes import ROOT, Member, Members, clean_environment
-from node.client import Connection, RefusedError
+from node.cli.admin import Connection, RefusedError
 
 
 def ask(member: Member, method: str, path: str) -> object:

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.processes import Member, Members
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 TTL_S = 3.0
 RETRY_S = 0.5

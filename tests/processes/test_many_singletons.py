@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from bench.processes import Member, Members
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 COUNT = 200
 APP = "tests.processes.apps:two_hundred"

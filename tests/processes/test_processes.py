@@ -20,7 +20,7 @@ import pytest
 
 from bench.ports import ports_in_a_row
 from bench.processes import ROOT, clean_environment
-from node.history import boottime_s
+from node.system.history import boottime_s
 from tests.conftest import loop_name
 
 APP = "tests.processes.apps:"

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from bench.ports import free_ports
 from bench.processes import Members
-from node.history import boottime_s
+from node.system.history import boottime_s
 
 APP = "tests.processes.apps:undying"
 

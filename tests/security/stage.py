@@ -14,8 +14,8 @@ import zmq
 from bench.ports import free_ports
 from bench.relays import Gate, Relays
 from gossip.membership import NodeId
-from node.environment import Lane
-from node.keys import (
+from node.environment.interface import Lane
+from node.transport.keys import (
     PUBLIC_FILE,
     TRUSTED_FILE,
     KeyDirectory,
@@ -25,7 +25,7 @@ from node.keys import (
     new_pair,
     parse_trusted,
 )
-from node.zmq_transport import TransportLimits, ZmqTransport
+from node.transport.zeromq.transport import TransportLimits, ZmqTransport
 from tests.node.zmq_stage import HOST, WAIT_S, RecordingInbox
 
 POLL_S = 0.01

@@ -20,11 +20,12 @@ from bench.processes import Member, Members
 from gossip.membership import Member as Record
 from gossip.membership import NodeId
 from gossip.messages import Head, JoinRequest
-from node import ActorSystem, wire
+from node import ActorSystem
+from node.environment.real import real_environment
 from node.errors import SettingsError
-from node.keys import KeyDirectory, new_pair
-from node.settings import Settings
-from node.zmq_environment import real_environment
+from node.settings.model import Settings
+from node.transport import wire
+from node.transport.keys import KeyDirectory, new_pair
 from tests.node.zmq_stage import HOST, RecordingInbox, on_both_loops
 from tests.processes.apps import MOVE_COUNT
 from tests.processes.conftest import members as members  # the fixture

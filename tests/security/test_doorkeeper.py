@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import pytest
 import zmq
 
-from node.zmq_auth import ZAP_DOMAIN, ZAP_ENDPOINT, Doorkeeper
+from node.transport.zeromq.auth import ZAP_DOMAIN, ZAP_ENDPOINT, Doorkeeper
 from tests.node.zmq_stage import HOST, WAIT_S, on_both_loops
 from tests.security.stage import POLL_S
 

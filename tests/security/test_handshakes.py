@@ -13,9 +13,9 @@ import zmq
 
 from bench.ports import free_port, free_ports
 from gossip.membership import NodeId
-from node.environment import Lane
+from node.environment.interface import Lane
 from node.errors import SettingsError
-from node.keys import KeyPair, new_pair
+from node.transport.keys import KeyPair, new_pair
 from tests.node.zmq_stage import HEAD, HOST, WAIT_S, hello, on_both_loops
 from tests.security.stage import (
     Keyed,

@@ -7,8 +7,8 @@ from collections.abc import Callable
 import pytest
 
 from gossip.membership import NodeId
-from node.key_book import KeyBook
-from node.keys import TrustedKey
+from node.transport.key_book import KeyBook
+from node.transport.keys import TrustedKey
 
 A, B, C = (bytes([letter]) * 32 for letter in b"abc")
 NODE = NodeId("10.0.0.1", 25520, 1)

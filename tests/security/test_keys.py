@@ -14,9 +14,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 from zmq.utils import z85
 
-from node.cli import WRONG_USAGE, main
+from node.cli.entry import WRONG_USAGE, main
 from node.errors import SettingsError
-from node.keys import (
+from node.settings.loader import load_settings
+from node.settings.model import Settings
+from node.transport.keys import (
     FILE_BYTES_MAX,
     TRUSTED_MAX,
     KeyDirectory,
@@ -25,8 +27,6 @@ from node.keys import (
     new_pair,
     parse_trusted,
 )
-from node.settings import Settings
-from node.settings_loader import load_settings
 from tests.security.stage import key_directory, public_line, trust
 
 KEY = "ab" * 32

@@ -13,10 +13,10 @@ import pytest
 
 from bench.ports import free_ports
 from bench.processes import Member, Members
-from node.environment import Lane
-from node.tcp_connections import bytes_received, hang_up, identify
-from node.zmq_links import LinkTiming
-from node.zmq_transport import TransportLimits
+from node.environment.interface import Lane
+from node.transport.zeromq.links import LinkTiming
+from node.transport.zeromq.tcp_connections import bytes_received, hang_up, identify
+from node.transport.zeromq.transport import TransportLimits
 from tests.conftest import loop_name
 from tests.node.zmq_stage import HOST, on_both_loops
 from tests.security.stage import KeyedStage, key_directory, lanes, trust_each_other, until

@@ -357,7 +357,7 @@ def test_a_proxy_refuses_nobody_and_finds_a_host_under_another_role() -> None:
 
 
 def test_without_the_role_it_never_hosts() -> None:
-    """Its record does not show the type: `node.core` sees to that."""
+    """Its record does not show the type: `node.control.core` sees to that."""
     made, effects = machine("a", view("a", [member("a", types=())]), settings=WORK)
     assert asks(effects) == {}
     assert made.explain(0.0) == "no reachable member with role 'worker' hosts this type"

@@ -6,7 +6,7 @@ import asyncio
 from typing import Any
 
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
 from node.testkit import StepLog, TwoOnlyWhileViewsDiffer, World
 
 SUBJECT = "ledger"

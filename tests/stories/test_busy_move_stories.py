@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from node import Actor, ActorRef, ActorSystem, message, on
-from node.settings import Settings
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
+from node.settings.model import Settings
 from node.testkit import World
 
 NAME = "busy"

@@ -17,8 +17,8 @@ import pytest
 from downing.events import ContactChanged, DowningDecided, DowningUnsettled
 from gossip.membership import Status
 from node import Actor, ActorSystem
-from node.settings import Settings
-from node.testkit.sabotage import sabotage
+from node.settings.model import Settings
+from node.simulation.sabotage import sabotage
 from node.testkit.stage import Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from node import ActorSystem
-from node.settings import Settings
+from node.settings.model import Settings
 from node.testkit.stores import SimStore
 from singleton.events import UniquenessNotProven
 from tests.stories.subject import SUBJECT, Entry, Ledger, Story

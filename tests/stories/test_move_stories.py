@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from node import ActorSystem
-from node.settings import Settings
+from node.settings.model import Settings
 from node.testkit.stores import SimStore
 from tests.stories.subject import SUBJECT, Entry, Ledger, Story
 

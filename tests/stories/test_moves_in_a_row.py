@@ -10,8 +10,8 @@ import random
 import pytest
 
 from node import Actor, ActorRef, ActorSystem, message, on
-from node.mailbox import Delivery
-from node.proxy import HOPS_MAX, PREFIX
+from node.actors.mailbox import Delivery
+from node.singletons.proxy import HOPS_MAX, PREFIX
 from node.testkit import World
 from singleton.events import SingletonStateChanged
 from tests.marks import slow_after_first

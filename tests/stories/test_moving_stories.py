@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 
 from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
-from node.actor import Terminated
+from node.actors.actor import Terminated
+from node.actors.supervision import StopReason
+from node.entities.api import Entities
+from node.entity_stores.store import MemoryEntityStore
 from node.errors import DeadActorError, EntityStoreUnavailableError, SettingsError
-from node.remembered import MemoryEntityStore
-from node.sharding import Entities
-from node.supervision import StopReason
 from node.testkit import World
 from sharding.settings import shard_of
 from tests.node.test_regions import COUNT, TYPE, Carts, an_id, start

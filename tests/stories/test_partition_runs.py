@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import pytest
 
-from node.settings import Settings
-from node.testkit import simulate
-from node.testkit.sabotage import SABOTAGES
+from node.settings.model import Settings
+from node.simulation import command as simulate
+from node.simulation.sabotage import SABOTAGES
 from tests.conftest import HowMany
 from tests.marks import slow_after_first
 

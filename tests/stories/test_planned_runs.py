@@ -17,8 +17,8 @@ import pytest
 
 from lease import Lease
 from node import Actor, ActorRef, ActorSystem, message, on
-from node.settings import Settings
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
+from node.settings.model import Settings
 from node.testkit import World
 from node.testkit.stores import SimStore
 from tests.conftest import HowMany

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-import node.remembered
+import node.entity_stores.store
 from node import Actor, ActorSystem, Ask, Entities, message, on
-from node.remembered import MemoryEntityStore
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
+from node.entity_stores.store import MemoryEntityStore
 from node.testkit import World
 from sharding.settings import shard_of
 
@@ -538,7 +538,7 @@ def test_of_a_full_shard_only_what_does_not_fit_is_refused(
         world.ready(0)
         ids = [f"z-{n}" for n in range(200) if shard_of(f"z-{n}", SHARDS) == 3]
         old, new, odd = ids[:4], ids[4:10], ids[10]
-        monkeypatch.setattr(node.remembered, "IDS_MAX", 5)
+        monkeypatch.setattr(node.entity_stores.store, "IDS_MAX", 5)
         for each in (*old, odd):
             assert world.ask("a", each, Read()) == 1
         asks = [(odd, Retire()), (old[0], Retire()), (old[1], Retire())]
@@ -561,7 +561,7 @@ def test_one_that_did_not_fit_is_refused_no_more_once_its_shard_has_moved(
 ) -> None:
     with Meters("a b") as world:
         world.ready(0)
-        monkeypatch.setattr(node.remembered, "IDS_MAX", 1)
+        monkeypatch.setattr(node.entity_stores.store, "IDS_MAX", 1)
         for number in range(40):
             assert world.ask("a", f"z-{number}", Read()) == 1
         assert world.living() == 40

@@ -11,8 +11,8 @@ import dataclasses
 import pytest
 
 from node import Settings
+from node.simulation.partition import PartitionWorld
 from node.testkit.checkers import overlaps
-from node.testkit.partition import PartitionWorld
 from node.testkit.stores import SimStore
 from node.testkit.subject import Subject, Work
 from tests.stories.test_downing_stories import Downing

@@ -11,7 +11,7 @@ import dataclasses
 import pytest
 
 from node import ActorRef, ActorSystem
-from node.settings import Settings
+from node.settings.model import Settings
 from node.testkit import StepLog, World, acting_max
 from node.testkit.stage import Where
 from tests.stories.subject import SUBJECT, Entry, Ledger

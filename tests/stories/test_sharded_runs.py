@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import pytest
 
-from node.settings import Settings
-from node.testkit import simulate
-from node.testkit.sharded import GRACEFUL, ShardedWorld
+from node.settings.model import Settings
+from node.simulation import command as simulate
+from node.simulation.sharded import GRACEFUL, ShardedWorld
 from tests.conftest import HowMany
 from tests.marks import slow_after_first
 

@@ -10,9 +10,9 @@ import pytest
 from gossip.effects import PeerMessage, Send
 from gossip.membership import Member, MembershipView, NodeId, Status
 from node import Actor, ActorSystem, Ask, message, on
-from node.settings import Settings
-from node.sharding import Entities
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
+from node.entities.api import Entities
+from node.settings.model import Settings
 from node.testkit import StepLog, World
 from node.testkit.checkers import overlaps
 from sharding.coordinator import CoordinatorMachine

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import pytest
 
-from node.settings import Settings
-from node.testkit.partition import PartitionWorld
+from node.settings.model import Settings
+from node.simulation.partition import PartitionWorld
 from tests.conftest import HowMany
 
 

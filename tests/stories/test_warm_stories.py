@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
-from node.settings import Settings
-from node.supervision import StopReason
+from node.actors.supervision import StopReason
+from node.settings.model import Settings
 from node.testkit import World
 from node.testkit.stores import SimStore
 from singleton.machine import STATE_BYTES_MAX

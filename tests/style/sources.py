@@ -23,7 +23,7 @@ PURE = (
     ),
     "sharding",
     "singleton",
-    "node/core.py",
+    "node/control/core.py",
 )
 
 

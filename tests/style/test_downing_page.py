@@ -8,8 +8,8 @@ import pytest
 
 from downing.machine import BY_OPERATOR_EXIT, DOWNED_EXIT
 from downing.strategies import STRATEGIES, parse
-from node.settings import Settings
-from node.testkit.sabotage import SABOTAGES
+from node.settings.model import Settings
+from node.simulation.sabotage import SABOTAGES
 from tests.style.sources import ROOT
 
 PAGE = (ROOT / "docs" / "downing.md").read_text()

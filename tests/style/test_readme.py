@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from node import cli
-from node.client import COMMANDS
-from node.management import ROUTES
-from node.settings import DEFAULT_PORT, Settings
-from node.settings_loader import flag_name
+from node.cli import entry as cli
+from node.cli.admin import COMMANDS
+from node.management.server import ROUTES
+from node.settings.loader import flag_name
+from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import test_public_api as api
 from tests.style.pages import block, markers, page, section

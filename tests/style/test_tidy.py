@@ -58,15 +58,15 @@ HEAVY_MODULES = {
     "lease.etcd_client": Path("lease/etcd_client.py"),
     "lease.http_pool": Path("lease/http_pool.py"),
     "lease.kubernetes": Path("lease/kubernetes.py"),
-    "node.remembered_etcd": Path("node/remembered_etcd.py"),
+    "node.entity_stores.etcd": Path("node/entity_stores/etcd.py"),
 }
 """Made of such a package, and imported by nobody else who does not use them."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
 MAY_PRINT = (
-    Path("node/cli.py"),
-    Path("node/client.py"),
+    Path("node/cli/entry.py"),
+    Path("node/cli/admin.py"),
     Path("lease/cli.py"),
-    Path("node/testkit/simulate.py"),
+    Path("node/simulation/command.py"),
 )
 
 

@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 
 from gossip import messages as g
 from gossip.membership import Member, NodeId, Status
-from node import wire
 from node.errors import MessageError
-from node.hello import MAGIC
-from node.schema import schema_of
+from node.serialization.schema import schema_of
+from node.transport import wire
+from node.transport.handshake import MAGIC
 
 HEAD = g.Head(0x0102030405060708, 0x1112131415161718, 0x2122232425262728, 42)
 HEAD_BYTES = bytes.fromhex(

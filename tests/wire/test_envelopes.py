@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from node.actor import Actor, on
-from node.codec import Codec, Envelope, Kind
-from node.ref import ActorRef
+from node.actors.actor import Actor, on
+from node.actors.ref import ActorRef
+from node.remote.codec import Codec, Envelope, Kind
 from tests.node.stage import A, Add, B, Collector, Greet, Pair
 
 HELLO = "ab2f757365722f68656c6c6f"

@@ -7,13 +7,20 @@ from typing import Any
 import msgpack
 import pytest
 
-from node.actor import Actor, on
-from node.codec import DEFINE_SENDER, DEFINE_TAG, DEFINE_TARGET, SHORT_ASK, SHORT_REPLY, SHORT_TELL
-from node.environment import LinkMemory
+from node.actors.actor import Actor, on
+from node.environment.interface import LinkMemory
 from node.errors import ActorFailedError, MessageError
-from node.messages import Ask, message
-from node.names import NAMES_MAX
-from node.streams import only_piece
+from node.remote.codec import (
+    DEFINE_SENDER,
+    DEFINE_TAG,
+    DEFINE_TARGET,
+    SHORT_ASK,
+    SHORT_REPLY,
+    SHORT_TELL,
+)
+from node.serialization.messages import Ask, message
+from node.transport.chunking import only_piece
+from node.transport.interning import NAMES_MAX
 from tests.node.stage import A, B, Collector, Greet, Pair
 
 

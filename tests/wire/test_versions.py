@@ -9,10 +9,10 @@ from contextlib import asynccontextmanager
 import pytest
 
 from node import Actor, ActorSystem, Ask, Settings, message, on
-from node.environment import LinkMemory
-from node.wire import DATA_HEAD, DATA_VERSION_MAX
-from node.zmq_environment import real_environment
-from node.zmq_transport import ZmqTransport
+from node.environment.interface import LinkMemory
+from node.environment.real import real_environment
+from node.transport.wire import DATA_HEAD, DATA_VERSION_MAX
+from node.transport.zeromq.transport import ZmqTransport
 
 OLD, NOW, NEXT = (1, 1), (1, DATA_VERSION_MAX), (DATA_VERSION_MAX, DATA_VERSION_MAX + 1)
 

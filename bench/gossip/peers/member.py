@@ -16,7 +16,7 @@ from bench.gossip.peers.facts import BLOCK_S, BULK_TO, Facts, told_to_go
 from gossip.events import MemberChanged, MemberRemoved, ReachabilityChanged
 from gossip.membership import MembershipView, NodeId, Status
 from node import Actor, ActorSystem, Ask, message, on
-from node.events import LoopBlocked
+from node.actors.events import LoopBlocked
 
 CHUNK_BYTES = 1 << 20
 CHUNKS_MIN = 64

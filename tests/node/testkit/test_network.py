@@ -8,11 +8,11 @@ import math
 import pytest
 
 from gossip.membership import NodeId
-from node.environment import DialOutcome, Lane
+from node.environment.interface import DialOutcome, Lane
 from node.errors import AddressInUseError
-from node.outbox import ITEM_BYTES
 from node.testkit.stage import SimNode, Stage
 from node.testkit.transport import CONTROL_LINKS_MAX, SimTransport
+from node.transport.outbox import ITEM_BYTES
 from tests.node.testkit.bare import Bare, Recorder, send_data
 
 

@@ -6,12 +6,12 @@ import asyncio
 
 import pytest
 
-from node.actor import Actor, Terminated, on
+from node.actors.actor import Actor, Terminated, on
+from node.actors.ref import ActorRef
 from node.errors import SettingsError
-from node.messages import Ask, message
-from node.ref import ActorRef
-from node.settings import Settings
-from node.system import ActorSystem
+from node.serialization.messages import Ask, message
+from node.settings.model import Settings
+from node.system.actor_system import ActorSystem
 from node.testkit.checkers import StepLog, TwoOnlyWhileViewsDiffer, check_one_view
 from node.testkit.subject import Subject, Toil, Work
 from node.testkit.timeline import WorldError

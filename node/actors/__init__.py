@@ -1,0 +1,1 @@
+"""The local actor runtime: references, mailboxes, scheduling and supervision."""

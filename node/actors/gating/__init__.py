@@ -1,0 +1,1 @@
+"""Suspend and cancel the coroutines of an actor that has no authority to run."""

@@ -1,0 +1,385 @@
+"""A coroutine wrapper that checks an actor's authority before each step.
+
+A `Guard` stands between an asyncio task and its coroutine. While the gate is closed, it keeps what
+the task was woken with and makes the task wait on a future of its own: the task is *parked*. The
+only steps it lets through then are the delivery of a cancellation and the cleanup that follows.
+
+Handlers, hooks and pipes of a gated actor have a guard from the start. So has every task that the
+actor's code creates (`node.actors.gating.hook`), but that guard does nothing until a guarded
+coroutine *claims* the task by awaiting it, or the scope finds that the task is the actor's own.
+`node.actors.gating.scope` decides when guards are cancelled and closed.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Coroutine, Generator, Iterator
+from types import CodeType
+from typing import TYPE_CHECKING, Any, cast
+
+from node.actors.authority import AuthorityCancelled, lost, lost_text
+from node.actors.gating import frames, httpcore_pools, task_timeouts
+from node.errors import AuthorityLost
+
+if TYPE_CHECKING:
+    from node.actors.gating.hook import TaskHook
+    from node.actors.gating.scope import TaskScope
+
+GUARD_ATTRIBUTE = "_tenure_guard"
+CANCELS_MAX = 3
+"""How often a coroutine that swallows cancellations is cancelled before it is left parked.
+
+The last time, the exception is a plain `AuthorityLost`, which `except CancelledError` lets through.
+"""
+LEAD_S = 0.005
+"""A task is parked this much earlier than the task that awaits it.
+
+Otherwise the gate could close between a child's return and its parent's next step, and cancelling
+the parent would drop the result, which may be a connection taken from a pool.
+"""
+
+
+def _forwarded(name: str) -> Any:
+    # A `__getattr__` method would slow down every attribute access on the class.
+    return property(lambda guard: getattr(guard.coroutine, name))
+
+
+class Guard(Coroutine[Any, Any, Any]):
+    """Wraps one coroutine, and shows its name and frame to debuggers and libraries."""
+
+    cr_await = _forwarded("cr_await")
+    cr_code = _forwarded("cr_code")
+    cr_frame = _forwarded("cr_frame")
+    cr_origin = _forwarded("cr_origin")
+    cr_running = _forwarded("cr_running")
+
+    __slots__ = (
+        "__name__",
+        "__qualname__",
+        "_cancelled_stack",
+        "_cancelling",
+        "_cancels",
+        "_children",
+        "_hook",
+        "_is_cleaning_up",
+        "_is_closed",
+        "_is_helper",
+        "_lead_s",
+        "_parked",
+        "_pending",
+        "_pools",
+        "_timeouts",
+        "abandon",
+        "coroutine",
+        "is_background",
+        "is_doomed",
+        "is_lost",
+        "origin",
+        "parent",
+        "scope",
+        "started_by",
+        "task",
+    )
+
+    def __init__(
+        self, coroutine: Coroutine[Any, Any, Any], hook: TaskHook, origin: TaskScope | None
+    ) -> None:
+        self.coroutine = coroutine
+        self.__name__ = self.__qualname__ = getattr(coroutine, "__qualname__", "coroutine")
+        self.origin = origin  # the scope whose code created the task, if known
+        self.started_by: tuple[object, CodeType] | None = None  # that code's module and function
+        self.scope: TaskScope | None = None  # the scope that gates it; None while unclaimed
+        self.task: asyncio.Task[Any] | None = None  # None once the coroutine has finished
+        self.parent: Guard | None = None  # the guard that claimed it
+        self.abandon: Callable[[], None] | None = None  # how the owner of a root gives it up
+        self.is_background = False  # it stays parked until authority returns or the instance ends
+        self.is_doomed = False  # it was cancelled or is about to be
+        self.is_lost = False  # the reason for that is lost authority
+        self._hook = hook
+        self._children: dict[Guard, None] | None = None
+        self._lead_s = 0.0
+        self._parked: asyncio.Future[None] | None = None
+        self._pending: BaseException | None = None  # to be thrown when it is resumed
+        self._cancelling: int | None = None  # `Task.cancelling()` when doomed, until delivery
+        self._cancels = 0  # cancellations delivered
+        self._cancelled_stack: list[frames.Call] | None = None
+        self._pools: httpcore_pools.Interrupted | None = None
+        self._timeouts: list[task_timeouts.Restart] | None = None  # while they are paused
+        self._is_cleaning_up = False
+        self._is_helper = False  # it was claimed by cleanup code
+        self._is_closed = False
+
+    # The coroutine protocol
+
+    def throw(self, error: Any, value: Any = None, traceback: Any = None, /) -> Any:
+        """Raise `error` in the coroutine, or park the task and raise it later."""
+        if isinstance(error, type):
+            error = value if isinstance(value, BaseException) else error()
+        return self.send(None, error)
+
+    def close(self) -> None:
+        """Close the coroutine. It is never resumed, even if it ignores `GeneratorExit`."""
+        self._is_closed = True
+        stack = frames.stack_of(self.coroutine)
+        try:
+            self.coroutine.close()
+        finally:
+            if self.scope is not None:
+                frames.finish_closing(stack)
+            self._finish()
+
+    def __await__(self) -> Generator[Any, Any, Any]:
+        return cast(Generator[Any, Any, Any], self)
+
+    def __iter__(self) -> Guard:
+        return self
+
+    @property
+    def cr_suspended(self) -> bool:
+        """Also True if it was parked before its first step, or anyio would never cancel it."""
+        return self._parked is not None or getattr(self.coroutine, "cr_suspended", False)
+
+    def send(self, value: object = None, error: BaseException | None = None, /) -> Any:
+        """Run the next step, raising `error` in it if there is one, or park the task."""
+        if self._is_closed:
+            raise asyncio.CancelledError
+        if self._parked is not None:
+            error = self._pending if error is None else error
+            self._parked = self._pending = None
+        if self.scope is None and self.origin is not None:
+            self.origin.prepare_for_closed_gate()
+        scope = self.scope
+        if scope is not None:
+            if self._cancelling is not None and not self.awaits_cancellation:
+                error = self._cancellation(scope, error)
+            elif not scope.may_step(self._lead_s) and not self._may_clean_up:
+                return self._park(scope, error)
+        hook = self._hook
+        outer, hook.current = hook.current, self
+        try:
+            awaited = self.coroutine.send(None) if error is None else self.coroutine.throw(error)
+        except BaseException as ending:
+            self._finish()
+            if self.is_lost and scope is not None and _is_only_cancellation(ending):
+                raise AuthorityCancelled(lost_text(scope.path)) from None
+            raise
+        finally:
+            hook.current = outer
+            error = None  # its traceback refers to this frame
+        if awaited is not None and type(awaited) is not asyncio.Future:
+            self.claim_future(awaited)
+        if self._cancelled_stack is not None and scope is not None:
+            self._check_cleanup(scope, self._cancelled_stack)
+        return awaited
+
+    __next__ = send
+
+    def _finish(self) -> None:
+        task, self.task = self.task, None
+        if task is not None:
+            self._hook.detach(task, self)
+        parent = self.parent
+        if parent is not None and parent._children is not None:
+            parent._children.pop(self, None)
+        if self.is_doomed and self._children is not None and not self._hook.loop.is_closed():
+            # `wait`, `as_completed` and `shield` do not pass a cancellation on.
+            for child in list(self._children):
+                if child.awaits_cancellation:
+                    child.cancel()
+        if self._pools:
+            self._free_pools()
+        self._is_cleaning_up = self.is_doomed and self._may_clean_up  # for its remaining helpers
+        self.parent = self.abandon = self._cancelled_stack = self._cancelling = self._timeouts = (
+            None
+        )
+        if self.scope is not None:
+            self.scope.remove(self)
+        elif self.origin is not None:
+            self.origin.unclaimed.pop(self, None)
+
+    # Parking
+
+    def _park(self, scope: TaskScope, error: BaseException | None) -> asyncio.Future[None]:
+        self._pending = error
+        parked = self._parked = scope.park()
+        self.pause_timeouts()
+        parked._asyncio_future_blocking = True  # as `Future.__await__` does
+        return parked
+
+    def wake(self) -> None:
+        """Let a parked task check the gate again."""
+        self._restart_timeouts()
+        if self._parked is not None and not self._parked.done():
+            self._parked.set_result(None)
+
+    def pause_timeouts(self) -> None:
+        """Stop the clocks of the coroutine's timeouts until it is woken or cancelled."""
+        if self._timeouts is None and not self.is_doomed:
+            self._timeouts = task_timeouts.pause(self.coroutine, self._hook.loop)
+
+    def _restart_timeouts(self) -> None:
+        restarts, self._timeouts = self._timeouts, None
+        for restart in restarts or ():
+            restart()
+
+    # Claiming
+
+    def claim(self, child: Guard) -> None:
+        """Gate `child` like this guard until the child finishes."""
+        if child.parent is self or child.task is None or child.abandon is not None:
+            return
+        if child.scope not in (None, self.scope) or any(child is each for each in self._lineage()):
+            return
+        if child.parent is not None and child.parent._children is not None:
+            child.parent._children.pop(child, None)
+        child.parent = self
+        if self._children is None:
+            self._children = {}
+        self._children[child] = None
+        if self.scope is not None and child.scope is None:
+            for guard in child.subtree():
+                parent = guard.parent or self
+                guard._lead_s = min(parent._lead_s + LEAD_S, 10 * LEAD_S)
+                guard._is_helper = self._may_clean_up
+                guard.is_doomed = self.is_doomed
+                guard.is_background = self.is_background
+                self.scope.add(guard)
+        elif child.is_background and not self.is_background:
+            for guard in child.subtree():
+                guard.is_background = False
+                if self._may_clean_up:
+                    guard.doom(is_lost=self.is_lost)
+            if child.awaits_cancellation:  # cleanup must not wait for a parked task
+                child.cancel()
+
+    def claim_future(self, future: object) -> None:
+        """Claim a task, or the tasks of a `gather`."""
+        child = guard_of(future)
+        if child is not None:
+            self.claim(child)
+        for each in _gathered(future):
+            self.claim_future(each)
+
+    def _lineage(self) -> Iterator[Guard]:
+        guard: Guard | None = self
+        while guard is not None:
+            yield guard
+            guard = guard.parent
+
+    def subtree(self) -> list[Guard]:
+        """Return this guard and all that it has claimed, directly or not, parents first."""
+        found = [self]
+        for guard in found:  # grows while it is read; `claim` rules out cycles
+            found.extend(guard._children or ())
+        return found
+
+    # Cancelling
+
+    @property
+    def is_outermost(self) -> bool:
+        """True if no running guard has claimed this one."""
+        return self.parent is None or self.parent.task is None
+
+    @property
+    def awaits_cancellation(self) -> bool:
+        """True if it is doomed and its task has not been cancelled since."""
+        task, before = self.task, self._cancelling
+        return task is not None and before is not None and task.cancelling() <= before
+
+    @property
+    def _may_clean_up(self) -> bool:
+        guard: Guard | None = self
+        while guard is not None and not guard._is_cleaning_up:
+            guard = guard.parent if guard._is_helper else None
+        return guard is not None
+
+    def doom(self, *, is_lost: bool) -> None:
+        """Let the task's next cancellation through the gate, regardless of its source."""
+        self.is_doomed = True
+        self.is_lost = self.is_lost or is_lost
+        if self.task is not None and self._cancelling is None and not self._may_clean_up:
+            self._cancelling = self.task.cancelling()
+
+    def cancel(self) -> None:
+        """Cancel the task."""
+        if self.task is not None:
+            self.task.cancel(lost_text(self.scope.path) if self.is_lost and self.scope else None)
+
+    def stop(self) -> None:
+        """Cancel the task and what it has claimed, because the actor is stopping or restarting."""
+        scope = self.scope
+        assert scope is not None
+        if not scope.authority.is_open:
+            scope.cancel_without_authority()
+            return
+        scope.find_tasks()
+        for guard in self.subtree():
+            guard.doom(is_lost=False)
+        self.cancel()
+
+    def _cancellation(self, scope: TaskScope, error: BaseException | None) -> BaseException:
+        """Return the exception that delivers the cancellation, whatever woke the task."""
+        self._cancelling = None
+        self._cancels += 1
+        self._restart_timeouts()
+        self._is_cleaning_up = True
+        stack = self._cancelled_stack = frames.stack_of(self.coroutine)
+        self._pools = (self._pools or []) + httpcore_pools.interrupted_pools(stack)
+        if not self.is_lost:
+            return asyncio.CancelledError() if error is None else error
+        if self._cancels >= CANCELS_MAX:
+            return lost(scope.path)
+        # A new message, so that an anyio scope whose deadline has passed does not absorb it.
+        error = AuthorityCancelled(lost_text(scope.path))
+        frames.keep_wait_for_from_swallowing(stack, error)
+        return error
+
+    def _check_cleanup(self, scope: TaskScope, stack: list[frames.Call]) -> None:
+        """Gate the coroutine again if it has swallowed its cancellation."""
+        if frames.is_cleaning_up(self.coroutine, stack, scope.application):
+            return
+        self._cancelled_stack, self._is_cleaning_up = None, False
+        self._free_pools()
+        subtree = self.subtree()
+        for guard in subtree:
+            guard._is_helper = False
+        if scope.authority.is_open:
+            self._cancels = 0
+        elif self._cancels < CANCELS_MAX:
+            if scope.is_overdue:  # each swallowed cancellation runs code beside the next instance
+                self._cancels = CANCELS_MAX - 1
+            for guard in subtree:
+                guard.doom(is_lost=True)
+            self.cancel()
+
+    def _free_pools(self) -> None:
+        pools, self._pools = self._pools, None
+        if pools and not self._hook.loop.is_closed():
+            httpcore_pools.free_slots(pools, self._hook.loop)
+
+    def interrupt_cleanup(self) -> None:
+        """Cancel the task again if it is cleaning up, so that outer `finally` blocks get to run."""
+        if self._may_clean_up:
+            self.cancel()
+
+
+def guard_of(task: object) -> Guard | None:
+    """Return the guard of a task's unfinished coroutine, if it has one."""
+    guard: Guard | None = getattr(task, GUARD_ATTRIBUTE, None)
+    return guard
+
+
+def runs_tasks(future: object) -> bool:
+    """Return whether this is an unfinished task that can be gated, or a `gather` with one."""
+    return guard_of(future) is not None or any(map(runs_tasks, _gathered(future)))
+
+
+def _gathered(future: object) -> list[object]:
+    return getattr(future, "_children", []) if type(future).__name__ == "_GatheringFuture" else []
+
+
+def _is_only_cancellation(error: BaseException) -> bool:
+    """True for a cancellation that lacks one of its two types, or was put into a group."""
+    if isinstance(error, BaseExceptionGroup):
+        return error.split((AuthorityLost, asyncio.CancelledError))[1] is None
+    return isinstance(error, asyncio.CancelledError) != isinstance(error, AuthorityLost)

@@ -1,0 +1,56 @@
+"""Free the slots that httpcore, the connection pool of httpx, loses when a request is cancelled.
+
+httpcore 1.0 keeps a connection reserved for ever if `Task.cancel` hits a request that has been
+given a new connection and has not used it yet, or a response that is closing. One cancellation
+rarely does, but a loss of authority cancels all requests of a busy pool together. This module reads
+httpcore's private attributes, and does nothing if a version lacks them.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import contextvars
+from typing import Any
+
+from node.actors.gating import frames
+
+_MODULE = "httpcore._async.connection_pool"
+
+Interrupted = list[tuple[Any, object]]
+"""Pools, each with the request that a cancellation keeps from being removed, or None."""
+
+_closing: set[asyncio.Task[None]] = set()
+
+
+def interrupted_pools(stack: list[frames.Call]) -> Interrupted:
+    """Return the pools whose code is on a stack that is about to be cancelled."""
+    found: Interrupted = []
+    for call in stack:
+        frame = frames.frame_of(call)
+        if frame is None or frame.f_globals.get("__name__") != _MODULE:
+            continue
+        owner = frame.f_locals.get("self")
+        if frame.f_code.co_qualname == "AsyncConnectionPool.handle_async_request":
+            found.append((owner, None))
+        elif frame.f_code.co_qualname == "PoolByteStream.aclose":
+            found.append((getattr(owner, "_pool", None), getattr(owner, "_pool_request", None)))
+    return found
+
+
+def free_slots(interrupted: Interrupted, loop: asyncio.AbstractEventLoop) -> None:
+    """Close the connections that are reserved although no request uses them."""
+    for pool, finished in interrupted:
+        with contextlib.suppress(AttributeError):
+            if finished in pool._requests:
+                pool._requests.remove(finished)
+            used = [request.connection for request in pool._requests]
+            lost = [each for each in pool._connections if each not in used and not each.is_idle()]
+            for connection in lost:
+                pool._connections.remove(connection)
+            lost += pool._assign_requests_to_connections()
+            if lost:
+                closing = pool._close_connections(lost)
+                task = asyncio.Task(closing, loop=loop, context=contextvars.Context())
+                _closing.add(task)
+                task.add_done_callback(_closing.discard)

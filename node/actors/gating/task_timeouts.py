@@ -1,0 +1,105 @@
+"""Stop the clocks of a suspended coroutine's timeouts, so that parked time does not expire them.
+
+This covers `asyncio.timeout`, `wait_for` and `wait`, and anyio's cancel scopes.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import gc
+import math
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from node.actors.gating import frames
+
+Restart = Callable[[], None]
+"""Starts a paused timeout again, with the time that it had left."""
+
+_OBJECTS_MAX = 1_000
+_REPLACEMENT = "_tenure_timer"
+# These keep a timer that completes the future `waiter`. `wait_for` does so only in Python 3.11.
+_TIMED_WAITS = (asyncio.wait_for.__code__, vars(asyncio.tasks)["_wait"].__code__)
+
+
+def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
+    """Pause the timeouts that the coroutine is inside of and that have not expired yet."""
+    stack = frames.stack_of(coroutine)
+    restarts = [_pause_wait(call, loop) for call in stack]
+    for manager in _entered(stack):
+        kind = type(manager)
+        if kind is asyncio.Timeout:
+            restarts.append(_pause_timeout(manager, loop))
+        elif kind.__name__ == "CancelScope" and frames.package_of(kind.__module__) == "anyio":
+            restarts.append(_pause_cancel_scope(manager, loop))
+    return [restart for restart in restarts if restart is not None]
+
+
+def _entered(stack: list[frames.Call]) -> Iterator[object]:
+    holders = list(stack)
+    for index, holder in enumerate(holders):  # grows while it is read
+        if index == _OBJECTS_MAX:
+            return
+        for each in gc.get_referents(holder) if type(holder) in frames.CALLS else [holder]:
+            manager = frames.manager_of(each)
+            if manager is not None:
+                yield manager
+                holders.extend(frames.wrapped_by(manager))
+
+
+def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    when = timeout.when()
+    if when is None:
+        return None
+    left_s = when - loop.time()
+    try:
+        timeout.reschedule(None)
+    except (RuntimeError, AssertionError):  # it has expired; early 3.11 releases assert
+        return None
+
+    def restart() -> None:
+        if timeout.when() is None:
+            with contextlib.suppress(RuntimeError, AssertionError):  # its block has ended
+                timeout.reschedule(loop.time() + left_s)
+
+    return restart
+
+
+def _pause_cancel_scope(scope: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    left_s = scope.deadline - loop.time()
+    if not 0 < left_s < math.inf or scope.cancel_called:
+        return None
+    scope.deadline = math.inf
+
+    def restart() -> None:
+        if scope.deadline == math.inf:
+            scope.deadline = loop.time() + left_s
+
+    return restart
+
+
+def _pause_wait(call: frames.Call, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    frame = frames.frame_of(call)
+    if frame is None or frame.f_code not in _TIMED_WAITS:
+        return None
+    timer: Any = frame.f_locals.get("timeout_handle")
+    waiter = frame.f_locals.get("waiter")
+    if waiter is None or waiter.done() or not hasattr(timer, "when"):
+        return None
+    # The frame still refers to the first timer after an earlier pause has replaced it.
+    timer = getattr(waiter, _REPLACEMENT, timer)
+    left_s = timer.when() - loop.time()
+    timer.cancel()
+
+    def expire() -> None:
+        if not waiter.done():
+            waiter.set_result(None)
+
+    def restart() -> None:
+        if not waiter.done():
+            replacement = loop.call_later(max(left_s, 0.001), expire)
+            setattr(waiter, _REPLACEMENT, replacement)
+            waiter.add_done_callback(lambda _waiter: replacement.cancel())
+
+    return restart

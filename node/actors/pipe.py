@@ -1,0 +1,192 @@
+"""Something that an actor awaits without waiting: its outcome comes back as a message.
+
+Decides: how the awaitable of `Context.pipe_to_self` is run, cancelled and abandoned. Does not
+decide what its outcome leads to: that is `node.actors.cell`, which makes pipes and ends them with
+the instance of the actor.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextvars
+import inspect
+from collections.abc import Awaitable, Callable, Coroutine
+from typing import TYPE_CHECKING, Any, cast
+
+from node.actors.authority import Authority, is_loss
+from node.actors.context_vars import start_task
+from node.actors.driving import Abandoned, Failed, cancelled_by_others, drive
+from node.actors.gating.guard import Guard, runs_tasks
+from node.actors.gating.scope import LOST_AUTHORITY
+from node.errors import RETRY_ADVICE, AuthorityLostError
+
+if TYPE_CHECKING:
+    from node.actors.cell import Cell
+
+CANCELS_MAX = 3  # then one that takes no notice is abandoned
+
+
+class Pipe:
+    """One awaitable on its way, later what lies in the mailbox with its outcome.
+
+    `outcome` is the result, or a `Failed`. `message` is what it was made into, once it is handled.
+    """
+
+    __slots__ = (
+        "_authority",
+        "_awaited",
+        "_cancels",
+        "_cell",
+        "_opening",
+        "_task",
+        "_timer",
+        "driven",
+        "is_done",
+        "message",
+        "on_error",
+        "on_result",
+        "outcome",
+    )
+
+    def __init__(
+        self,
+        cell: Cell,
+        awaitable: Awaitable[Any],
+        on_result: Callable[[Any], object] | None,
+        on_error: Callable[[Exception], object] | None,
+    ) -> None:
+        self._cell = cell
+        self._awaited: Coroutine[Any, Any, object]
+        self._authority: Authority | None = None
+        if inspect.iscoroutine(awaitable):
+            self._awaited = cast(Coroutine[Any, Any, object], awaitable)
+            self._authority = cell.authority
+        else:
+            self._awaited = _result_of(awaitable)
+            if not asyncio.isfuture(awaitable):
+                self._authority = cell.authority
+        self.on_result = on_result
+        self.on_error = on_error
+        self.outcome: object = None
+        self.message: object = None
+        self.is_done = False
+        self.driven: Coroutine[Any, Any, object] | None = None
+        self._cancels = 0
+        self._opening: asyncio.Future[None] | None = None  # of the gate, which it waits for
+        self._timer: asyncio.TimerHandle | None = None
+        self._task: asyncio.Task[None] | None = None
+        self._task = start_task(cell.runtime.loop, self._run(), contextvars.copy_context())
+        if cell.authority is not None and runs_tasks(awaitable):
+            # These tasks are already running, so they are gated from now on.
+            self._awaited = guard = self._guard()
+            guard.claim_future(awaitable)
+
+    def _guard(self) -> Guard:
+        tasks = self._cell.tasks
+        return tasks.guard(self._awaited, self._task, lambda: self.abandon(LOST_AUTHORITY))
+
+    def look(self) -> None:
+        """As `Owner`."""
+        runtime = self._cell.runtime
+        now = runtime.clock()
+        took_s = now - runtime.looked_at
+        runtime.looked_at = now
+        if took_s >= runtime.blocked_after_s:
+            handler = f"{getattr(self._awaited, '__qualname__', '')} (pipe_to_self)"
+            runtime.loop_blocked(self._cell.path, handler, took_s, 1)
+
+    def end(self) -> None:
+        """Cancel it: its outcome is not wanted any more. It gets some time to clean up."""
+        if self.is_done:
+            return
+        if self.driven is None:  # not begun; a task cancelled now never runs
+            self._cancel_task()
+            self._awaited.close()
+            self._ended(is_wanted=False)
+        elif self._timer is None:
+            self._cancel()
+
+    def abandon(self, what: str = "being cancelled") -> None:
+        """End it within this call, for it took no notice of `what`: it is not resumed any more."""
+        if self.is_done:
+            return
+        if self.driven is None:
+            self.end()
+            return
+        coroutine, self.driven = self.driven, None
+        self._cell.runtime.abandon(coroutine, self._cell.path, what)
+        self._cancel_task()
+        self._ended(is_wanted=False)
+
+    def _cancel(self) -> None:
+        if self._cancels >= CANCELS_MAX:
+            self.abandon()
+            return
+        self._cancels += 1
+        self._cancel_task()
+        self._timer = self._cell.runtime.loop.call_later(self._cell.again_s, self._cancel)
+
+    def _cancel_task(self) -> None:
+        if type(self.driven) is Guard:
+            self.driven.stop()
+        elif self._task is not None:
+            self._task.cancel()
+
+    def _ended(self, *, is_wanted: bool) -> None:
+        self.is_done = True
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer = None
+        self._cell.pipe_ended(self, is_wanted=is_wanted)
+
+    async def _run(self) -> None:
+        if self._task is None:  # an eager task factory
+            await asyncio.sleep(0)
+        coroutine = self._awaited
+        if self._authority is not None:
+            await self._may_begin(self._authority)
+            coroutine = self._guard()
+        self.driven = coroutine
+        runtime = self._cell.runtime
+        runtime.step()
+        try:
+            outcome = await drive(self, coroutine, runtime.step)
+        except Abandoned:
+            return
+        if self.driven is not coroutine:
+            return
+        self.driven = None
+        is_wanted = not self._cancels
+        is_lost = type(coroutine) is Guard and coroutine.is_lost
+        if not isinstance(outcome, Failed):
+            pass
+        elif isinstance(outcome.error, asyncio.CancelledError) and not is_lost:
+            outcome = Failed(cancelled_by_others())
+        elif is_lost and is_loss(outcome.error):
+            self._cell.runtime.count("authority: losses")
+            is_wanted = is_wanted and self.on_error is not None
+            text = (
+                f"{self._cell.path}: the actor lost authority during pipe_to_self, whose operation "
+                f"may have been partly or fully done; {RETRY_ADVICE}"
+            )
+            outcome = Failed(AuthorityLostError(text))
+        self.outcome = outcome
+        self._ended(is_wanted=is_wanted)
+
+    async def _may_begin(self, authority: Authority) -> None:
+        """Wait until the gate is open."""
+        while not authority.is_open:
+            self._opening = self._cell.runtime.loop.create_future()
+            authority.hold(self._opened)
+            try:
+                await self._opening
+            finally:
+                authority.forget(self._opened)
+
+    def _opened(self) -> None:
+        if self._opening is not None and not self._opening.done():
+            self._opening.set_result(None)
+
+
+async def _result_of(awaitable: Awaitable[object]) -> object:
+    return await awaitable

@@ -1,0 +1,127 @@
+"""Keep the import paths of release 0.1 working.
+
+A moved module is imported on first use of its old path, and both paths name the same module
+object. Code in this repository imports the current paths only.
+"""
+
+from __future__ import annotations
+
+import importlib
+import sys
+from collections.abc import Callable, Sequence
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+
+# Old module -> the modules that define its names now, relative to `node`. The first replaces it.
+MOVED = {
+    "actor": "actors.actor",
+    "arbiter": "leases.arbiter",
+    "ask": "actors.ask",
+    "authority": "actors.authority",
+    "cell": "actors.cell",
+    "cli": "cli.entry",
+    "client": "cli.admin",
+    "cluster": "cluster.api",
+    "codec": "remote.codec",
+    "core": "control.core",
+    "crash_guard": "leases.crash_guard",
+    "daemon": "control.driver",
+    "dial_faults": "transport.dial_faults",
+    "driving": "actors.driving",
+    "entity_ref": "entities.ref",
+    "environment": "environment.interface",
+    "events": "actors.events",
+    "fields": "serialization.fields",
+    "hello": "transport.handshake",
+    "history": "system.history",
+    "key_book": "transport.key_book",
+    "keys": "transport.keys",
+    "leases": "leases.registry",
+    "log_limiter": "actors.log_limiter",
+    "mailbox": "actors.mailbox",
+    "management": "management.server",
+    "messages": "serialization.messages",
+    "metrics": "management.metrics",
+    "names": "transport.interning",
+    "outbox": "transport.outbox",
+    "pipe": "actors.pipe",
+    "processes": "cli.supervisor",
+    "proxy": "singletons.proxy",
+    "ref": "actors.ref",
+    "regions": "entities.region",
+    "remembered": "entity_stores.store",
+    "remembered_etcd": "entity_stores.etcd",
+    "remembered_sqlite": "entity_stores.sqlite",
+    "remembering": "entities.remembering",
+    "remote": "remote.endpoint",
+    "routers": "actors.routers",
+    "runtime": "actors.runtime",
+    "scalars": "serialization.scalars",
+    "schema": "serialization.schema",
+    "settings": "settings.model",
+    "settings_loader": "settings.loader",
+    "sharding": "entities.api",
+    "silence": "cluster.ask_diagnostics",
+    "singleton_leases": "singletons.leases",
+    "streams": "transport.chunking",
+    "supervision": "actors.supervision",
+    "system": "system.actor_system",
+    "tcp_connections": "transport.zeromq.tcp_connections",
+    "testkit.partition": "simulation.partition",
+    "testkit.sabotage": "simulation.sabotage",
+    "testkit.sharded": "simulation.sharded",
+    "testkit.simulate": "simulation.command",
+    "timer_wheel": "actors.timer_wheel",
+    "wire": "transport.wire",
+    "zmq_auth": "transport.zeromq.auth",
+    "zmq_environment": "environment.real",
+    "zmq_links": "transport.zeromq.links",
+    "zmq_listener": "transport.zeromq.listener",
+    "zmq_monitor": "transport.zeromq.monitor",
+    "zmq_security": "transport.zeromq.security",
+    "zmq_transport": "transport.zeromq.transport",
+}
+# Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
+RENAMED: dict[str, str] = {}
+
+
+def old_names(module: str) -> Callable[[str], object]:
+    """Return a module `__getattr__` that finds the names `module` offered in release 0.1."""
+    old = module.removeprefix("node.")
+
+    def find(name: str) -> object:
+        if renamed := RENAMED.get(f"{old}.{name}"):
+            home, _, current = renamed.rpartition(".")
+            return getattr(importlib.import_module(f"node.{home}"), current)
+        if not name.startswith("__"):
+            for home in MOVED.get(old, "").split():
+                names = vars(importlib.import_module(f"node.{home}"))
+                if name in names:
+                    return names[name]
+        raise AttributeError(f"module {module!r} has no attribute {name!r}")
+
+    return find
+
+
+class _Importer:
+    """Finder and loader for old paths. It is consulted last, so a real package takes precedence."""
+
+    def find_spec(
+        self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        package, _, old = name.partition(".")
+        if package != "node" or old not in MOVED:
+            return None
+        return ModuleSpec(name, self)  # type: ignore[arg-type]  # importlib.abc is slow to import
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, placeholder: ModuleType) -> None:
+        old = placeholder.__name__
+        home = MOVED[old.removeprefix("node.")].split()[0]
+        module = sys.modules[old] = importlib.import_module(f"node.{home}")
+        vars(module).setdefault("__getattr__", old_names(old))
+
+
+sys.meta_path.append(_Importer())

@@ -1,0 +1,1 @@
+"""How a member finds its cluster: seed addresses and the state directory."""

@@ -1,0 +1,1 @@
+"""Sharded entities: routing, buffering, lifecycle and passivation."""

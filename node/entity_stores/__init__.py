@@ -1,0 +1,1 @@
+"""Stores for the ids of remembered entities."""

@@ -1,0 +1,5 @@
+"""What a member needs from outside: clock, randomness, transport and stores."""
+
+from node.aliases import old_names
+
+__getattr__ = old_names(__name__)

@@ -1,0 +1,5 @@
+"""A member's use of leases: registry, `lease-majority` arbiter and crash guard."""
+
+from node.aliases import old_names
+
+__getattr__ = old_names(__name__)

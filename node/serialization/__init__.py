@@ -1,0 +1,1 @@
+"""Message registration, field checks and the msgpack representation."""

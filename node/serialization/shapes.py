@@ -1,0 +1,524 @@
+"""Describe the layout of a message class, and read values that were packed with another layout.
+
+`node.serialization.schema` packs an object as a list of its fields, without names. A *shape* holds
+what that list omits: the name and type of every field, recursively. Given the writer's shape, a
+reader whose class has changed matches fields by name, or raises `MessageError` naming the field.
+This module knows nothing about connections or storage:
+
+    data, packed = describe(Pay), schema_of(Pay).pack(pay)  # writer: keep `data` once per class
+    pay = Shape(data).read(packed, Pay)                     # reader: any later version of Pay
+
+A shape is the msgpack encoding of `[1, type, definitions]`, where 1 is the format version. Shapes
+may be stored, so the meaning of format 1 never changes. A type is one of:
+
+- the name of a scalar (`_SCALARS`), or "any" for any plain value;
+- an index into `definitions`;
+- `["list" | "tuple" | "set" | "frozenset", item]` or `["fixed", item, ...]`;
+- `["map" | "pairs", key, value]`: a dict, packed as a map or as a list of pairs;
+- `["union", member, ...]`, whose members differ in their msgpack type;
+- `["tagged", [tag, member], ...]`, whose values are packed as `[tag, value]`;
+- `["literal", [packed value, type], ...]`.
+
+A definition is `["enum", name, [[packed value, [member name, alias, ...]], ...]]` or
+`["class", name, wire name or nil, [[field, type], ...], {former field: field or nil}]`.
+
+docs/messaging.md states the evolution rules that `Shape.read` implements.
+"""
+
+from __future__ import annotations
+
+import enum
+import math
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, NoReturn, TypeVar
+
+import msgpack
+
+from node.errors import MessageError
+from node.serialization import scalars
+from node.serialization.fields import DEPTH_MAX, Extension, FieldKind
+from node.serialization.messages import wire_name
+from node.serialization.schema import ValueSchema, schema_of
+
+T = TypeVar("T")
+
+FORMAT = 1
+SHAPE_BYTES_MAX = 1024 * 1024
+_TYPE_DEPTH_MAX = 4 * DEPTH_MAX
+
+# How each form appears after msgpack has read it; an int is the code of an extension.
+_SCALARS: dict[str, type | int] = {
+    "none": type(None),
+    "bool": bool,
+    "int": int,
+    "float": float,
+    "str": str,
+    "bytes": bytes,
+    "ref": Extension,
+    "datetime": scalars.DATETIME_CODE,
+    "date": scalars.DATE_CODE,
+    "timedelta": scalars.TIMEDELTA_CODE,
+    "uuid": scalars.UUID_CODE,
+    "decimal": scalars.DECIMAL_CODE,
+}
+_SEQUENCES = ("list", "tuple", "set", "frozenset", "fixed")
+_DICTS = ("map", "pairs")
+_LITERALS = (type(None), bool, int, float, str, bytes, msgpack.ExtType)
+
+
+# Describing
+
+
+def describe(target: type | ValueSchema) -> bytes:
+    """Return the shape of a dataclass, a named tuple or a value schema. The result is cached.
+
+    Raises `MessageError` if the type cannot be serialized or its shape exceeds `SHAPE_BYTES_MAX`.
+    """
+    return SHAPES[target]
+
+
+class _Shapes(dict[type | ValueSchema, bytes]):
+    def __missing__(self, target: type | ValueSchema) -> bytes:
+        describer = _Describer()
+        if isinstance(target, ValueSchema):
+            name, root = target.name, describer.type_of(target.kind)
+        else:
+            name, root = target.__name__, describer.index_of(target)
+        try:
+            data: bytes = msgpack.packb([FORMAT, root, describer.definitions])
+        except (TypeError, ValueError, OverflowError) as error:
+            raise MessageError(f"{name}: cannot serialize its shape ({error})") from error
+        if len(data) > SHAPE_BYTES_MAX:
+            raise MessageError(
+                f"{name}: its field and enum names take {len(data)} bytes, and the limit is "
+                f"{SHAPE_BYTES_MAX}; use str instead of a very large enum"
+            )
+        self[target] = data
+        return data
+
+
+SHAPES: dict[type | ValueSchema, bytes] = _Shapes()
+"""`SHAPES[target]` is `describe(target)` without a function call."""
+
+
+class _Describer:
+    def __init__(self) -> None:
+        self.definitions: list[list[Any]] = []
+        self._indexes: dict[type, int] = {}
+
+    def type_of(self, kind: FieldKind) -> object:
+        form = kind.form
+        if form in ("class", "enum"):
+            return self.index_of(kind.types[0])
+        if form == "tagged":
+            return [form, *([part.tag, self.type_of(part)] for part in kind.parts)]
+        if form == "literal":
+            parts = dict(zip(kind.types, kind.parts, strict=True))
+            pairs = [[_packed(kind, v), self.type_of(parts[type(v)])] for v in kind.values]
+            return [form, *pairs]
+        return form if form in _SCALARS or form == "any" else [form, *map(self.type_of, kind.parts)]
+
+    def index_of(self, cls: type) -> int:
+        if cls in self._indexes:
+            return self._indexes[cls]
+        index = self._indexes[cls] = len(self.definitions)
+        definition: list[Any] = []
+        self.definitions.append(definition)  # before its fields, which may refer to it
+        if issubclass(cls, enum.Enum):
+            kind = scalars.enum_kind(cls, cls.__name__)
+            names: dict[object, list[str]] = {}
+            for name, member in cls.__members__.items():
+                names.setdefault(_packed(kind, member), []).append(name)
+            definition += ["enum", cls.__name__, list(names.items())]
+        else:
+            fields = [[each.name, self.type_of(kind)] for each, kind in schema_of(cls).fields]
+            definition += ["class", cls.__name__, wire_name(cls), fields, _former_fields(cls)]
+        return index
+
+
+def _packed(kind: FieldKind, value: object) -> object:
+    return value if kind.pack is None else kind.pack(value, 0)
+
+
+def _former_fields(cls: type) -> dict[str, str | None]:
+    former = getattr(cls, "__former_fields__", {})
+    names = [each.name for each, _ in schema_of(cls).fields]
+    if not isinstance(former, Mapping) or not all(
+        type(old) is str and old not in names and (new is None or new in names)
+        for old, new in former.items()
+    ):
+        raise MessageError(
+            f"{cls.__name__}: invalid __former_fields__ {former!r}: expected a dict that maps "
+            f"names no longer in use to a current field ({', '.join(names)}), or to None"
+        )
+    return dict(former)
+
+
+# Parsing
+
+
+@dataclass(slots=True, eq=False)
+class _Type:
+    """A type of the writer. `wires` holds the msgpack types that its values can have."""
+
+    form: str
+    wires: tuple[type | int, ...]
+    parts: tuple[_Type, ...] = ()
+    choices: dict[Any, Any] | None = None  # by msgpack type, tag or packed value
+
+
+_Plan = tuple[list[int | None], Callable[[list[Any]], Any]]  # field positions, constructor
+
+
+@dataclass(slots=True, eq=False)
+class _Definition(_Type):
+    """A class or enum of the writer. `plans` caches, per local class, where each field is."""
+
+    name: str = ""
+    tag: str | None = None
+    field_names: tuple[str, ...] = ()
+    former: dict[str, str | None] = field(default_factory=dict)
+    plans: dict[type, _Plan] = field(default_factory=dict)
+
+
+_ANY = _Type("any", ())
+_NAMED = {"any": _ANY, **{form: _Type(form, (wire,)) for form, wire in _SCALARS.items()}}
+_NAMED["float"].wires = (float, int)  # a float field packs an int as it is
+_ANY.choices = {
+    **{wire: _NAMED[form] for form, wire in _SCALARS.items() if isinstance(wire, type)},
+    list: _Type("list", (list,), (_ANY,)),
+    dict: _Type("map", (dict,), (_ANY, _ANY)),
+}
+
+
+def _parse(data: bytes) -> _Type:
+    try:
+        if len(data) > SHAPE_BYTES_MAX:
+            raise ValueError(f"it exceeds {SHAPE_BYTES_MAX} bytes")
+        version, *content = msgpack.unpackb(data)
+        if version != FORMAT:
+            raise ValueError(f"it has format {version!r}, and this release reads format {FORMAT}")
+        root, raws = content
+        definitions = [_declare(raw) for raw in raws]
+        for definition, raw in zip(definitions, raws, strict=True):
+            if definition.form == "class":
+                definition.parts = tuple(_parse_type(each, definitions, 0) for _, each in raw[3])
+        return _parse_type(root, definitions, 0)
+    except (ValueError, TypeError, RecursionError, msgpack.UnpackException) as error:
+        raise MessageError(f"the writer's shape is unreadable: {str(error)[:200]}") from None
+
+
+def _declare(raw: object) -> _Definition:
+    match raw:
+        case ["enum", str(name), list(members)]:
+            choices = {value: list(map(_text, names)) for value, names in members}
+            return _Definition("enum", tuple({*map(type, choices)}), choices=choices, name=name)
+        case ["class", str(name), str() | None as tag, list(fields), dict(former)]:
+            names = tuple(_text(each) for each, _ in fields)
+            if len(set(names)) != len(names):
+                raise ValueError("a class has two fields of one name")
+            former = {_text(old): new if new is None else _text(new) for old, new in former.items()}
+            return _Definition(
+                "class", (list,), name=name, tag=tag, field_names=names, former=former
+            )
+    raise ValueError("invalid definition")
+
+
+def _text(value: object) -> str:
+    if type(value) is not str:
+        raise ValueError("a name is not a string")
+    return value
+
+
+def _parse_type(raw: Any, definitions: list[_Definition], depth: int) -> _Type:
+    def parse(inner: object, *excluded: str) -> _Type:
+        found = _parse_type(inner, definitions, depth + 1)
+        if found.form in excluded:
+            raise ValueError(f"misplaced {found.form}")
+        return found
+
+    if depth > _TYPE_DEPTH_MAX:
+        raise ValueError(f"a type is nested deeper than {_TYPE_DEPTH_MAX} levels")
+    match raw:
+        case str() if raw in _NAMED:
+            return _NAMED[raw]
+        case int() if 0 <= raw < len(definitions):
+            return definitions[raw]
+        case ["list" | "tuple" | "set" | "frozenset" as form, item]:
+            return _Type(form, (list,), (parse(item),))
+        case ["fixed", *items]:
+            return _Type("fixed", (list,), tuple(map(parse, items)))
+        case ["map" | "pairs" as form, key, value]:
+            return _Type(form, (dict if form == "map" else list,), (parse(key), parse(value)))
+        case ["union", *members]:
+            parsed = [parse(member, "union") for member in members]
+            parsed.sort(key=lambda member: member.form != "float")  # others get the int first
+            choices: dict[Any, _Type] = {wire: each for each in parsed for wire in each.wires}
+            return _Type("union", tuple(choices), choices=choices)
+        case ["tagged", *members]:
+            choices = {_text(tag): parse(member, "union", "tagged") for tag, member in members}
+            return _Type("tagged", (list,), choices=choices)
+        case ["literal", *members]:
+            choices = {(_wire(v), v): parse(of, "union", "tagged", "literal") for v, of in members}
+            return _Type("literal", tuple({wire for wire, _ in choices}), choices=choices)
+    raise ValueError("invalid type")
+
+
+def _wire(value: Any) -> type | int:
+    if type(value) is msgpack.ExtType:
+        return int(value.code)
+    return Extension if isinstance(value, Extension) else type(value)
+
+
+# Reading
+
+
+class Shape:
+    """A writer's shape, as returned by `describe`. It is parsed only if it differs from ours.
+
+    The read methods take a value as msgpack read it. They raise only `MessageError`, also when the
+    shape or the value is corrupt.
+    """
+
+    __slots__ = ("_root", "data")
+
+    def __init__(self, data: bytes) -> None:
+        self.data = data
+        self._root: _Type | None = None
+
+    def read(self, packed: object, cls: type[T]) -> T:
+        """Build an instance of `cls` from the packed fields of the writer's class."""
+        if self.data == SHAPES[cls]:
+            return schema_of(cls).unpack(packed)
+        name = wire_name(cls) or cls.__name__
+        try:
+            root = self._parsed()
+            if root.form != "class" or type(packed) is not list:
+                _corrupt(cls.__name__)
+            made: T = _read_class(packed, root, cls, 0)
+        except MessageError as error:
+            raise MessageError(f"cannot read {name}: {error}") from error
+        return made
+
+    def read_value(self, packed: object, schema: ValueSchema) -> Any:
+        """Build a value of the type that `schema` describes."""
+        if self.data == SHAPES[schema]:
+            return schema.unpack(packed)
+        try:
+            return _read(packed, self._parsed(), schema.kind, schema.where, 0)
+        except MessageError as error:
+            raise MessageError(f"cannot read the {schema.where}: {error}") from error
+
+    def collection_levels(self) -> float:
+        """How many levels of a packed value can hold a collection of unbounded length.
+
+        For example, 0 for `int`, 1 for `list[int]`, and infinity for `Any`.
+        """
+        try:
+            return _collection_levels(self._parsed(), {})
+        except (MessageError, RecursionError):
+            return math.inf
+
+    def _parsed(self) -> _Type:
+        if self._root is None:
+            self._root = _parse(self.data)
+        return self._root
+
+
+def _collection_levels(written: _Type, known: dict[_Type, float]) -> float:
+    if written is _ANY or written.form in ("enum", "literal"):
+        return math.inf if written is _ANY else 0
+    if written not in known:
+        known[written] = math.inf  # the result if the type contains itself
+        parts = written.parts if written.choices is None else written.choices.values()
+        inner = max((_collection_levels(part, known) for part in parts), default=0)
+        if written.form in ("class", "fixed", "tagged", "pairs") and inner:
+            inner += 1  # a list of fixed length wraps the parts
+        known[written] = inner + (written.form in ("list", "tuple", "set", "frozenset", *_DICTS))
+    return known[written]
+
+
+def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:
+    """Convert a value of the writer's type `written` to the local type `kind`."""
+    is_tagged = False
+    while written.form in ("union", "tagged", "literal", "any"):
+        key: object = _wire(value)
+        if written.form == "tagged":
+            if type(value) is not list or len(value) != 2 or type(value[0]) is not str:
+                _corrupt(where)
+            (key, value), is_tagged = value, True
+        elif written.form == "literal":
+            key = (key, value) if type(value) in _LITERALS else None
+        assert written.choices is not None
+        written = written.choices.get(key) or _corrupt(where)
+    if _wire(value) not in written.wires:
+        _corrupt(where)
+    form = written.form
+    if form in _SCALARS:
+        if type(value) is msgpack.ExtType and value.code not in kind.wires:
+            raise _retyped(where, written, kind)
+        read = kind.unpack(float(value) if form == "float" else value, depth)
+        if form == "int" and type(read) is float and read != value:
+            raise MessageError(f"{where}: the field is now a float, which cannot hold {value}")
+        return read
+    if form == "enum":
+        return _read_enum(value, written, kind, where)
+    if depth >= DEPTH_MAX:
+        raise MessageError(f"{where}: nested deeper than {DEPTH_MAX} levels")
+    if form == "class":
+        cls = _local_class(written, kind, where, is_tagged=is_tagged)
+        return _read_class(value, written, cls, depth + 1)
+    if form in _DICTS:
+        return _read_dict(value, written, kind, where, depth)
+    return _read_sequence(value, written, kind, where, depth)
+
+
+def _members(kind: FieldKind, *forms: str) -> list[FieldKind]:
+    """The alternatives of a local type that have one of these forms."""
+    if kind.form in ("union", "tagged", "literal"):
+        return [member for part in kind.parts for member in _members(part, *forms)]
+    return [kind] if kind.form in forms else []
+
+
+def _read_enum(value: object, written: Any, kind: FieldKind, where: str) -> object:
+    names = written.choices.get(value) or _corrupt(where)
+    enums: list[Any] = [member.types[0] for member in _members(kind, "enum")]
+    if not enums:
+        return kind.unpack(value, 0)
+    enums = [cls for cls in enums if cls.__name__ == written.name] or enums
+    if len(enums) > 1:
+        raise _retyped(where, written, kind)
+    for name in names:
+        member = enums[0].__members__.get(name)
+        if member is not None:
+            kind.check(member, 0)  # a Literal accepts only some members
+            return member
+    raise MessageError(f"{where}: {enums[0].__name__} has no member {names[0][:100]!r} here")
+
+
+def _read_sequence(
+    value: list[Any], written: _Type, kind: FieldKind, where: str, depth: int
+) -> object:
+    found = _members(kind, "any", *_SEQUENCES)
+    found = [member for member in found if member.form == written.form] or found
+    if len(found) != 1:
+        raise _retyped(where, written, kind)
+    local, count = found[0], len(value)
+    sources = written.parts if written.form == "fixed" else written.parts * count
+    targets = local.parts if local.form == "fixed" else (local.parts or (local,)) * count
+    if len(sources) != count:
+        _corrupt(where)
+    if len(targets) != count:
+        raise MessageError(f"{where}: expected {local.name}, got {count} items")
+    inner = f"{where}[*]"
+    items = [
+        _read(item, source, target, inner, depth + 1)
+        for item, source, target in zip(value, sources, targets, strict=True)
+    ]
+    return items if local.form in ("any", "list") else _collect(local.types[0], items, where)
+
+
+def _read_dict(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> object:
+    found = _members(kind, "any", *_DICTS)
+    if len(found) != 1:
+        raise _retyped(where, written, kind)
+    local = found[0]
+    key_kind, item_kind = local.parts or (local, local)
+    pairs = []
+    for pair in value.items() if written.form == "map" else value:
+        if type(pair) not in (list, tuple) or len(pair) != 2:
+            _corrupt(where)
+        key = _read(pair[0], written.parts[0], key_kind, f"{where} key", depth + 1)
+        pairs.append((key, _read(pair[1], written.parts[1], item_kind, f"{where}[*]", depth + 1)))
+    made = _collect(dict, pairs, where)
+    if local.form == "any":
+        local.check(dict.fromkeys(made), depth)  # a plain dict allows only some types of key
+    return made
+
+
+def _collect(cls: type, items: list[Any], where: str) -> Any:
+    try:
+        made = cls(items)
+    except Exception as error:
+        raise MessageError(f"{where}: an item cannot be hashed ({error})") from error
+    if len(made) != len(items):
+        raise MessageError(f"{where}: a {cls.__name__} would drop items that are equal here")
+    return made
+
+
+def _local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -> type:
+    """Match by wire name if both classes have one; otherwise by class name, or the only class."""
+    members = _members(kind, "class")
+    for member in members:
+        if member.tag is not None and written.tag is not None:
+            if member.tag == written.tag:
+                return member.types[0]
+        elif member.name == written.name or (len(members) == 1 and not is_tagged):
+            return member.types[0]
+    raise _retyped(where, written, kind)
+
+
+def _read_class(values: list[Any], written: Any, cls: type, depth: int) -> Any:
+    if len(values) != len(written.parts):
+        _corrupt(cls.__name__)
+    schema: Any = schema_of(cls)
+    plan = written.plans.get(cls)
+    if plan is None:
+        plan = written.plans[cls] = _match_fields(written, cls), schema.builder()
+    positions, build = plan
+    made = []
+    for index, (local, kind) in zip(positions, schema.fields, strict=True):
+        where = f"{cls.__name__}.{local.name}"
+        if index is not None:
+            made.append(_read(values[index], written.parts[index], kind, where, depth))
+            continue
+        try:
+            made.append(local.default())
+        except Exception as error:
+            raise MessageError(f"{where}: its default factory failed ({error})") from error
+    return build(made)
+
+
+def _match_fields(written: _Definition, cls: type) -> list[int | None]:
+    """For each local field, its position in the writer's list, or None to use its default."""
+    former = _former_fields(cls)
+    unused = {name: index for index, name in enumerate(written.field_names)}
+    fields = [local for local, _ in schema_of(cls).fields]
+    plan = [unused.pop(local.name, None) for local in fields]
+    defaulted = []
+    for position, local in enumerate(fields):
+        if plan[position] is not None:
+            continue
+        aliases = [old for old, new in former.items() if new == local.name]
+        aliases += filter(None, [written.former.get(local.name)])
+        alias = next((name for name in aliases if name in unused), None)
+        if alias is not None:
+            plan[position] = unused.pop(alias)
+        elif not local.has_default:
+            raise MessageError(
+                f"{cls.__name__}.{local.name} is missing: the writer's class has only "
+                f"({', '.join(written.field_names)[:300]}); give the field a default, or declare "
+                f"a rename in __former_fields__"
+            )
+        elif local.name not in written.former:
+            defaulted.append(local.name)
+    unknown = [name for name in unused if name not in former]
+    if unknown and defaulted:
+        # An undeclared rename would silently replace the writer's value with the default.
+        raise MessageError(
+            f"{cls.__name__}.{defaulted[0]} is missing while the writer's field "
+            f"{unknown[0][:100]!r} is unknown here, so one may be a rename of the other; declare "
+            f"the rename or the removal in __former_fields__ of the newer class"
+        )
+    return plan
+
+
+def _retyped(where: str, written: _Type, kind: FieldKind) -> MessageError:
+    sent = (written.tag or written.name) if isinstance(written, _Definition) else written.form
+    sent = {"map": "dict", "pairs": "dict", "fixed": "tuple"}.get(sent, sent)
+    return MessageError(f"{where}: expected {kind.name}, got {sent[:100]}")
+
+
+def _corrupt(where: str) -> NoReturn:
+    raise MessageError(f"{where}: the value does not match the writer's shape")

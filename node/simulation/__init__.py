@@ -1,0 +1,1 @@
+"""Seeded fault campaigns behind `python -m node simulate`."""

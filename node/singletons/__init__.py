@@ -1,0 +1,1 @@
+"""Cluster singletons: their instances, proxies and leases."""

@@ -1,0 +1,1 @@
+"""The ZeroMQ implementation of `Transport`."""
