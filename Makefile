@@ -21,7 +21,7 @@ WORKERS ?= 6
 PYTEST := $(BIN)/python -m pytest --ignore tests/style
 PARALLEL := --numprocesses $(WORKERS) --dist worksteal
 STOCK_LOOP := TENURE_TEST_LOOP=asyncio
-INSTALL := tests/servers/install.sh
+INSTALL := tests/support/install.sh
 VENV_313 := $(VENV)/python3.13
 
 # `make test-all` skips what needs root or a missing program. With REQUIRE_ALL=1 it fails instead.

@@ -1,6 +1,6 @@
 """Real etcd servers on loopback, one or three, for tests and benches; ended by pid.
 
-`tests/servers/install.sh etcd` installs the program.
+`tests/support/install.sh etcd` installs the program.
 """
 
 from __future__ import annotations
@@ -180,5 +180,5 @@ def program() -> str:
     """Return the path of etcd. Raises RuntimeError when it is not installed."""
     found = programs.find("etcd")
     if found is None:
-        raise RuntimeError("etcd is not installed: run `tests/servers/install.sh etcd`")
+        raise RuntimeError("etcd is not installed: run `tests/support/install.sh etcd`")
     return found

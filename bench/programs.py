@@ -8,6 +8,7 @@ from pathlib import Path
 
 
 def find(name: str) -> str | None:
-    """Return the program on PATH, else the copy that `tests/servers/install.sh` installed."""
+    """Return the program on PATH, else the copy that `tests/support/install.sh`
+    installed."""
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     return shutil.which(name) or shutil.which(name, path=cache / "tenure/programs" / name / "bin")

@@ -18,8 +18,8 @@ import pytest
 import uvloop
 from hypothesis import settings
 
-from tests import hang_guard
-from tests.real_loop import uses_real_loop
+from tests.support import hang_guard
+from tests.support.real_loop import uses_real_loop
 
 LOOPS: dict[str, Callable[[], asyncio.AbstractEventLoop]] = {
     "uvloop": uvloop.new_event_loop,
@@ -47,7 +47,7 @@ def loop_name() -> str:
         raise pytest.UsageError(f"TENURE_TEST_LOOP={name!r} is none of {sorted(LOOPS)}")
     if _running and not _running[-1].get_closest_marker("real_loop"):
         pytest.fail(
-            "this test calls loop_name() in a way that tests/real_loop.py does not detect, so it "
+            "this test calls loop_name() in a way that support/real_loop.py does not detect, so it "
             "would never run on the stock event loop: mark it with @pytest.mark.real_loop"
         )
     return name
@@ -92,7 +92,7 @@ def pytest_configure(config: pytest.Config) -> None:
 def _unavailable(config: pytest.Config) -> dict[str, str]:
     """Map each requested server that this machine lacks to the reason."""
     # Imported here because child processes of tests import this module for `LOOPS`.
-    from tests.servers.requirements import missing
+    from tests.support.servers.requirements import missing
 
     requested = [name for name in SERVERS if config.getoption(f"--{name}")]
     return {name: reason for name in requested if (reason := missing(name))}

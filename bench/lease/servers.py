@@ -21,14 +21,14 @@ def store_url(store: str) -> Iterator[str]:
         if store == "sqlite":
             yield f"sqlite://{folder}/leases.db"
         elif store == "postgresql":
-            from tests.servers.postgresql import Postgresql
+            from tests.support.servers.postgresql import Postgresql
 
             # Without TLS, like etcd.
             yield stack.enter_context(Postgresql(tcp=True, durable=True)).url("sslmode=disable")
         elif store == "etcd":
             yield stack.enter_context(EtcdCluster(folder)).store_url
         elif store == "kubernetes":
-            from tests.servers.apiserver import ApiServer
+            from tests.support.servers.apiserver import ApiServer
 
             server = stack.enter_context(ApiServer(folder))
             yield server.store_url(server.token_file("bench", server.service_token()))

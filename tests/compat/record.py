@@ -24,7 +24,7 @@ from bench.processes import Members
 from lease import LeaseRecord, from_url
 from node import cli
 from tests.compat import release
-from tests.servers.fake_apiserver import FakeApiServer
+from tests.support.servers.fake_apiserver import FakeApiServer
 
 DATA = Path(__file__).with_name("v0.1")
 PORTS = (25611, 25612, 25613)

@@ -22,7 +22,7 @@ from node.entity_stores.store import entity_store_of
 from node.transport.keys import KeyDirectory
 from sharding.settings import shard_of
 from tests.compat.record import DATA, ENTITIES, PORTS, etcd_call
-from tests.servers.fake_apiserver import FakeApiServer
+from tests.support.servers.fake_apiserver import FakeApiServer
 
 EXPECTED_LEASES = json.loads((DATA / "expected-leases.json").read_text())
 ETCD_KEYS = json.loads((DATA / "etcd.json").read_text())

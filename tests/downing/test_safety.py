@@ -20,7 +20,7 @@ from gossip.membership import NodeId
 from node.simulation.sabotage import sabotage
 from tests.conftest import HowMany
 from tests.downing.net import Breach, Net
-from tests.marks import slow
+from tests.support.marks import slow
 
 KINDS = (
     "split", "split", "split", "mute", "heal", "pause", "nap", "order", "leave", "leader cut",

@@ -1,4 +1,4 @@
-"""The other processes of a test, gone when it ends."""
+"""Share the `members` fixture, which starts real processes."""
 
 from tests.processes.conftest import members
 

@@ -30,7 +30,7 @@ from node.transport.interning import NAMES_MAX
 from singleton import messages as s
 from tests.conftest import HowMany
 from tests.faults.garbage import damaged, nested
-from tests.node.stage import A, Add, B, Greet, Pair
+from tests.support.runtimes import A, Add, B, Greet, Pair
 
 STRANGER = NodeId("10.0.0.9", 25520, 9)
 BLOCKS_MAX = 3_000  # memory blocks in use afterwards, beyond those before: interned names, caches

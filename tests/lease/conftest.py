@@ -6,8 +6,8 @@ import contextlib
 
 import pytest
 
-from tests.servers.apiserver import ApiServer
-from tests.servers.fake_apiserver import FakeApiServer
+from tests.support.servers.apiserver import ApiServer
+from tests.support.servers.fake_apiserver import FakeApiServer
 
 pytest.register_assert_rewrite("tests.lease.http_stores")
 

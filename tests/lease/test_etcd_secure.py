@@ -19,7 +19,7 @@ from node.entity_stores.store import entity_store_of
 from tests.lease import http_stores
 from tests.lease.http_stores import PATIENCE_S, record, renew, until
 from tests.lease.races import small_or_whole
-from tests.servers.secure_etcd import SecureEtcd
+from tests.support.servers.secure_etcd import SecureEtcd
 
 pytestmark = pytest.mark.etcd
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.servers.postgresql import Postgresql
 from tests.style.sources import ROOT
+from tests.support.servers.postgresql import Postgresql
 
 SQL = (ROOT / "examples" / "fenced_postgresql.sql").read_text()
 TABLES = "".join(

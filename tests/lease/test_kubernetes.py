@@ -22,9 +22,9 @@ from lease.kubernetes import KubernetesStore
 from lease.settings import LeaseSettings
 from lease.shared_watch import REOPEN_S
 from tests.lease.races import small_or_whole
-from tests.servers import apiserver, fake_apiserver
-from tests.servers.apiserver import ApiServer
-from tests.servers.fake_apiserver import FakeApiServer
+from tests.support.servers import apiserver, fake_apiserver
+from tests.support.servers.apiserver import ApiServer
+from tests.support.servers.fake_apiserver import FakeApiServer
 
 URL = "TENURE_TEST_KUBERNETES"
 LEASES = f"/apis/coordination.k8s.io/v1/namespaces/{apiserver.NAMESPACE}/leases"

@@ -19,8 +19,8 @@ from lease.proxies import proxy_for
 from tests.lease import http_stores
 from tests.lease.http_stores import record, renew, until
 from tests.lease.test_kubernetes import Raw, answering, lease_object
-from tests.servers import apiserver, fake_apiserver
-from tests.servers.certificates import SERVER_NAME, Authority
+from tests.support.servers import apiserver, fake_apiserver
+from tests.support.servers.certificates import SERVER_NAME, Authority
 
 
 @pytest.fixture(autouse=True)

@@ -17,7 +17,7 @@ from lease.machine import LeaseMachine
 from lease.record import LeaseRecord
 from tests.conftest import HowMany
 from tests.lease.world import OverlapError, campaign
-from tests.marks import slow
+from tests.support.marks import slow
 
 
 @given(st.randoms(use_true_random=False))

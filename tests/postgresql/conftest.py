@@ -9,8 +9,8 @@ import pytest
 import pytest_asyncio
 
 from lease import from_url
-from tests.servers.pgbouncer import PgBouncer
-from tests.servers.postgresql import Postgresql
+from tests.support.servers.pgbouncer import PgBouncer
+from tests.support.servers.postgresql import Postgresql
 
 
 @pytest.fixture(autouse=True)

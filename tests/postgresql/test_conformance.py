@@ -13,7 +13,7 @@ from node.entity_stores import postgresql as remembered_postgresql
 from node.entity_stores.store import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from tests.lease.races import small_or_whole
-from tests.node.test_remembered import KIND, ODD_IDS, SHARD, EntityStoreContract
+from tests.node.entity_stores.test_stores import KIND, ODD_IDS, SHARD, EntityStoreContract
 from tests.postgresql.requests import eventually
 
 pytestmark = pytest.mark.postgresql

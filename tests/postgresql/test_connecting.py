@@ -13,9 +13,9 @@ from lease import LeaseUnavailableError, from_url, postgresql_tables
 from lease.host_clock import boot_time_s
 from node.entity_stores import postgresql as remembered_postgresql
 from node.entity_stores.store import entity_store_of
+from tests.docs.pages import page
 from tests.postgresql.requests import acquire, renew, until
-from tests.servers.postgresql import PASSWORD
-from tests.style.pages import page
+from tests.support.servers.postgresql import PASSWORD
 
 pytestmark = pytest.mark.postgresql
 

@@ -120,7 +120,8 @@ def test_missing_asyncpg_names_the_extra(monkeypatch):
 
 
 def test_asyncpg_is_imported_only_for_a_postgresql_store():
-    code = "import sys, lease.postgresql, node.entity_stores.store; assert 'asyncpg' not in sys.modules"
+    code = "import sys, lease.postgresql, node.entity_stores.store\n"
+    code += "assert 'asyncpg' not in sys.modules"
     subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
 
 

@@ -15,7 +15,7 @@ from lease.settings import LeaseSettings
 from node.entity_stores.store import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from tests.postgresql.requests import PATIENCE_S, acquire, eventually, renew, until
-from tests.servers.postgresql import Postgresql
+from tests.support.servers.postgresql import Postgresql
 
 pytestmark = pytest.mark.postgresql
 

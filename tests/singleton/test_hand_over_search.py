@@ -17,9 +17,9 @@ from singleton.election import has_role, hosted_type, peers_to_ask
 from singleton.machine import SingletonMachine, State, Trigger
 from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk
 from singleton.settings import SingletonSettings
-from tests.marks import slow
 from tests.singleton.search import Scene, search
 from tests.singleton.worlds import TYPE, member, view
+from tests.support.marks import slow
 
 A, B, C = member("a"), member("b"), member("c")
 A_NOT, B_NOT = replace(A, types=()), replace(B, types=())  # its record does not show the type

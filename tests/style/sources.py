@@ -33,8 +33,10 @@ def files(*folders: str) -> tuple[Path, ...]:
     found: list[Path] = []
     for folder in folders or FOLDERS:
         path = ROOT / folder
+        if not path.exists():
+            raise FileNotFoundError(f"{folder} does not exist: update the list that names it")
         found += [path] if path.suffix == ".py" else path.rglob("*.py")
-    return tuple(sorted(path.relative_to(ROOT) for path in found if path.exists()))
+    return tuple(sorted(path.relative_to(ROOT) for path in found))
 
 
 @cache

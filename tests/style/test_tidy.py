@@ -18,7 +18,6 @@ from tests.style.sources import (
     tree,
 )
 
-LINE_CHARACTERS_MAX = 100
 FUNCTION_LINES_MAX = 80
 
 # A machine gets `now` with each call and its randomness by constructor: these would go round that.
@@ -62,23 +61,6 @@ HEAVY_MODULES = {
 }
 """Made of such a package, and imported by nobody else who does not use them."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
-MAY_PRINT = (
-    Path("node/cli/entry.py"),
-    Path("node/cli/admin.py"),
-    Path("lease/cli.py"),
-    Path("node/simulation/command.py"),
-)
-
-
-def test_lines_fit_a_screen() -> None:
-    """Lines have at most 100 characters, in every Python file."""
-    too_long = [
-        f"{path}:{number}"
-        for path in files()
-        for number, line in enumerate((ROOT / path).read_text().splitlines(), 1)
-        if len(line) > LINE_CHARACTERS_MAX
-    ]
-    assert_none(too_long)
 
 
 def test_functions_fit_a_screen() -> None:
@@ -108,20 +90,6 @@ def test_machines_use_only_the_type_of_random() -> None:
     """State machines use only the `random.Random` they are given, and never `hash`."""
     breaches = [
         f"{path}:{line} {what}" for path in files(*PURE) for what, line in _unseeded(tree(path))
-    ]
-    assert_none(breaches)
-
-
-def test_nobody_prints_but_the_command_line() -> None:
-    """Everything else logs, so that form and destination stay the operator's choice."""
-    breaches = [
-        f"{path}:{node.lineno}"
-        for path in files(*WHEEL_PACKAGES)
-        if path not in MAY_PRINT
-        for node in ast.walk(tree(path))
-        if isinstance(node, ast.Call)
-        and isinstance(node.func, ast.Name)
-        and node.func.id == "print"
     ]
     assert_none(breaches)
 

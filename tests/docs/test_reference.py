@@ -1,0 +1,189 @@
+"""The README and the reference pages match the code: tables, links and examples."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import re
+import subprocess
+import sys
+import types
+from pathlib import Path
+
+import pytest
+
+from node.cli import entry as cli
+from node.cli.admin import COMMANDS
+from node.management.server import ROUTES
+from node.settings.loader import flag_name
+from node.settings.model import DEFAULT_PORT, Settings
+from node.testkit import World
+from tests.api import test_public_api as api
+from tests.docs.pages import block, markers, page, section
+from tests.style.sources import ROOT
+
+DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
+PYTHON_BLOCKS = {
+    "README.md": ["actor", "cluster"],
+    "docs/getting-started.md": ["application"],
+    "docs/configuration.md": ["embedding"],
+    "docs/observability.md": ["events"],
+}
+
+
+def shown_default(field: dataclasses.Field[object]) -> str:
+    """How the table writes a default of `Settings`; the command line has its own default port."""
+    if field.name == "port":
+        return str(DEFAULT_PORT)
+    by_preset = ("seed_stable_s", "probe_interval_s", "ack_timeout_s", "down_after_s", "contact_s")
+    if field.name in by_preset:
+        return "by preset"
+    if field.default is None or field.default is False:
+        return "off"
+    if field.default in ("", ()):
+        return "none"
+    return f"{field.default:g}" if isinstance(field.default, float) else str(field.default)
+
+
+def first_cells(table: str) -> list[str]:
+    """The first cell of each table row."""
+    return re.findall(r"(?m)^\| ([^|]+) \|", table)
+
+
+def test_the_settings_table_is_complete_and_right() -> None:
+    """I-148: the table lists exactly the settings, each with its flag and default."""
+    table = section("docs/configuration.md", "Settings")
+    rows = re.findall(r"(?m)^\| `(--[a-z-]+)` \| ([^|]+) \| [^|]+ \|$", table)
+    assert rows == [
+        (flag_name(field.name), shown_default(field)) for field in dataclasses.fields(Settings)
+    ]
+
+
+def test_every_exit_code_is_documented() -> None:
+    documented = {int(cell) for cell in first_cells(page("docs/cli.md")) if cell.isdecimal()}
+    assert documented >= set(api.EXIT_CODES.values())
+
+
+def test_every_command_is_documented() -> None:
+    cells = first_cells(page("docs/cli.md"))
+    documented = {cell.strip("`").removeprefix("python -m node ").split()[0] for cell in cells}
+    assert documented >= {*COMMANDS, cli.KEYGEN, cli.SIMULATE}
+
+
+def test_documented_routes_are_those_served() -> None:
+    served = {f"{method} {path}" for path, (method, _) in ROUTES.items()}
+    documented = re.findall(r"(?m)^\| `((?:GET|POST) /[a-z/-]+)` \|", page("docs/http-api.md"))
+    assert set(documented) == served
+
+
+def test_released_gauges_and_history_events_are_documented() -> None:
+    documented = set(re.findall(r"`(\w+)`", "".join(first_cells(page("docs/observability.md")))))
+    metrics = json.loads(api.RECORD.read_text())["metrics"]
+    gauges = {name for name, metric in metrics.items() if metric["type"] != "counter"}
+    assert (gauges | api.HISTORY_KEYS | api.COMMON_EVENTS | api.RARE_EVENTS) - documented == set()
+
+
+def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
+    figure = r"\d[\d.,]*\d(?: (?:µs|ms|s)\b)?"
+    headlines = set(re.findall(figure, section("README.md", "Performance")))
+    assert headlines
+    assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
+
+
+def test_make_targets_exist() -> None:
+    pattern = r"(?m)(?:`|^)make ([a-z0-9-]+)(?:`|$| +#)"
+    named = {target for path in DOCUMENTS for target in re.findall(pattern, path.read_text())}
+    assert {"demo", "check", "test"} <= named
+    assert named - set(re.findall(r"(?m)^([a-z0-9-]+):", page("Makefile"))) == set()
+
+
+@pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
+def test_links_lead_somewhere(document: Path) -> None:
+    """Each relative link names an existing file and, if it has a fragment, one of its headings."""
+    for target in re.findall(r"\]\(([^)]+)\)", document.read_text()):
+        if "://" in target:
+            continue
+        name, _, fragment = target.partition("#")
+        linked = document.parent / name if name else document
+        assert linked.exists(), target
+        if fragment:
+            assert fragment in {
+                re.sub(r"[^a-z0-9_ -]", "", heading.lower()).replace(" ", "-")
+                for heading in re.findall(r"(?m)^#+ (.+)$", linked.read_text())
+            }, target
+
+
+def test_every_python_block_has_a_test() -> None:
+    assert {path: markers(path, "python") for path in PYTHON_BLOCKS} == PYTHON_BLOCKS
+
+
+def output_of(program: str) -> str:
+    result = subprocess.run(
+        [sys.executable, "-c", program],
+        cwd=ROOT,
+        env={"PYTHONPATH": str(ROOT)},
+        capture_output=True,
+        text=True,
+        timeout=60,
+        check=False,
+    )
+    assert result.returncode == 0, result.stderr
+    return result.stdout
+
+
+def test_the_program_prints_what_is_shown() -> None:
+    program = block("README.md", "actor")
+    assert output_of(program).splitlines() == re.findall(r"# prints (.+)", program)
+
+
+def test_the_event_example_prints_what_is_shown() -> None:
+    path = "docs/observability.md"
+    assert output_of(block(path, "events")) == block(path, "events-output")
+
+
+def test_the_embedding_example_configures_the_process() -> None:
+    report = "import gc, logging; print(logging.root.level, gc.get_freeze_count() > 0)"
+    assert output_of(block("docs/configuration.md", "embedding") + report) == "20 True\n"
+
+
+def load(path: str, marker: str, monkeypatch: pytest.MonkeyPatch) -> types.ModuleType:
+    module = types.ModuleType(f"example_{marker}")
+    monkeypatch.setitem(sys.modules, module.__name__, module)
+    exec(block(path, marker), vars(module))
+    return module
+
+
+def test_the_cluster_example_shares_its_actors(monkeypatch: pytest.MonkeyPatch) -> None:
+    example = load("README.md", "cluster", monkeypatch)
+    with World(seed=1, nodes="a b") as world:
+        world.until_all_up()
+        assert world.run(example.shop(world.system("a")), node="a") == (1, 1)
+        assert world.run(example.shop(world.system("b")), node="b") == (2, 2)
+
+
+def test_the_tills_of_all_members_share_one_counter(monkeypatch: pytest.MonkeyPatch) -> None:
+    example = load("docs/getting-started.md", "application", monkeypatch)
+    with World(seed=1, nodes=3, setup=example.setup) as world:
+        world.until_all_up()
+        tills = [world.system(0).resolve(f"{node.address}/user/till") for node in world]
+        assert [world.run(till.ask(example.Sold(2))) for till in tills] == [2, 4, 6]
+
+
+@pytest.mark.slow
+def test_the_programs_are_well_typed(tmp_path: Path) -> None:
+    """Every Python block passes mypy --strict, with the project's configuration."""
+    for path, names in PYTHON_BLOCKS.items():
+        for name in names:
+            (tmp_path / f"example_{name}.py").write_text(block(path, name))
+    result = subprocess.run(
+        [
+            *(sys.executable, "-m", "mypy", "--strict", "--config-file", ROOT / "pyproject.toml"),
+            *sorted(tmp_path.glob("example_*.py")),
+        ],
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        timeout=300,
+        check=False,
+    )
+    assert result.returncode == 0, result.stdout

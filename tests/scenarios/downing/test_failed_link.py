@@ -1,0 +1,127 @@
+"""A single link fails between two members that all other members still reach."""
+
+from __future__ import annotations
+
+import itertools
+
+import pytest
+
+from downing.events import DowningDecided
+from node import TenureError
+from tests.scenarios.downing.test_partitions import FIVE
+from tests.scenarios.downing.test_replaced_cluster import LEASE, Cluster
+from tests.scenarios.subject import Entry
+from tests.support.marks import slow_after_first
+
+STRATEGIES = [
+    "keep-majority",
+    "static-quorum:quorum_size=3",
+    "keep-oldest",
+    "keep-referee:referee=10.0.0.2:25520",
+    LEASE,
+    "down-all",
+]
+
+
+def ordered(names, strategy="keep-majority"):
+    """A cluster whose members joined in this order, so that the first one hosts."""
+    first, *rest = names.split()
+    world = Cluster(" ".join(sorted([first, *rest])), strategy, absent=" ".join(rest))
+    for name in rest:
+        world.join(name)
+    assert world.ready() == first
+    return world
+
+
+def is_answered(world, name):
+    """Ask the singleton from this member."""
+    try:
+        world.run(world.refs[name].ask(Entry(), 2.0), node=name)
+    except (TimeoutError, TenureError):
+        return False
+    return True
+
+
+def check_downed(world, name):
+    world.until_gone(name, within_s=40)
+    assert world.codes(name) == {10}
+    world.well(within_s=20)
+    assert world.living == " ".join(node.name for node in world.nodes if node.name != name)
+    assert all(is_answered(world, each) for each in world.living.split())
+
+
+@pytest.mark.parametrize("strategy", slow_after_first(STRATEGIES))
+def test_the_younger_end_is_downed_and_all_asks_succeed(strategy):
+    with Cluster(FIVE, strategy) as world:
+        host = world.ready()
+        youngest = world.younger(host)[-1]
+        world.cut(host, from_=youngest)
+        assert not is_answered(world, youngest)
+        check_downed(world, youngest)
+        assert len(world.log.instances) == 1
+
+
+@pytest.mark.parametrize("strategy", slow_after_first(["keep-majority", LEASE]))
+@pytest.mark.parametrize(
+    ("source", "target", "downed"),
+    [("b", "e", "e"), ("e", "b", "e"), ("c", "d", "d"), ("a", "b", "a"), ("d", "a", "a")],
+)
+def test_a_link_that_fails_in_one_direction_counts(strategy, source, target, downed):
+    """b hosts; a leads and is the youngest; the other members host nothing."""
+    with ordered("b c d e a", strategy) as world:
+        world.cut(source, to=target)
+        check_downed(world, downed)
+
+
+def test_three_members_lose_only_one():
+    with ordered("a b c") as world:
+        world.cut("b", from_="c")
+        check_downed(world, "c")
+
+
+def test_the_referee_is_kept_although_it_is_younger():
+    with ordered(FIVE, "keep-referee:referee=10.0.0.5:25520") as world:
+        world.cut("d", from_="e")
+        check_downed(world, "d")
+
+
+def test_a_host_with_several_failed_links_is_downed_instead_of_its_peers():
+    with Cluster(FIVE) as world:
+        host = world.ready()
+        world.cut(host, from_=world.younger(host)[1:])
+        check_downed(world, host)
+
+
+@pytest.mark.parametrize("strategy", slow_after_first(["keep-majority", LEASE]))
+def test_a_restarted_end_is_downed_again_and_never_its_peer(strategy):
+    with ordered(FIVE, strategy) as world:
+        world.cut("a", from_="e")
+        check_downed(world, "e")
+        world.start("e")
+        check_downed(world, "e")
+        world.heal_all()
+        world.start("e")
+        world.well()
+        assert world.living == FIVE
+
+
+def test_a_flapping_link_downs_no_member():
+    with ordered(FIVE) as world:
+        for cut_s, healed_s in itertools.product([1.0, 18.0], [1.5, 4.0]):
+            world.cut("a", from_="e")
+            world.run_for(s=cut_s)
+            world.heal_all()
+            world.run_for(s=healed_s)
+        world.run_for(s=25)
+        assert world.living == FIVE
+        assert world.facts(DowningDecided) == []
+        assert is_answered(world, "e")
+
+
+def test_at_level_none_the_link_is_only_reported():
+    with ordered(FIVE, "none") as world:
+        world.cut("a", from_="e")
+        world.run_for(s=60)
+        assert world.living == FIVE
+        assert not is_answered(world, "e")
+        assert world["e"].call(world.system("e").cluster.state)["links"]

@@ -1,0 +1,313 @@
+"""Shards on the move while their entities are busy, ask one another, or nothing is as it should be.
+
+Guards I-109, I-112, I-116, I-118, I-127.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
+from node.actors.actor import Terminated
+from node.actors.supervision import StopReason
+from node.entities.api import Entities
+from node.entity_stores.store import MemoryEntityStore
+from node.errors import DeadActorError, EntityStoreUnavailableError, SettingsError
+from node.testkit import World
+from sharding.settings import shard_of
+from tests.node.entities.test_region import COUNT, TYPE, Carts, an_id, start
+from tests.scenarios.sharding.test_remembered_entities import SHARDS, Meters, Read
+
+
+@message("moving.work")
+class Work(Ask[str]):
+    """It takes `s`, then asks `other`, if any; answered with the node."""
+
+    number: int = 0
+    s: float = 0.0
+    other: str = ""
+
+
+@message("moving.bounce")
+class Bounce(Ask[str]):
+    """Forwarded between two entities, `left` times."""
+
+    left: int
+    to: str
+    back: str
+
+
+class Worker(Actor):
+    """Busy, and asks others."""
+
+    def __init__(self, worker_id: str, world: Workers) -> None:
+        self.id, self.world = worker_id, world
+
+    def pre_start(self) -> None:
+        self.node = self.world.here().name
+        self.world.alive.append((self.id, self.node))
+
+    def post_stop(self, reason: StopReason) -> None:
+        self.world.alive.remove((self.id, self.node))
+
+    @on(Work)
+    async def work(self, msg: Work) -> str:
+        await asyncio.sleep(msg.s)
+        self.world.done.append(msg.number)
+        if msg.other:
+            return await self.world.on[self.node][msg.other].ask(Work())
+        return self.node
+
+    @on(Bounce)
+    def bounce(self, msg: Bounce) -> str | None:
+        if not msg.left:
+            return "done"
+        to = self.world.on[self.node][msg.to]
+        self.context.forward(to, Bounce(msg.left - 1, msg.back, msg.to))
+        return None
+
+
+class Workers(World):
+    """Every node hosts the type."""
+
+    def __init__(self, nodes: str = "a b c", **how: Any) -> None:
+        self.on: dict[str, Entities[Any]] = {}
+        self.alive: list[tuple[str, str]] = []
+        self.done: list[int] = []
+        super().__init__(5, nodes, setup=self.begin, seeds="a", **how)
+
+    def begin(self, system: ActorSystem) -> None:
+        """Start the type on the node whose step this is."""
+        self.on[self.here().name] = system.cluster.sharding.start(
+            type_name=TYPE, actor=Worker, args=(self,), shard_count=COUNT
+        )
+
+    def spread(self) -> Workers:
+        """All up, and each shard has a home."""
+        self.until_all_up()
+        for shard in range(COUNT):
+            self.run(self.on["a"][an_id(shard)].ask(Work(), timeout_s=20.0), node="a")
+        self.run_for(s=10.0)
+        self.done.clear()
+        return self
+
+    def here_at(self, name: str) -> list[str]:
+        """Two ids of one shard that is there."""
+        (state,) = self.system(name).cluster.sharding.state()
+        shard = state["here"][0]
+        return [f"c{n}" for n in range(1000) if shard_of(f"c{n}", COUNT) == shard][:2]
+
+
+def test_a_leaver_finishes_the_message_it_is_at_and_the_rest_goes_on_in_order() -> None:
+    """I-109: a mailbox that takes 30 s, and 5 s to leave."""
+    with Workers("a b") as world:
+        world.spread()
+        worker = world.here_at("b")[0]
+        for number in range(300):
+            world["a"].call(world.on["a"][worker].tell, Work(number, 0.1))
+        world.run_for(s=0.5)
+        begun = world.now
+        world.leave("b")
+        assert world.now - begun < 8.0
+        world.run_for(s=40.0)
+        assert world.done == list(range(300))
+        assert not world.dead_letters
+
+
+def test_what_takes_longer_than_its_stop_timeout_is_cancelled_and_said() -> None:
+    """The present message is not waited for without end."""
+    with Workers("a b") as world:
+        world.spread()
+        worker = world.here_at("b")[0]
+        asked = world.on["a"][worker].ask(Work(1, 60.0), timeout_s=90.0)
+        task = world["a"].call(lambda: world["a"].loop.create_task(asked))
+        world.run_for(s=0.5)
+        begun = world.now
+        world.leave("b")
+        assert world.now - begun < 8.0
+        with pytest.raises(DeadActorError, match="cancelled after the stop timeout"):
+            task.result()
+
+
+@pytest.mark.parametrize("is_built", [True, False])
+def test_what_an_entity_asks_another_of_its_shard_is_answered_while_both_leave(
+    is_built: bool,
+) -> None:
+    """It waits for the answer, and the shard waits for it."""
+    with Workers() as world:
+        world.spread()
+        worker, other = world.here_at("b")
+        if is_built:
+            world.run(world.on["a"][other].ask(Work()), node="a")
+        asked = world.on["a"][worker].ask(Work(1, 0.5, other), timeout_s=30.0)
+        task = world["a"].call(lambda: world["a"].loop.create_task(asked))
+        world.run_for(s=0.1)
+        begun = world.now
+        world.leave("b")
+        assert world.now - begun < 2.0
+        assert task.result() == "b"
+        world.run_for(s=5.0)
+        assert [where for _, where in world.alive if where == "b"] == []
+
+
+def test_what_others_ask_meanwhile_waits_for_the_new_home() -> None:
+    """Only who holds up the shard goes first; nobody overtakes what is held."""
+    with Workers() as world:
+        world.spread()
+        worker, other = world.here_at("b")
+        world["a"].call(world.on["a"][worker].tell, Work(1, 2.0))
+        world.run_for(s=0.1)
+        world["b"].call(world.system("b").cluster.sharding.stop, type_name=TYPE)
+        world.run_for(s=0.5)
+        asked = world.on["b"][other].ask(Work(2), timeout_s=30.0)
+        task = world["b"].call(lambda: world["b"].loop.create_task(asked))
+        world.run_for(s=10.0)
+        assert world.done == [1, 2]
+        assert task.result() != "b"
+
+
+def test_a_member_whose_report_was_lost_is_given_shards_all_the_same() -> None:
+    """I-112: what is said once may be lost."""
+    with Workers() as world:
+        world.spread()
+        (state,) = world.system("a").cluster.sharding.state()
+        office = next(n.name for n in world.nodes if n.address == state["coordinator"])
+        name = next(n for n in "bca" if n != office)
+        world[name].call(world.system(name).cluster.sharding.stop, type_name=TYPE)
+        world.run_for(s=10.0)
+        world[name].call(world.begin, world.system(name))
+        world.shape(office, to=name, delay_s=(0.05, 0.05))
+        world.run_for(s=0.03)  # its question is on its way, its report goes out behind it
+        world.shape(name, to=office, loss=1.0)
+        world.run_for(s=0.06)
+        world.shape(name, to=office, loss=0.0)
+        world.shape(office, to=name, delay_s=(0.001, 0.001))
+        world.run_for(s=20.0)
+        (state,) = world.system(name).cluster.sharding.state()
+        assert state["here"]
+
+
+def test_forwards_between_entities_do_not_wait() -> None:
+    """Each is a way of its own; only a message that goes in circles waits for news."""
+    with Workers("a b") as world:
+        world.spread()
+        here, there = world.here_at("a")[0], world.here_at("b")[0]
+        asked = world.on["a"][here].ask(Bounce(20, there, here), timeout_s=30.0)
+        begun = world.now
+        assert world.run(asked, node="a") == "done"
+        assert world.now - begun < 0.5
+
+
+def test_daemons_and_entities_of_one_name_are_told_apart() -> None:
+    """I-104: they take ids for shards otherwise, so one entity would be in two places."""
+
+    def begin(system: ActorSystem) -> None:
+        name, sharding = world.here().name, system.cluster.sharding
+        world.on[name] = (
+            sharding.start_daemons(type_name=TYPE, actor=Worker, args=(world,), count=COUNT)
+            if name == "a"
+            else sharding.start(type_name=TYPE, actor=Worker, args=(world,), shard_count=COUNT)
+        )
+
+    class Mixed(Workers):
+        def begin(self, system: ActorSystem) -> None:
+            begin(system)
+
+    with Mixed("a b", settings=Settings(downing="keep-majority")) as world:
+        world.until_all_up()
+        world.run_for(s=15.0)
+        answers = []
+        for name in "ab":
+            try:
+                answers.append(world.run(world.on[name]["5"].ask(Work()), node=name))
+            except DeadActorError as error:
+                answers.append(str(error))
+        assert sum("8 shards" in each and "8 daemons" in each for each in answers) == 1, answers
+        ids = [each for each, _ in world.alive]
+        assert len(ids) == len(set(ids))
+        sharding = world.system("a").cluster.sharding
+        world["a"].call(sharding.stop, type_name=TYPE)
+        with pytest.raises(SettingsError, match="daemons=True, by which ids are taken"):
+            world["a"].call(sharding.start_proxy, type_name=TYPE, shard_count=COUNT)
+
+
+class Watcher(Actor):
+    """Watches what it is given."""
+
+    def __init__(self, ref: ActorRef[Any], seen: list[object]) -> None:
+        self.ref, self.seen = ref, seen
+
+    def pre_start(self) -> None:
+        try:
+            self.context.watch(self.ref)
+        except TypeError as error:
+            self.seen.append(str(error))
+
+    @on(Terminated)
+    def gone(self, msg: Terminated) -> None:
+        self.seen.append(msg)
+
+
+def test_an_entity_is_not_watched() -> None:
+    """It lives elsewhere, or again at its next message: it has no end to be told of."""
+    with Workers("a b") as world:
+        world.spread()
+        for name in "ab":
+            seen: list[object] = []
+            world.spawn(Watcher, world.on["a"][world.here_at(name)[0]], seen, node="a")
+            world.run_for(s=1.0)
+            assert len(seen) == 1
+            assert "cannot be watched" in str(seen[0])
+
+
+def test_no_singleton_has_the_name_of_a_coordinator() -> None:
+    """It would be in its place."""
+    with Carts("a") as world:
+        world.spread()
+        singleton = world.system("a").cluster.singleton
+        for begin in (
+            lambda **k: singleton.start(actor=Worker, args=(1, 2), **k),
+            singleton.start_proxy,
+        ):
+            with pytest.raises(SettingsError, match="give the singleton another name"):
+                world["a"].call(begin, type_name=f"sharding.{TYPE}")
+        start(world, "a")
+
+
+class Away(MemoryEntityStore):
+    """Does not answer, or says that it is away, from when it is told to."""
+
+    how = ""
+
+    async def update(self, *args: Any, **named: Any) -> None:
+        """As `EntityStore.update`."""
+        if self.how == "raises":
+            raise EntityStoreUnavailableError("away")
+        if self.how == "hangs":
+            await asyncio.get_running_loop().create_future()
+        await super().update(*args, **named)
+
+
+@pytest.mark.parametrize("how", ["raises", "hangs"])
+def test_a_leave_that_cannot_write_who_lives_is_no_leave_and_says_so(
+    how: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    """Whoever waits for its end is not told that all is well."""
+    store = Away()
+    with Meters("a b", store) as world:
+        world.ready(6)
+        store.how = how
+        (state,) = world.system("b").cluster.sharding.state()
+        new = next(f"n{n}" for n in range(999) if shard_of(f"n{n}", SHARDS) in state["here"])
+        world["b"].call(world.meters["b"][new].tell, Read())
+        world.run_for(s=0.5)
+        begun = world.now
+        with pytest.raises(Exception, match="a shard did not stop; the leave is not told"):
+            world.leave("b", within_s=60.0)
+        assert world.now - begun < 20.0
+        assert "what is unique did not stop in time" in caplog.text
+        (record,) = [r for r in caplog.records if "did not stop in time" in r.message]
+        assert "1 shards are still here" in str(record.__dict__["shards"])

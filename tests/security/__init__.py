@@ -1,1 +1,0 @@
-"""Keys: who may connect, and who may speak for whom, on real sockets and in real processes."""

@@ -1,0 +1,86 @@
+#!/usr/bin/env bash
+# Find or install the programs that the optional tests need, and print their paths.
+#
+#   tests/support/install.sh [--find] NAME...
+#   NAME: etcd, kube-apiserver, postgresql, pgbouncer, iproute2, python3.13
+#
+# A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
+# mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
+# exit code is 1 if a program is missing. The tests start and stop their own servers.
+set -euo pipefail
+
+programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
+
+fail() {
+  echo "install.sh: $*" >&2
+  exit 1
+}
+
+candidates() {
+  case $1 in
+    etcd | kube-apiserver) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
+    pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
+    iproute2) command -v ip ;;
+    python3.13)
+      command -v python3.13 || true
+      compgen -G "${PYENV_ROOT:-$HOME/.pyenv}/versions/3.13.*/bin/python3.13" || true
+      echo "$programs/python3.13/bin/python3.13"
+      ;;
+  esac
+}
+
+locate() {
+  local path
+  while read -r path; do
+    # A pyenv shim is on PATH even when its version is not selected, and then fails to run.
+    if [ -x "$path" ] && { [ "$1" != python3.13 ] || "$path" -c 'import ensurepip' 2>/dev/null; }; then
+      echo "$path"
+      return 0
+    fi
+  done <<<"$(candidates "$1")"
+  return 1
+}
+
+can_use_apt() { [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; }
+conda_client() { command -v micromamba || command -v mamba || command -v conda; }
+
+from_debian() {
+  can_use_apt || fail "$1 is missing: install it, or run this script as root on Debian or Ubuntu"
+  apt-get update -qq
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$1" >/dev/null
+}
+
+from_conda_forge() {
+  local client
+  client=$(conda_client) || fail "$1 is missing: put it on PATH, or install micromamba and retry"
+  mkdir -p "$programs"
+  rm -rf "${programs:?}/$1" # left by an interrupted installation
+  "$client" create --quiet --yes --prefix "$programs/$1" --override-channels -c conda-forge "$2"
+}
+
+install() {
+  echo "install.sh: installing $1"
+  case $1 in
+    etcd) if conda_client >/dev/null; then from_conda_forge etcd etcd; else from_debian etcd-server; fi ;;
+    kube-apiserver) from_conda_forge kube-apiserver 'kubernetes-server=1.34' ;;
+    python3.13) from_conda_forge python3.13 'python=3.13' ;;
+    postgresql | pgbouncer | iproute2) from_debian "$1" ;;
+  esac
+}
+
+find_only=false
+if [ "${1:-}" = --find ]; then
+  find_only=true
+  shift
+fi
+for name in "$@"; do
+  case $name in
+    etcd | kube-apiserver | postgresql | pgbouncer | iproute2 | python3.13) ;;
+    *) fail "unknown program '$name': expected etcd, kube-apiserver, postgresql, pgbouncer, iproute2 or python3.13" ;;
+  esac
+  locate "$name" && continue
+  $find_only && exit 1
+  install "$name" >&2
+  locate "$name" || fail "$name is still missing after its installation"
+done

@@ -1,0 +1,20 @@
+"""Check whether this machine can run the tests that need a server or root."""
+
+from __future__ import annotations
+
+from bench import programs
+from bench.gossip.namespaces import can_make_networks
+from tests.support.servers import pgbouncer, postgresql
+
+
+def missing(name: str) -> str | None:
+    """Return what the tests with the marker `name` lack here, or None if they can run."""
+    if name == "namespaces":
+        return None if can_make_networks() else "network namespaces need root and iproute2"
+    if name == "postgresql":
+        absent = [] if postgresql.find_programs() else ["postgresql"]
+        absent += [] if pgbouncer.find_program() else ["pgbouncer"]
+    else:
+        needed = ["etcd", "kube-apiserver"] if name == "kubernetes" else ["etcd"]
+        absent = [program for program in needed if programs.find(program) is None]
+    return f"not installed: run `tests/support/install.sh {' '.join(absent)}`" if absent else None

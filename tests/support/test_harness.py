@@ -1,0 +1,118 @@
+"""The suite's own plugins: test selection, loop detection and the hang guard."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from bench.processes import ROOT
+
+
+def run_pytest(folder: Path, source: str, *words: str, **environment: str) -> tuple[int, str]:
+    """Run `source` as a test module with the project's configuration."""
+    (folder / "test_sample.py").write_text(source)
+    done = subprocess.run(
+        [
+            *(sys.executable, "-m", "pytest", "-p", "tests.conftest", "-p", "no:cacheprovider"),
+            *("-c", ROOT / "pyproject.toml", "--rootdir", folder, folder, *words),
+        ],
+        cwd=ROOT,
+        env=os.environ | environment,
+        capture_output=True,
+        text=True,
+        timeout=120,
+    )
+    return done.returncode, done.stdout + done.stderr
+
+
+LOOP_USERS = """
+import pytest
+from tests.conftest import loop_name
+from tests.node.transport.zeromq.stage import on_both_loops
+
+def helper(): return loop_name()
+TABLE = {"a": helper}
+class Stage:
+    def start(self): return helper()
+@pytest.fixture
+def inner(): return loop_name()
+@pytest.fixture
+def outer(inner): return inner
+
+async def test_yes_coroutine(): pass
+def test_yes_direct(): loop_name()
+def test_yes_table(): TABLE["a"]()
+def test_yes_class(): Stage().start()
+def test_yes_fixture(outer): pass
+def test_no_pure(): pass
+@on_both_loops
+async def test_no_already_on_both(): pass
+def test_no_hidden(): globals()["helper"]()
+"""
+
+
+def test_only_tests_that_use_a_real_loop_are_repeated(tmp_path: Path) -> None:
+    _, output = run_pytest(tmp_path, LOOP_USERS, "-m", "real_loop", "--collect-only")
+    assert (output.count("::test_yes_"), output.count("::test_no_")) == (5, 0), output
+
+
+@pytest.mark.slow
+def test_an_undetected_use_of_the_loop_fails(tmp_path: Path) -> None:
+    _, output = run_pytest(tmp_path, LOOP_USERS)
+    assert "1 failed, 8 passed" in output
+    assert "@pytest.mark.real_loop" in output
+
+
+HANGS = """
+import asyncio, pytest, threading
+
+@pytest.fixture
+def resource():
+    yield
+    print("resource released")
+
+async def waits_forever(): await asyncio.Event().wait()
+async def test_coroutine(resource): await waits_forever()
+def test_blocking(): threading.Event().wait(100)
+def test_next(): pass
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("loop", ["uvloop", "asyncio"])
+def test_a_hang_fails_with_its_stack_and_the_run_continues(tmp_path: Path, loop: str) -> None:
+    code, output = run_pytest(tmp_path, HANGS, "--hang-limit=3", "-s", TENURE_TEST_LOOP=loop)
+    assert code == 1
+    assert "2 failed, 1 passed" in output
+    for expected in ("in waits_forever", "in test_blocking", "resource released"):
+        assert expected in output
+
+
+@pytest.mark.slow
+def test_a_hang_that_ignores_the_signal_ends_the_process(tmp_path: Path) -> None:
+    source = """
+import signal, threading
+def test_stuck():
+    signal.signal(signal.SIGALRM, signal.SIG_IGN)
+    threading.Event().wait(100)
+"""
+    code, output = run_pytest(tmp_path, source, "--hang-limit=1")
+    assert code == 1
+    assert "in test_stuck" in output
+
+
+@pytest.mark.slow
+def test_a_missing_server_is_an_error_unless_skipping_is_requested(tmp_path: Path) -> None:
+    source = "import pytest\n@pytest.mark.etcd\ndef test_etcd(): assert False"
+    nowhere = {"PATH": str(tmp_path), "XDG_CACHE_HOME": str(tmp_path)}
+    code, output = run_pytest(tmp_path, source, "--etcd", **nowhere)
+    assert code == pytest.ExitCode.USAGE_ERROR
+    assert "install.sh etcd" in output
+    code, output = run_pytest(tmp_path, source, "--etcd", "--skip-unavailable", "-rs", **nowhere)
+    assert code == 0
+    assert "1 skipped" in output
+    assert "install.sh etcd" in output
