@@ -22,14 +22,14 @@ MOVED = {
     "cli": "cli.entry",
     "client": "cli.admin",
     "cluster": "cluster.api",
-    "codec": "remote.codec",
+    "codec": "remote.codec serialization.payloads",
     "core": "control.core",
     "crash_guard": "leases.crash_guard",
     "daemon": "control.driver",
     "dial_faults": "transport.dial_faults",
     "driving": "actors.driving",
     "entity_ref": "entities.ref",
-    "environment": "environment.interface",
+    "environment": "environment.interface transport.interface",
     "events": "actors.events",
     "fields": "serialization.fields",
     "hello": "transport.handshake",
@@ -82,7 +82,9 @@ MOVED = {
     "zmq_transport": "transport.zeromq.transport",
 }
 # Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
-RENAMED: dict[str, str] = {}
+RENAMED = {
+    "codec.name_to_travel": "serialization.payloads.require_wire_name",
+}
 
 
 def old_names(module: str) -> Callable[[str], object]:

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from node.actors.cell import Cell
     from node.actors.runtime import Runtime
-    from node.environment.interface import DataLink
+    from node.transport.interface import DataLink
     from node.transport.interning import Names
 
 M_contra = TypeVar("M_contra", contravariant=True)

@@ -48,7 +48,6 @@ from node.actors.supervision import (
     failure_text,
 )
 from node.actors.timer_wheel import TimerWheel
-from node.environment.interface import DataLink, LinkMemory
 from node.errors import (
     MAY_BE_DONE,
     AuthorityLostError,
@@ -61,8 +60,10 @@ from node.errors import (
     WrongProcessError,
     WrongThreadError,
 )
-from node.remote.codec import ENVELOPE_BYTES_MAX, PATH_MAX, Codec, name_to_travel
+from node.remote.codec import ENVELOPE_BYTES_MAX, Codec
 from node.remote.endpoint import Remote
+from node.serialization.payloads import PATH_MAX, require_wire_name
+from node.transport.interface import DataLink, LinkMemory
 
 LEVELS_MAX = 32
 KILL_S = 1.0  # what a shutdown still waits for actors that it had to kill
@@ -613,7 +614,7 @@ class Runtime:
             self.remote.send(ref.node, delivery)
             return
         if self.path_handler(delivery.path, delivery.uid) is not None:
-            name_to_travel(type(delivery.message))  # it may be forwarded: refuse it on every node
+            require_wire_name(type(delivery.message))
         self.deliver(delivery, None)
 
     def deliver(self, delivery: Delivery, node: NodeId | None = None) -> None:

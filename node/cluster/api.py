@@ -26,11 +26,11 @@ from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason, times_failed
 from node.control.core import COORDINATOR_PREFIX, NodeCore, ProxyRequested
 from node.entities.api import Sharding
-from node.environment.interface import LinkRecord
 from node.errors import BootstrapRefusedError, SettingsError
 from node.leases.store_names import StoreNames
 from node.logs import wall_time
 from node.singletons.proxy import PREFIX, SingletonProxies
+from node.transport.interface import LinkRecord
 from singleton.effects import RouteSingleton, StartInstance, StopInstance
 from singleton.effects import StopCause as InstanceStop
 from singleton.events import (

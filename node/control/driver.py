@@ -37,8 +37,9 @@ from gossip.events import (
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from gossip.messages import JoinRequest
 from node.control.core import DeadlineStuck, NodeCore
-from node.environment.interface import Environment, Lane, LinkMemory, Transport
+from node.environment.interface import Environment
 from node.transport import wire
+from node.transport.interface import Lane, LinkMemory, Transport
 from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
 from singleton.effects import (
     DropLease,

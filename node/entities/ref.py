@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from node.actors.ref import ActorRef
 from node.entities.region import escaped
-from node.remote.codec import name_to_travel
 from node.serialization.messages import Ask
+from node.serialization.payloads import require_wire_name
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -96,5 +96,5 @@ _TRAVEL: set[type] = set()
 
 def _check_travels(cls: type) -> None:
     """Refuse what could not follow an entity to another node, wherever it is now."""
-    name_to_travel(cls)
+    require_wire_name(cls)
     _TRAVEL.add(cls)

@@ -45,14 +45,14 @@ import msgpack
 from gossip.membership import NodeId
 from node.actors.ref import ActorRef
 from node.errors import MessageError
-from node.serialization.messages import message_class, wire_name
+from node.serialization.messages import message_class
+from node.serialization.payloads import PATH_MAX, check_path, is_path
 from node.serialization.schema import Large, schema_of
-from node.serialization.shapes import SHAPES, Shape
+from node.serialization.shapes import Shape
 from node.transport.chunking import PARTS_MAX
 
 REF_CODE = 1
 PART_CODE = 2
-PATH_MAX = 1_024
 REF_BYTES_MAX = 2 * PATH_MAX
 HEADS_BYTES_MAX = 4_096  # what a frame may hold beside an envelope
 ENVELOPE_BYTES_MAX = 8 * 1024 * 1024 - HEADS_BYTES_MAX
@@ -319,51 +319,6 @@ def _too_many_items(envelope: Envelope) -> MessageError:
         f"{where}: a collection has {max(lengths)} items, and the limit is {ITEMS_MAX}; split it, "
         f"or send it as bytes"
     )
-
-
-def message_parts(message: object, *, large: bool = False) -> tuple[str, list[Any]]:
-    """Wire name and packed fields of a checked message; `large` takes large bytes out of them.
-    Raises `MessageError` without a name."""
-    cls = type(message)
-    name = name_to_travel(cls)
-    schema = schema_of(cls)
-    return name, schema.pack_with_large(message) if large else schema.pack(message)
-
-
-def name_to_travel(cls: type) -> str:
-    """The wire name of a class. Raises `MessageError` when it has none."""
-    name = wire_name(cls)
-    if name is None:
-        raise MessageError(
-            f"{cls.__qualname__} is no registered message and cannot leave the process; make it a "
-            f'class decorated with @message("some.name")'
-        )
-    return name
-
-
-def message_from(tag: str, body: object, shape: Shape | None = None) -> object:
-    """Build the message with this wire name: by field name if the sender's `shape` is known,
-    otherwise by position. Raises `MessageError` for an unknown name or incompatible fields."""
-    cls = message_class(tag)
-    if cls is None:
-        raise MessageError(f"no message type {tag!r} is known here; import its module on this node")
-    if shape is None or shape.data == SHAPES[cls]:
-        return schema_of(cls).unpack(body)
-    return shape.read(body, cls)
-
-
-def is_path(path: str) -> bool:
-    """What an actor's path may look like."""
-    return path.startswith("/") and len(path) <= PATH_MAX
-
-
-def check_path(path: str) -> None:
-    """Raise `MessageError` for a path that a receiver would reject."""
-    if not is_path(path) or not (path.isascii() or path == path.encode(errors="replace").decode()):
-        raise MessageError(
-            f"invalid actor path {path[:80]!r} ({len(path)} characters): expected valid Unicode "
-            f"that starts with / and has at most {PATH_MAX} characters"
-        )
 
 
 def envelope_of(raw: object) -> Envelope | None:

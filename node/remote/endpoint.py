@@ -26,7 +26,6 @@ from node.actors.events import Unreadable, Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason
-from node.environment.interface import DataLink, LinkMemory
 from node.errors import (
     ActorFailedError,
     AuthorityLostError,
@@ -51,15 +50,17 @@ from node.remote.codec import (
     Codec,
     Envelope,
     Kind,
-    check_path,
     envelope_of,
-    is_path,
-    message_from,
-    message_parts,
-    name_to_travel,
     unpackable,
 )
 from node.serialization.messages import message_class, wire_name
+from node.serialization.payloads import (
+    check_path,
+    is_path,
+    message_from,
+    message_parts,
+    require_wire_name,
+)
 from node.serialization.schema import (
     ANSWERS,
     CHECKS,
@@ -72,6 +73,7 @@ from node.serialization.schema import (
 from node.serialization.shape_tables import SHAPES_MAX
 from node.serialization.shapes import SHAPES, Shape
 from node.transport.chunking import PIECE_BYTES_MAX, StreamError, only_piece
+from node.transport.interface import DataLink, LinkMemory
 from node.transport.interning import NAMES_MAX, Names, Tag
 
 if TYPE_CHECKING:
@@ -188,9 +190,9 @@ class Remote:
                 payload = codec.pack((SHORT_TELL, ref.target, tag.number, body, by))
         except (TypeError, ValueError, OverflowError) as error:
             codec.take_parts()
-            raise unpackable(name_to_travel(type(message)), error) from error
+            raise unpackable(require_wire_name(type(message)), error) from error
         if codec.taken or len(payload) > self._short_bytes_max:
-            codec.check_size(name_to_travel(type(message)), payload)
+            codec.check_size(require_wire_name(type(message)), payload)
             parts = codec.take_parts()
             if (
                 len(parts) == 1
@@ -204,7 +206,7 @@ class Remote:
                 assert piece is not None
                 link.send_piece(piece, (_TOLD, ref, message, sender))
                 return
-            name = name_to_travel(type(message))
+            name = require_wire_name(type(message))
             envelope = Envelope(Kind.TELL, ref.path, ref.uid, sender, 0, name, body, 0)
             whole = self._encode(link, envelope, SHAPES[type(message)])
             item = (_TOLD, ref, message, sender)
@@ -235,7 +237,7 @@ class Remote:
             payload = codec.pack((SHORT_ASK, ref.target, tag.number, tag.pack(message), corr))
         except (TypeError, ValueError, OverflowError) as error:
             codec.take_parts()
-            raise unpackable(name_to_travel(type(message)), error) from error
+            raise unpackable(require_wire_name(type(message)), error) from error
         if codec.taken or len(payload) > self._short_bytes_max:
             codec.take_parts()
             self.send(ref.node, Delivery(message, None, ask, ref.path, ref.uid))
@@ -359,7 +361,7 @@ class Remote:
 
     def _define(self, link: DataLink, ref: ActorRef[Any], cls: type) -> tuple[Names, Tag | None]:
         """Number a ref and a class on a link. The tag is None if the shape table is full."""
-        name = name_to_travel(cls)
+        name = require_wire_name(cls)
         schema: Schema[Any] = schema_of(cls)
         names = link.names
         assert names is not None
@@ -687,7 +689,7 @@ class Remote:
             self._runtime.log(
                 "a member of an older release sent another number of fields; they are read by "
                 "position, which is correct only if the classes differ in their last fields",
-                name_to_travel(cls),  # in place of a path, so that each class gets its own line
+                require_wire_name(cls),  # in place of a path, so that each class gets its own line
                 member=node.address,
                 fields_sent=len(body),
                 fields_here=count,
@@ -1129,7 +1131,7 @@ def _content(delivery: Delivery, *, large: bool) -> tuple[str, list[Any], bytes]
     if sender is not None and not isinstance(sender, ActorRef):
         raise _invalid_sender(sender)
     cls = type(message)
-    name = name_to_travel(cls)
+    name = require_wire_name(cls)
     if delivery.original is not None:
         shape, body = delivery.original
         return name, body, shape

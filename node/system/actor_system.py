@@ -62,7 +62,7 @@ from node.control.driver import Daemon
 from node.discovery.seeds import SeedResolver, own_address
 from node.entities.api import Sharding
 from node.entities.region import Regions
-from node.environment.interface import DataLink, Environment, Lane, Transport
+from node.environment.interface import Environment
 from node.errors import SettingsError
 from node.leases.arbiter import LeaseArbiter
 from node.leases.registry import Leases
@@ -72,6 +72,7 @@ from node.settings.model import Settings, settings_from
 from node.singletons.leases import SingletonLeases
 from node.singletons.proxy import SingletonProxies
 from node.system.history import History
+from node.transport.interface import DataLink, Lane, Transport
 from sharding.events import RegionNotAdmitted, ShardsMoved, ShardsNotProven, TermBegan
 from singleton.events import (
     FitnessChanged,

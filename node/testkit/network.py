@@ -14,9 +14,10 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
-from node.environment.interface import DialOutcome, Lane
+from gossip.events import DialOutcome
 from node.errors import AddressInUseError
 from node.testkit.timeline import Timeline
+from node.transport.interface import Lane
 
 if TYPE_CHECKING:
     from node.testkit.transport import Link, SimTransport

@@ -13,10 +13,11 @@ import math
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 
+from gossip.events import DialOutcome
 from gossip.membership import NodeId
-from node.environment.interface import DataLink, DialOutcome, Inbox, Lane, LinkMemory, LinkRecord
 from node.testkit.loop import SimLoop
 from node.testkit.network import SimNetwork
+from node.transport.interface import DataLink, Inbox, Lane, LinkMemory, LinkRecord
 from node.transport.outbox import ControlOutbox, DataOutbox
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 

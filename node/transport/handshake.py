@@ -12,7 +12,7 @@ from typing import NamedTuple
 import msgpack
 
 from gossip.membership import NodeId
-from node.environment.interface import Lane
+from node.transport.interface import Lane
 
 # 0xc1 is the one byte that begins no msgpack value; the heads of frames begin otherwise as well.
 MAGIC = b"\xc1tenure"

@@ -22,10 +22,10 @@ from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from node.actors.actor import Actor, on
 from node.actors.ref import ActorRef
 from node.actors.supervision import Resume
-from node.environment.interface import LinkMemory
 from node.serialization.messages import Ask, message
 from node.transport import wire
 from node.transport.chunking import OPEN_MAX, pieces
+from node.transport.interface import LinkMemory
 from node.transport.interning import NAMES_MAX
 from singleton import messages as s
 from tests.conftest import HowMany

@@ -17,9 +17,9 @@ import zmq
 from gossip import messages as g
 from gossip.membership import NodeId
 from node import ActorSystem, DeadLetter
-from node.environment.interface import Lane
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
+from node.transport.interface import Lane
 from tests.api.snippets import Add, Counter
 
 STRANGER = NodeId("127.0.0.1", 1, 4711)

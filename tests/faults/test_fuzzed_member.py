@@ -19,9 +19,9 @@ from gossip import messages as g
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from node import ActorSystem
 from node.control.driver import Daemon
-from node.environment.interface import Lane
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
+from node.transport.interface import Lane
 from tests.api.snippets import Add, Counter
 
 FRAMES = 20_000

@@ -134,7 +134,7 @@ CANNOT_TRAVEL: list[tuple[Any, str]] = [
     (Note(at=dt.datetime(2026, 1, 1)), "without time zone"),
     (Note(data=b"x" * (9 * 1024 * 1024)), "at most .* may travel; send it in parts"),
     (Note(text="x" * (9 * 1024 * 1024)), "at most .* may travel; send it in parts"),
-    (Nameless("x"), "no registered message and cannot leave the process"),
+    (Nameless("x"), "not a registered message and cannot leave the process"),
     (None, "cannot leave the process"),
 ]
 

@@ -11,12 +11,12 @@ from node.actors.actor import Actor
 from node.actors.events import ActorFailed, DeadLetter
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
-from node.environment.interface import LinkMemory
 from node.serialization.messages import Ask, message
 from node.serialization.shape_tables import SentShapes
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
 from node.transport.chunking import Piece
+from node.transport.interface import LinkMemory
 from node.transport.interning import Names
 
 T = TypeVar("T")

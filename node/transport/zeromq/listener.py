@@ -39,8 +39,8 @@ import zmq
 
 from gossip.membership import NodeId
 from node.addresses import endpoint
-from node.environment.interface import Inbox, Lane, LinkMemory
 from node.transport.handshake import MAGIC, Hello, HelloRefusal, unpack_hello
+from node.transport.interface import Inbox, Lane, LinkMemory
 from node.transport.zeromq.auth import ZAP_DOMAIN
 from node.transport.zeromq.monitor import SocketMonitor
 from node.transport.zeromq.tcp_connections import TcpConnection, bytes_received, hang_up, identify

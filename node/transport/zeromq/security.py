@@ -17,9 +17,9 @@ import zmq
 
 from gossip.membership import NodeId
 from node.addresses import resolve
-from node.environment.interface import Inbox, Lane
 from node.errors import SettingsError
 from node.transport.handshake import HelloRefusal
+from node.transport.interface import Inbox, Lane
 from node.transport.key_book import REVOKED_KEY, KeyBook
 from node.transport.keys import KeyDirectory
 from node.transport.zeromq.auth import Doorkeeper

@@ -29,12 +29,13 @@ from typing import TYPE_CHECKING, Any
 
 import zmq
 
+from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.addresses import is_loopback, is_wildcard, resolve
-from node.environment.interface import DataLink, DialOutcome, Inbox, Lane, LinkRecord
 from node.errors import AddressInUseError, SettingsError
 from node.transport.dial_faults import DialFaults, broken_off, handshake_fault
 from node.transport.handshake import Hello, pack_hello
+from node.transport.interface import DataLink, Inbox, Lane, LinkRecord
 from node.transport.outbox import FRAME_BYTES_TARGET, ControlOutbox, DataOutbox
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 from node.transport.zeromq.links import Links, LinkTiming

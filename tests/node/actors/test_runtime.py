@@ -330,7 +330,9 @@ def test_message_for_a_path_handler_must_be_able_to_travel() -> None:
     """The same message is refused on every node, wherever the host is."""
     stage = Stage()
     stage.runtime.path_handlers["/singleton/"] = lambda _node, _delivery: None
-    with pytest.raises(MessageError, match=r'str is no registered message.*@message\("some.name"'):
+    with pytest.raises(
+        MessageError, match=r'str is not a registered message.*@message\("some.name"'
+    ):
         stage.runtime.resolve("/singleton/w").tell("text")
 
 

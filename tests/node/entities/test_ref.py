@@ -135,7 +135,7 @@ def test_who_waited_for_the_answer_of_one_stopped_by_force_is_answered_by_the_ne
 def test_what_cannot_travel_is_refused_wherever_the_entity_is(teller: str) -> None:
     with Two() as world:
         entity_id = world.one_on("a")
-        with pytest.raises(MessageError, match="no registered message"):
+        with pytest.raises(MessageError, match="not a registered message"):
             world.tell(teller, entity_id, Unnamed())
 
 

@@ -8,7 +8,8 @@ import msgpack
 import pytest
 
 from node.errors import MessageError
-from node.remote.codec import ITEMS_MAX, PATH_MAX, Codec, Envelope, Kind
+from node.remote.codec import ITEMS_MAX, Codec, Envelope, Kind
+from node.serialization.payloads import PATH_MAX
 from tests.support.runtimes import A, Pair, Stage
 
 

@@ -10,11 +10,11 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor, Terminated, on
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason
-from node.environment.interface import LinkMemory
 from node.remote import endpoint as remote
 from node.remote.codec import Codec, Envelope, Kind
 from node.remote.endpoint import AT_ONCE, ENDS_RETRY_S
 from node.serialization.messages import message
+from node.transport.interface import LinkMemory
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Stage
 
 

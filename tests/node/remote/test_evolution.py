@@ -8,11 +8,11 @@ import pytest
 
 from node import Actor, ActorFailedError, UnhandledMessageError
 from node.actors.events import Why
-from node.environment.interface import LinkMemory
 from node.remote.codec import DEFINE_SHAPE, DEFINE_TAG, DEFINE_TARGET, SHORT_TELL
 from node.serialization import shape_tables
 from node.serialization.shapes import describe
 from node.testkit import World
+from node.transport.interface import LinkMemory
 from tests.node.remote.releases import releases
 from tests.support.runtimes import A, Collector, Greet, Pair
 

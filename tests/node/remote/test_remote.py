@@ -15,7 +15,6 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor, on
 from node.actors.mailbox import Delivery, WhenFull
 from node.actors.ref import ActorRef
-from node.environment.interface import LinkMemory
 from node.errors import (
     ActorFailedError,
     AskTimeoutError,
@@ -26,6 +25,7 @@ from node.errors import (
     UnhandledMessageError,
 )
 from node.serialization.messages import Ask, message
+from node.transport.interface import LinkMemory
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Unheard, Wire
 
 
@@ -169,8 +169,8 @@ def test_own_mistakes_raise_where_the_message_is_sent() -> None:
         pass
 
     for wrong, text in [
-        (Unnamed(), "Unnamed is no registered message and cannot leave the process"),
-        ("text", "str is no registered message"),
+        (Unnamed(), "Unnamed is not a registered message and cannot leave the process"),
+        ("text", "str is not a registered message"),
         (Greet("\ud800"), "test.greet: cannot be encoded"),
         (Greet("x" * 20_000_000), "at most 8384512 may travel; send it in parts"),
         (Buy("3"), r"Buy\.amount: expected int, got str"),  # type: ignore[arg-type]  # the test
@@ -193,7 +193,7 @@ def test_message_type_unknown_on_the_other_side() -> None:
     )
     pair.run_for(0.01)
     assert [reason for reason, _ in pair.refused] == ["unreadable message"] * 2
-    assert "no message type 'nobody.knows' is known here" in pair.refused[0][1]
+    assert "unknown message type 'nobody.knows'" in pair.refused[0][1]
     assert "Add.amount: expected int, got str" in pair.refused[1][1]
     assert [letter.why.name for letter in pair.far_letters] == ["UNREADABLE"] * 2
     assert len(pair.sent) == 1

@@ -8,7 +8,6 @@ import msgpack
 import pytest
 
 from node.actors.actor import Actor, on
-from node.environment.interface import LinkMemory
 from node.errors import ActorFailedError, MessageError
 from node.remote.codec import (
     DEFINE_SENDER,
@@ -20,6 +19,7 @@ from node.remote.codec import (
 )
 from node.serialization.messages import Ask, message
 from node.transport.chunking import only_piece
+from node.transport.interface import LinkMemory
 from node.transport.interning import NAMES_MAX
 from tests.support.runtimes import A, B, Collector, Greet, Pair
 

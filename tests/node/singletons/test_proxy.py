@@ -18,7 +18,6 @@ from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.supervision import StopCause, StopReason
-from node.environment.interface import LinkMemory
 from node.errors import AskTimeoutError, DeadActorError, MessageError
 from node.singletons.proxy import (
     DRAIN_TIMEOUT_S,
@@ -28,6 +27,7 @@ from node.singletons.proxy import (
     DrainMark,
     SingletonProxies,
 )
+from node.transport.interface import LinkMemory
 from singleton.effects import RouteSingleton
 from tests.support.runtimes import Add, Greet, Stage, Wire
 

@@ -8,11 +8,11 @@ import sys
 from collections.abc import Iterable
 
 from gossip.membership import NodeId
-from node.environment.interface import Lane, LinkMemory, Transport
 from node.testkit.network import IntoCut
 from node.testkit.stage import SimNode, Stage
 from node.testkit.transport import SimTransport
 from node.transport.chunking import Whole
+from node.transport.interface import Lane, LinkMemory, Transport
 
 
 class Recorder:

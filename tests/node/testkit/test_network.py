@@ -7,11 +7,12 @@ import math
 
 import pytest
 
+from gossip.events import DialOutcome
 from gossip.membership import NodeId
-from node.environment.interface import DialOutcome, Lane
 from node.errors import AddressInUseError
 from node.testkit.stage import SimNode, Stage
 from node.testkit.transport import CONTROL_LINKS_MAX, SimTransport
+from node.transport.interface import Lane
 from node.transport.outbox import ITEM_BYTES
 from tests.node.testkit.bare import Bare, Recorder, send_data
 

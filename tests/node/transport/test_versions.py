@@ -9,8 +9,8 @@ from contextlib import asynccontextmanager
 import pytest
 
 from node import Actor, ActorSystem, Ask, Settings, message, on
-from node.environment.interface import LinkMemory
 from node.environment.real import real_environment
+from node.transport.interface import LinkMemory
 from node.transport.wire import DATA_HEAD, DATA_VERSION_MAX
 from node.transport.zeromq.transport import ZmqTransport
 

@@ -14,7 +14,7 @@ import zmq
 from bench.ports import free_ports
 from bench.relays import Gate, Relays
 from gossip.membership import NodeId
-from node.environment.interface import Lane
+from node.transport.interface import Lane
 from node.transport.keys import (
     PUBLIC_FILE,
     TRUSTED_FILE,

@@ -20,9 +20,9 @@ import zmq
 
 from bench.ports import free_port, free_ports
 from gossip.membership import NodeId
-from node.environment.interface import Inbox, Lane, LinkMemory
 from node.transport.chunking import Whole
 from node.transport.handshake import Hello, pack_hello
+from node.transport.interface import Inbox, Lane, LinkMemory
 from node.transport.zeromq.links import LinkTiming
 from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 from tests.conftest import LOOPS

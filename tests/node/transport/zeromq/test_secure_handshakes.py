@@ -13,8 +13,8 @@ import zmq
 
 from bench.ports import free_port, free_ports
 from gossip.membership import NodeId
-from node.environment.interface import Lane
 from node.errors import SettingsError
+from node.transport.interface import Lane
 from node.transport.keys import KeyPair, new_pair
 from tests.node.transport.zeromq.secure_stage import (
     Keyed,

@@ -13,7 +13,7 @@ import pytest
 
 from bench.ports import free_ports
 from bench.processes import Member, Members
-from node.environment.interface import Lane
+from node.transport.interface import Lane
 from node.transport.zeromq.links import LinkTiming
 from node.transport.zeromq.tcp_connections import bytes_received, hang_up, identify
 from node.transport.zeromq.transport import TransportLimits

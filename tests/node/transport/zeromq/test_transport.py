@@ -14,10 +14,11 @@ import msgpack
 import pytest
 
 from bench.ports import free_port
+from gossip.events import DialOutcome
 from gossip.membership import NodeId
-from node.environment.interface import DialOutcome, Lane
 from node.errors import AddressInUseError, SettingsError
 from node.transport.handshake import MAGIC
+from node.transport.interface import Lane
 from node.transport.outbox import FRAME_BYTES_TARGET, ITEM_BYTES
 from node.transport.zeromq.links import STALE_ATTEMPT_S
 from node.transport.zeromq.transport import ZmqTransport
