@@ -15,13 +15,14 @@ import signal
 import sys
 from pathlib import Path
 
-from bench import report, smoke
+from bench import smoke
 from bench.failover import command as failover
 from bench.gossip import command as gossip
 from bench.lease import command as lease
 from bench.lease import load as lease_load
 from bench.messaging import command as messaging
 from bench.partition import command as partition
+from bench.reporting import report
 from bench.sharding import command as sharding
 
 

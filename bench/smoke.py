@@ -16,9 +16,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from bench.ports import free_port
-from bench.processes import ROOT, Member, Members, NotSeenError, clean_environment
-from bench.report import Row, row
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT, Member, Members, NotSeenError, clean_environment
+from bench.reporting.report import Row, row
 from node.system.history import boottime_s
 
 SINGLETON = "counter"

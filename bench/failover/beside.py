@@ -10,11 +10,11 @@ import json
 import subprocess
 from pathlib import Path
 
-from bench import report
-from bench.messaging.environments import CACHE, PEERS, NotAvailableError, interpreter_of
-from bench.report import Row
+from bench.harness.environments import CACHE, PEERS, NotAvailableError, interpreter_of
+from bench.reporting import report
+from bench.reporting.report import Row
 
-ADAPTERS = {"casty": Path(__file__).parents[1] / "peers" / "casty_kill.py"}
+ADAPTERS = {"casty": Path(__file__).parent / "peers" / "casty_kill.py"}
 ROUND_S = 100.0
 
 

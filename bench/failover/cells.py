@@ -22,13 +22,13 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 
 from bench.failover.rounds import PAUSES, Rounds, Samples
-from bench.failover.stores import EtcdOfOne, SqliteFile, Store
-from bench.gossip.namespaces import Hosts, NotPossibleError
-from bench.partition.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork, Network
-from bench.partition.proxies import OneWayProxies, ProxyNetwork
-from bench.partition.subject import BLOCK, SENT, SHARDED, WORK_EVERY, WORK_EVERY_S
-from bench.ports import free_ports
-from bench.processes import NotSeenError
+from bench.harness.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork, Network
+from bench.harness.namespaces import Hosts, NotPossibleError
+from bench.harness.ports import free_ports
+from bench.harness.processes import NotSeenError
+from bench.harness.proxies import OneWayProxies, ProxyNetwork
+from bench.harness.stores import EtcdOfOne, SqliteFile, Store
+from bench.harness.subject import BLOCK, SENT, SHARDED, WORK_EVERY, WORK_EVERY_S
 
 UNDER_LEASE = ("lease", "lease+guard")
 CUT = ("partition", "partition-store", "one-way", "store-cut-host")

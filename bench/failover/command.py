@@ -15,14 +15,14 @@ from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
-from bench import report
 from bench.failover import beside, pages
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, Picture, Samples, metrics_of
-from bench.gossip.namespaces import NotPossibleError, can_make_networks
-from bench.partition.subject import TICK_S
-from bench.report import Row
+from bench.harness.namespaces import NotPossibleError, can_make_networks
+from bench.harness.subject import TICK_S
+from bench.reporting import report
+from bench.reporting.report import Row
 
 LEVELS = ("none", "downing", "lease", "lease+guard")
 TTL_S, QUICK_TTL_S = 15.0, 3.0

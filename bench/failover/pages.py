@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from bench.failover.rounds import Picture
 from bench.gossip.results import machine
-from bench.report import Row, shown
+from bench.reporting.report import Row, shown
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

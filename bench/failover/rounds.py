@@ -1,7 +1,7 @@
 """One round: a cluster acts, a fault, what came of it, and whole again.
 
 Decides what each fault does, when a round is over, and which figures it leaves. What acted, when
-and under which token is what the subject itself wrote (`bench.partition.judging`). Called by
+and under which token is what the subject itself wrote (`bench.harness.judging`). Called by
 `bench.failover.cells`.
 """
 
@@ -15,9 +15,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from bench.failover.stores import Store
-from bench.partition.cluster import Cluster
-from bench.partition.judging import Handled, Instance, both_s
+from bench.harness.cluster import Cluster
+from bench.harness.judging import Handled, Instance, both_s
+from bench.harness.stores import Store
 from node.system.history import boottime_s
 
 FAULTS = (

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from multiprocessing.connection import Connection, wait
 from typing import Any, NamedTuple
 
-from bench.report import Row, row
+from bench.reporting.report import Row, row
 
 Outcome = Mapping[str, Any]
 

@@ -19,7 +19,7 @@ from bench.gossip import plot
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
 from bench.gossip.judging import Judge
 from bench.gossip.network import Conditions, Network
-from bench.report import Row, row
+from bench.reporting.report import Row, row
 from gossip.settings import GossipSettings
 
 SETTLE_S = 5.0

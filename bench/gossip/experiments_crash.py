@@ -18,7 +18,7 @@ from bench.gossip import plot
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
 from bench.gossip.judging import Judge
 from bench.gossip.network import Conditions, Network
-from bench.report import Row
+from bench.reporting.report import Row
 
 SETTLE_S = 5.0
 KNOWN_WITHIN_S = 120.0

@@ -16,7 +16,7 @@ from bench.gossip import plot
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
 from bench.gossip.judging import Judge
 from bench.gossip.network import Network
-from bench.report import Row
+from bench.reporting.report import Row
 from gossip.membership import Status
 
 SETTLE_S = 5.0

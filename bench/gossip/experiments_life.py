@@ -15,7 +15,7 @@ from bench.gossip import plot
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
 from bench.gossip.judging import Judge
 from bench.gossip.network import Network
-from bench.report import Row
+from bench.reporting.report import Row
 from gossip.events import TypesHosted
 from gossip.membership import MembershipView, Status
 from gossip.settings import GossipSettings

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 from xml.etree import ElementTree
 
-from bench.report import shown
+from bench.reporting.report import shown
 
 COLOURS = ("#1f6f5c", "#c8894b", "#4b6fc8", "#9a4bc8", "#7d7d7d", "#c84b62")
 FONT = "font: 12px system-ui, sans-serif; fill: #222"

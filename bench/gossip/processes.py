@@ -18,9 +18,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from bench import report
 from bench.gossip import plot
-from bench.gossip.namespaces import own_network
 from bench.gossip.processes_cluster import Cluster, Side
 from bench.gossip.processes_experiments import (
     EXPERIMENTS,
@@ -33,9 +31,11 @@ from bench.gossip.processes_experiments import (
     rows_of,
 )
 from bench.gossip.results import write_section
-from bench.messaging.environments import CACHE, NotAvailableError, Peer, interpreter_of
-from bench.processes import ROOT
-from bench.report import Row
+from bench.harness.environments import CACHE, NotAvailableError, Peer, interpreter_of
+from bench.harness.namespaces import own_network
+from bench.harness.processes import ROOT
+from bench.reporting import report
+from bench.reporting.report import Row
 
 OURS = Side(name="tenure", text="pidfd")
 NEVER = Side(

@@ -18,9 +18,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple, Self
 
-from bench.gossip.peers.facts import BLOCK_S, BULK_TO, FACTS, GO, boottime_s
-from bench.ports import free_ports
-from bench.processes import NotSeenError, spawn
+from bench.harness.facts import BLOCK_S, BULK_TO, FACTS, GO, boottime_s
+from bench.harness.ports import free_ports
+from bench.harness.processes import NotSeenError, spawn
 
 MEMBER_APP = "bench.gossip.peers.member:setup"
 START_TIMEOUT_S = 120.0
@@ -62,7 +62,7 @@ class Side:
 
 
 class Fact(NamedTuple):
-    """One line of the facts file; see `bench.gossip.peers.facts`. `run` tells the processes apart
+    """One line of the facts file; see `bench.harness.facts`. `run` tells the processes apart
     that were at the address `who` one after the other."""
 
     at_s: float

@@ -19,12 +19,12 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from bench.gossip.namespaces import NotPossibleError, packet_loss, traffic
-from bench.gossip.peers.facts import boottime_s
 from bench.gossip.processes_cluster import GONE, Cluster, Started
-from bench.messaging.child import Child, NotMeasuredError
-from bench.processes import ROOT, NotSeenError
-from bench.report import Row, percentile, row
+from bench.harness.child import Child, NotMeasuredError
+from bench.harness.facts import boottime_s
+from bench.harness.namespaces import NotPossibleError, packet_loss, traffic
+from bench.harness.processes import ROOT, NotSeenError
+from bench.reporting.report import Row, percentile, row
 
 SEEN_TIMEOUT_S = 60.0
 PHASE_S = 1.0  # a fault comes at a random place of a probe interval
@@ -327,7 +327,7 @@ def _bulk(run: Run) -> None:
     target = cluster.bulk_target
     sender = run.rng.choice([one for one in cluster.running if one.address != target])
     mark = cluster.mark()
-    command = [sys.executable, "-m", "bench.messaging.probe", target]
+    command = [sys.executable, "-m", "bench.harness.probe", target]
     with Child(command, cluster.directory / "probe.log") as probe:
         probe.answer()
         probe.order("probe", PROBED_FOR_S)

@@ -16,8 +16,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from bench import report
-from bench.report import Row, shown, target_of
+from bench.reporting import report
+from bench.reporting.report import Row, shown, target_of
 
 PAGE = "gossip.md"
 SIMULATED, REAL = "S", "R"

@@ -14,14 +14,14 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from bench import report
 from bench.gossip import experiments_blocking as blocking
 from bench.gossip import experiments_crash as crash
 from bench.gossip import experiments_faults as faults
 from bench.gossip import experiments_life as life
 from bench.gossip.experiments import Experiment, Results, Scale, run_all
 from bench.gossip.results import write_section
-from bench.report import Row
+from bench.reporting import report
+from bench.reporting.report import Row
 
 EXPERIMENTS: dict[str, Experiment] = {
     "S1": crash.S1,

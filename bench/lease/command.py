@@ -25,10 +25,10 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from bench import pages, report
 from bench.lease import servers
 from bench.lease.outages import NotPossibleError, Outage, outage_of
-from bench.report import Row
+from bench.reporting import pages, report
+from bench.reporting.report import Row
 from lease import Lease, LeaseRecord, LeaseSettings, LeaseStore, from_url
 from lease.host_clock import boot_time_s
 

@@ -15,10 +15,10 @@ from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
 
-from bench import pages, report
+from bench.harness.processes import Member, Members, NotSeenError
 from bench.lease import servers
 from bench.lease.command import INTRODUCTION, PAGE
-from bench.processes import Member, Members, NotSeenError
+from bench.reporting import pages, report
 from lease import LeaseSettings, from_url
 from node.system.history import boottime_s
 

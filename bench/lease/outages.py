@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, Protocol, TypeVar
 from urllib.parse import urlsplit
 
-from bench.relays import Relays
+from bench.harness.relays import Relays
 from lease.postgresql_dsn import SCHEMES, parse_dsn
 
 T = TypeVar("T")

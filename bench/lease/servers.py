@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from bench.etcd import EtcdCluster
+from bench.harness.etcd import EtcdCluster
 
 KINDS = ("sqlite", "postgresql", "etcd", "kubernetes")
 STORE_HELP = f"one of {', '.join(KINDS)} to start that store, or the URL of a running store"

@@ -12,11 +12,11 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from bench import report
+from bench.harness.environments import CACHE, PEERS
 from bench.messaging import results
-from bench.messaging.environments import CACHE, PEERS
 from bench.messaging.rounds import Bench, Plan
 from bench.messaging.table import JUDGED, judge, reported
+from bench.reporting import report
 
 ALL_MET, MISSED, NOT_MEASURED = 0, 1, 3
 

@@ -17,8 +17,8 @@ from types import ModuleType
 
 import uvloop
 
-from bench.messaging.driver import Driver, Figures
-from bench.messaging.session import facts, input_ends, resident_bytes, say, serve, serve_side
+from bench.harness.driver import Driver, Figures
+from bench.harness.session import facts, input_ends, resident_bytes, say, serve, serve_side
 
 SPAWN_FOR_COUNT = 2000
 

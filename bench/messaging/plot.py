@@ -10,9 +10,9 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 from xml.etree import ElementTree
 
-from bench.messaging.environments import PEERS
+from bench.harness.environments import PEERS
 from bench.messaging.table import CURVE, OURS, RAW
-from bench.report import Row, shown
+from bench.reporting.report import Row, shown
 
 PANELS = (
     ("ask_p50_us", "one ask at a time: median, µs (less is better)"),

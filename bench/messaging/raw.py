@@ -25,7 +25,7 @@ from typing import Any
 import uvloop
 import zmq
 
-from bench.messaging.driver import (
+from bench.harness.driver import (
     ROWS,
     WARM_ASKS,
     AskRow,
@@ -35,8 +35,8 @@ from bench.messaging.driver import (
     latency,
     shown,
 )
-from bench.messaging.session import say
-from bench.processes import ROOT
+from bench.harness.processes import ROOT
+from bench.harness.session import say
 
 ECHO_BYTES = 100
 HIGH_WATER_MARK = 1000

@@ -11,12 +11,12 @@ from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from typing import Any
 
-from bench import report
+from bench.harness.environments import PEERS
 from bench.messaging import plot
-from bench.messaging.environments import PEERS
 from bench.messaging.rounds import Plan
 from bench.messaging.rounds import Round as RoundTaken
-from bench.report import Row, shown, target_of
+from bench.reporting import report
+from bench.reporting.report import Row, shown, target_of
 
 PACKAGES = ("pyzmq", "msgpack", "uvloop")
 PAGE = "messaging.md"

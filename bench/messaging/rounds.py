@@ -24,12 +24,12 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bench.messaging.child import Child, NotMeasuredError
-from bench.messaging.environments import PEERS, NotAvailableError, Peer, interpreter_of
+from bench.harness.child import Child, NotMeasuredError
+from bench.harness.environments import PEERS, NotAvailableError, Peer, interpreter_of
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT, clean_environment
 from bench.messaging.raw import RAW_ROWS
 from bench.messaging.table import CURVE, FLOOR, OFF, ON, OURS, RAW
-from bench.ports import free_port
-from bench.processes import ROOT, clean_environment
 
 REMOTE_ROWS = ("ask1", "ask64", "ask1024", "tell_100", "tell_1k", "tell_64k", "tell_1m")
 LOCAL_ROWS = ("local_tell", "local_ask1", "local_ask64")
@@ -180,7 +180,7 @@ class Bench:
         return _Pair(driver, driver.answer()["ready"], address)
 
     def _member(self, stack: ExitStack, part: str, flags: Sequence[str]) -> Child:
-        command = [sys.executable, "-m", "node", "--app", f"bench.messaging.ours:{part}"]
+        command = [sys.executable, "-m", "node", "--app", f"bench.harness.messaging_app:{part}"]
         command += ["--loop", "uvloop", "--log-level", "warning", *flags]
         child = Child(command, self._log(part))
         stack.callback(child.kill)
@@ -232,7 +232,7 @@ class Bench:
         if not self.plan.takes("probe"):
             return
         for_s = self.plan.for_s * PROBE_FOR
-        command = [sys.executable, "-m", "bench.messaging.probe", ours.address]
+        command = [sys.executable, "-m", "bench.harness.probe", ours.address]
         with Child(command, self._log("probe")) as prober:
 
             def measure() -> Figures:
@@ -306,7 +306,7 @@ class Bench:
                         one.take(FLOOR, row, partial(children[OURS].measure, "floor", for_s))
 
     def _local_of_ours(self) -> Child:
-        return Child([sys.executable, "-m", "bench.messaging.ours"], self._log("local"))
+        return Child([sys.executable, "-m", "bench.harness.messaging_app"], self._log("local"))
 
     def _first(self, child: Child, row: str) -> Figures:
         child.answer()

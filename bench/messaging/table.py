@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from bench.messaging.child import NotMeasuredError
-from bench.messaging.environments import PEERS
-from bench.report import Row, row
+from bench.harness.child import NotMeasuredError
+from bench.harness.environments import PEERS
+from bench.reporting.report import Row, row
 
 OURS = "tenure"
 CURVE = "tenure with CURVE"

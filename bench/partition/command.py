@@ -20,16 +20,16 @@ from contextlib import contextmanager
 from itertools import pairwise
 from pathlib import Path
 
-from bench import report
-from bench.gossip.namespaces import Hosts, NotPossibleError, can_make_networks
+from bench.harness.cluster import Cluster, LoopbackNetwork, NamespaceNetwork
+from bench.harness.namespaces import Hosts, NotPossibleError, can_make_networks
+from bench.harness.ports import free_ports
+from bench.harness.processes import NotSeenError
+from bench.harness.proxies import OneWayProxies, ProxyNetwork
 from bench.partition import results
-from bench.partition.cluster import Cluster, LoopbackNetwork, NamespaceNetwork
-from bench.partition.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.rounds import FAULTS, Rounds, Samples, Timings
 from bench.partition.virtual import frames_per_s
-from bench.ports import free_ports
-from bench.processes import NotSeenError
-from bench.report import Row
+from bench.reporting import report
+from bench.reporting.report import Row
 from node.system.history import boottime_s
 
 SWEPT = ("lone-host", "one-way", "side")

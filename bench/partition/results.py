@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from bench import pages, report
 from bench.partition.rounds import Samples
-from bench.report import Row
+from bench.reporting import pages, report
+from bench.reporting.report import Row
 
 PAGE = "partition.md"
 INTRODUCTION = """\

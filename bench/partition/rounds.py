@@ -15,8 +15,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from bench.partition.cluster import Cluster, Life
-from bench.partition.judging import Instance
+from bench.harness.cluster import Cluster, Life
+from bench.harness.judging import Instance
 from node.system.history import boottime_s
 
 DOWNED = 10

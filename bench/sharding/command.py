@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from bench import report
-from bench.messaging.child import NotMeasuredError
-from bench.pages import write_section
+from bench.harness.child import NotMeasuredError
+from bench.reporting import report
+from bench.reporting.pages import write_section
 from bench.sharding import costs, faults
 from bench.sharding.results import METRICS, Results
 

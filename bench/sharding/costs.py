@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 
-from bench.messaging.child import NotMeasuredError
+from bench.harness.child import NotMeasuredError
 from bench.sharding.fleet import SHARDS, Fleet
 from bench.sharding.results import Results
 from node.system.history import boottime_s

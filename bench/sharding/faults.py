@@ -14,8 +14,8 @@ from itertools import count, islice
 from pathlib import Path
 from typing import Any
 
-from bench.failover.stores import SqliteFile
-from bench.messaging.child import NotMeasuredError
+from bench.harness.child import NotMeasuredError
+from bench.harness.stores import SqliteFile
 from bench.sharding.fleet import SHARDS, Fleet, Process
 from bench.sharding.histories import (
     first_step_s,

@@ -14,7 +14,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any, Self
 
-from bench.messaging.child import Child, NotMeasuredError
+from bench.harness.child import Child, NotMeasuredError
 from bench.sharding.histories import Life, lives_of
 from node.system.history import boottime_s
 

@@ -19,9 +19,9 @@ from collections.abc import Awaitable, Callable, Sequence
 from time import perf_counter
 from typing import Any
 
-from bench.messaging.driver import Driver
-from bench.messaging.ours import OurSide, Receiver, Where
-from bench.messaging.session import facts, resident_bytes, say
+from bench.harness.driver import Driver
+from bench.harness.messaging_app import OurSide, Receiver, Where
+from bench.harness.session import facts, resident_bytes, say
 from bench.sharding.histories import START, STEP, STOP
 from gossip.membership import Status
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
@@ -289,7 +289,7 @@ class Member:
         return {}
 
     async def measure(self, side: str, load: str, for_s: float) -> dict[str, object]:
-        """One row of `bench.messaging.driver` on a side."""
+        """One row of `bench.harness.driver` on a side."""
         return dict(await self._drivers[side].run(load, for_s))
 
     # memory

@@ -6,8 +6,8 @@ import statistics
 from collections import Counter
 from dataclasses import dataclass, field, replace
 
-from bench import report
-from bench.report import Row, shown
+from bench.reporting import report
+from bench.reporting.report import Row, shown
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

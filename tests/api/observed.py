@@ -7,8 +7,8 @@ import json
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from bench.ports import free_port
-from bench.processes import Members
+from bench.harness.ports import free_port
+from bench.harness.processes import Members
 from examples import carts, counter
 from node import Actor, Settings
 from node.testkit import World

@@ -23,8 +23,8 @@ from node.metrics import metric_name
 from node.settings_loader import environment_name
 
 import node
-from bench.ports import free_port
-from bench.processes import ROOT, Members, clean_environment
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT, Members, clean_environment
 from tests.api import observed, surface
 
 RECORD = Path(__file__).with_name("released.json")

@@ -14,7 +14,7 @@ import lease
 import node
 import sharding
 import singleton
-from bench.ports import free_port
+from bench.harness.ports import free_port
 from node import (
     Actor,
     ActorFailed,

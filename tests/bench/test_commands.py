@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.processes import spawn
+from bench.harness.processes import spawn
 from bench.sharding.results import METRICS as METRICS_OF_SHARDING
 
 METRICS = {

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from bench.gossip.namespaces import can_make_networks
-from bench.processes import ROOT, Members, spawn
+from bench.harness.namespaces import can_make_networks
+from bench.harness.processes import ROOT, Members, spawn
 
 
 def left_over(directory: Path) -> list[str]:

@@ -13,8 +13,8 @@ from bench.failover.command import LEVELS, rows_of, target_of
 from bench.failover.pages import matrix
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, Samples, count_messages, metrics_of, spans_of
-from bench.messaging.environments import PEERS
-from bench.partition.judging import Handled, StepsFile
+from bench.harness.environments import PEERS
+from bench.harness.judging import Handled, StepsFile
 
 
 def measured(level: str, fault: str, **values: list[float]) -> tuple[Cell, Samples]:

@@ -10,11 +10,11 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from bench.gossip.peers.facts import FACTS, ORPHANS_END_AFTER_S
+from bench.harness.facts import FACTS, ORPHANS_END_AFTER_S
 
 MEMBER = """
 import asyncio
-from bench.gossip.peers.facts import Facts
+from bench.harness.facts import Facts
 
 async def main() -> None:
     Facts("a").write("ready")

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from bench.gossip.processes_cluster import GONE, Cluster, Side
-from bench.processes import spawn
+from bench.harness.processes import spawn
 from tests.conftest import loop_name
 
 COUNT = 10

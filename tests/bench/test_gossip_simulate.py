@@ -18,7 +18,7 @@ from bench.gossip.judging import Judge
 from bench.gossip.network import Conditions, Network, host_of
 from bench.gossip.results import PAGE, write_section
 from bench.gossip.simulate import EXPERIMENTS
-from bench.report import row
+from bench.reporting.report import row
 from gossip.effects import Send
 from gossip.events import TypesHosted
 from gossip.membership import Status

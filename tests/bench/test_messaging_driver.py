@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from bench.messaging import driver
-from bench.messaging.driver import NUMBERS, Driver, Ledger, RefusedError, Totals
+from bench.harness import driver
+from bench.harness.driver import NUMBERS, Driver, Ledger, RefusedError, Totals
 
 FOR_S = 0.01
 

@@ -13,13 +13,14 @@ import pytest
 import zmq
 
 from bench import __main__ as main
-from bench import report
-from bench.messaging import command, environments, results, rounds
-from bench.messaging.child import Child, NotMeasuredError
-from bench.messaging.environments import NotAvailableError, Peer
+from bench.harness import environments
+from bench.harness.child import Child, NotMeasuredError
+from bench.harness.environments import NotAvailableError, Peer
+from bench.harness.ports import free_port
+from bench.messaging import command, results, rounds
 from bench.messaging.rounds import Bench, Plan
 from bench.messaging.table import CURVE, FLOOR, JUDGED, OFF, ON, OURS, RAW, judge, reported
-from bench.ports import free_port
+from bench.reporting import report
 
 ROW_S = 0.05
 ROWS = frozenset(
@@ -160,7 +161,7 @@ def test_a_failed_installation_tells_the_last_line(
 @pytest.mark.parametrize("name", environments.PEERS)
 def test_the_module_of_a_peer_offers_its_parts(name: str) -> None:
     """Read, not imported: what it imports is only in the peer's own environment."""
-    path = Path(environments.__file__).parent / "peers" / f"{name}.py"
+    path = Path(rounds.__file__).parent / "peers" / f"{name}.py"
     found = {
         node.name
         for node in ast.parse(path.read_text()).body

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bench.messaging.environments import PEERS
+from bench.harness.environments import PEERS
 from bench.messaging.table import (
     CURVE,
     JUDGED,

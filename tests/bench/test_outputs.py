@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 
 from bench import __main__ as main
+from bench.harness.processes import ROOT
 from bench.messaging import command as messaging
 from bench.messaging.rounds import Plan
-from bench.processes import ROOT
 
 
 def published() -> dict[Path, int]:

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bench import ports
-from bench.processes import ROOT
+from bench.harness import ports
+from bench.harness.processes import ROOT
 
-TAKER = "from bench.ports import free_ports\nfor _ in range(100): print(*free_ports(2))"
+TAKER = "from bench.harness.ports import free_ports\nfor _ in range(100): print(*free_ports(2))"
 
 
 def test_processes_at_once_get_different_ports() -> None:

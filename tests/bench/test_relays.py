@@ -9,8 +9,8 @@ import socket
 
 import pytest
 
-from bench.ports import free_port
-from bench.relays import Gate, Relays
+from bench.harness.ports import free_port
+from bench.harness.relays import Gate, Relays
 
 LOCALHOST = "127.0.0.1"
 TURNS = 12

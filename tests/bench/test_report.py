@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from bench import __main__ as command
-from bench import report, smoke
+from bench import smoke
+from bench.reporting import report
 
 
 def test_a_row_has_the_statistics() -> None:

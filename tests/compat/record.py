@@ -19,8 +19,8 @@ from pathlib import Path
 
 from node.remembered import entity_store_of
 
-from bench.etcd import EtcdCluster
-from bench.processes import Members
+from bench.harness.etcd import EtcdCluster
+from bench.harness.processes import Members
 from lease import LeaseRecord, from_url
 from node import cli
 from tests.compat import release

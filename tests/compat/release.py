@@ -18,7 +18,7 @@ class ReleaseMissingError(Exception):
 
 def extract(directory: Path) -> Path:
     """Write the release's packages, without its tests, into `directory` and return it."""
-    command = ["git", "archive", COMMIT, *PRODUCT, "bench", "examples"]
+    command = ["git", "archive", COMMIT, *PRODUCT, "examples"]
     try:
         archive = subprocess.run(command, cwd=ROOT, capture_output=True, check=True, timeout=60)
     except (FileNotFoundError, subprocess.CalledProcessError) as error:

@@ -10,8 +10,8 @@ from unittest import mock
 
 import pytest
 
-from bench.ports import free_ports
-from bench.processes import Members
+from bench.harness.ports import free_ports
+from bench.harness.processes import Members
 from tests.compat import app, release
 
 ANSWERS_PER_STEP = 3

@@ -12,9 +12,9 @@ import shutil
 import pytest
 from aiohttp import web
 
-from bench.etcd import EtcdCluster
-from bench.ports import free_port, ports_in_a_row
-from bench.processes import Line
+from bench.harness.etcd import EtcdCluster
+from bench.harness.ports import free_port, ports_in_a_row
+from bench.harness.processes import Line
 from examples.counter import Add, Counter
 from lease import from_url
 from node import ActorSystem

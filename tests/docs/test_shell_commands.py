@@ -11,8 +11,8 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from bench.ports import free_ports, ports_in_a_row
-from bench.processes import ROOT, Members, clean_environment
+from bench.harness.ports import free_ports, ports_in_a_row
+from bench.harness.processes import ROOT, Members, clean_environment
 from tests.docs.pages import block, markers
 
 GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/operations.md"

@@ -16,8 +16,8 @@ from typing import Any
 
 import pytest
 
-from bench.ports import free_port
-from bench.processes import Member, Members
+from bench.harness.ports import free_port
+from bench.harness.processes import Member, Members
 from node import ActorRef, ActorSystem, AskTimeoutError, DeadActorError, DeadLetter
 from tests.faults.apps import Number, WhoIsThere
 

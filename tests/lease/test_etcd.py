@@ -12,7 +12,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from bench.etcd import EtcdCluster
+from bench.harness.etcd import EtcdCluster
 from examples import fenced_etcd
 from lease import LeaseStore, LeaseUnavailableError, from_url
 from lease.conformance import Contender, LeaseStoreContract

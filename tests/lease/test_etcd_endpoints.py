@@ -7,8 +7,8 @@ import contextlib
 
 import pytest
 
-from bench.etcd import EtcdCluster
-from bench.ports import free_ports
+from bench.harness.etcd import EtcdCluster
+from bench.harness.ports import free_ports
 from gossip.agreement import Agreement
 from lease import from_url
 from node import Actor, ActorSystem, Ask, message, on

@@ -9,7 +9,7 @@ import signal
 
 import pytest
 
-from bench.etcd import EtcdCluster
+from bench.harness.etcd import EtcdCluster
 from lease import LeaseUnavailableError, from_url
 from lease.conformance import LeaseStoreContract
 from lease.etcd import EtcdStore

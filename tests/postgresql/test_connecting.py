@@ -8,7 +8,7 @@ import traceback
 
 import pytest
 
-from bench.ports import free_port
+from bench.harness.ports import free_port
 from lease import LeaseUnavailableError, from_url, postgresql_tables
 from lease.host_clock import boot_time_s
 from node.entity_stores import postgresql as remembered_postgresql

@@ -8,7 +8,7 @@ import contextlib
 import asyncpg
 import pytest
 
-from bench.relays import Relays
+from bench.harness.relays import Relays
 from lease import LeaseUnavailableError, WriteConflict
 from lease.conformance import Contender
 from lease.settings import LeaseSettings

@@ -11,8 +11,8 @@ import sys
 
 import pytest
 
-from bench.ports import free_port
-from bench.processes import ROOT, Members
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT, Members
 from examples.carts import AddItem, Cart
 from node import ActorSystem
 from node.entity_stores.store import entity_store_of

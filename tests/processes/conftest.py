@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.processes import Members
+from bench.harness.processes import Members
 from tests.conftest import loop_name
 
 

@@ -13,7 +13,7 @@ import os
 import sys
 from pathlib import Path
 
-from bench.partition.proxied_member import go_by
+from bench.harness.proxied_member import go_by
 from node import ActorSystem
 from node.logs import configure_logging
 from tests.conftest import LOOPS

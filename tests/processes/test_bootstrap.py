@@ -4,7 +4,7 @@ import signal
 
 import pytest
 
-from bench.ports import free_ports
+from bench.harness.ports import free_ports
 from node.cli.entry import main
 
 

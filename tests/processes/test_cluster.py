@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from bench.ports import free_port, free_ports
-from bench.processes import Member, Members
+from bench.harness.ports import free_port, free_ports
+from bench.harness.processes import Member, Members
 from tests.conftest import HowMany, loop_name
 
 COUNTER = "counter"

@@ -5,8 +5,8 @@ from __future__ import annotations
 import signal
 from pathlib import Path
 
-from bench.ports import free_port, free_ports
-from bench.processes import Members
+from bench.harness.ports import free_port, free_ports
+from bench.harness.processes import Members
 from tests.processes.apps import FLOOD_BACKLOG, MOVE_COUNT
 
 

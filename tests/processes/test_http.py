@@ -9,8 +9,8 @@ import sys
 
 import pytest
 
-from bench.ports import free_port, free_ports
-from bench.processes import ROOT, Member, Members, clean_environment
+from bench.harness.ports import free_port, free_ports
+from bench.harness.processes import ROOT, Member, Members, clean_environment
 from node.cli.admin import Connection, RefusedError
 
 

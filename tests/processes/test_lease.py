@@ -16,7 +16,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from bench.processes import Member, Members
+from bench.harness.processes import Member, Members
 from node.system.history import boottime_s
 
 TTL_S = 3.0

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.processes import Member, Members
+from bench.harness.processes import Member, Members
 from node.system.history import boottime_s
 
 COUNT = 200

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from bench import processes
-from bench.ports import free_port, free_ports
-from bench.processes import COUNTER_APP, Member, Members, clean_environment
+from bench.harness import processes
+from bench.harness.ports import free_port, free_ports
+from bench.harness.processes import COUNTER_APP, Member, Members, clean_environment
 
 
 def ends_with(

@@ -15,11 +15,11 @@ from typing import Any, Protocol
 
 import pytest
 
-from bench.gossip.namespaces import Hosts
 from bench.gossip.processes_cluster import Started
-from bench.partition.proxies import OneWayProxies
-from bench.ports import free_ports
-from bench.processes import Members, spawn
+from bench.harness.namespaces import Hosts
+from bench.harness.ports import free_ports
+from bench.harness.processes import Members, spawn
+from bench.harness.proxies import OneWayProxies
 from tests.conftest import loop_name
 
 NAMES = ("a", "b", "c")

@@ -16,11 +16,11 @@ from pathlib import Path
 
 import pytest
 
-from bench.gossip.namespaces import Hosts
-from bench.partition.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork
-from bench.partition.proxies import OneWayProxies, ProxyNetwork
+from bench.harness.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork
+from bench.harness.namespaces import Hosts
+from bench.harness.ports import free_ports
+from bench.harness.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.rounds import DOWNED
-from bench.ports import free_ports
 from tests.conftest import loop_name
 
 COUNT = 3

@@ -18,8 +18,8 @@ from typing import Any
 
 import pytest
 
-from bench.ports import ports_in_a_row
-from bench.processes import ROOT, clean_environment
+from bench.harness.ports import ports_in_a_row
+from bench.harness.processes import ROOT, clean_environment
 from node.system.history import boottime_s
 from tests.conftest import loop_name
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.processes import ROOT
+from bench.harness.processes import ROOT
 
 
 def run_pytest(folder: Path, source: str, *words: str, **environment: str) -> tuple[int, str]:

@@ -17,7 +17,7 @@ from typing import Any
 import kinship
 import uvloop
 
-from bench.gossip.peers.facts import BLOCK_S, Facts, told_to_go
+from bench.harness.facts import BLOCK_S, Facts, told_to_go
 
 LEAVE_TIMEOUT_S = 5.0
 

@@ -12,7 +12,7 @@ import os
 import signal
 import time
 
-from bench.gossip.peers.facts import BLOCK_S, BULK_TO, Facts, told_to_go
+from bench.harness.facts import BLOCK_S, BULK_TO, Facts, told_to_go
 from gossip.events import MemberChanged, MemberRemoved, ReachabilityChanged
 from gossip.membership import MembershipView, NodeId, Status
 from node import Actor, ActorSystem, Ask, message, on

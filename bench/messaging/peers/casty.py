@@ -13,8 +13,8 @@ from typing import Any
 
 from casty import ActorSystem, Askable, Cluster, Context, Limits, actor
 
-from bench.messaging.driver import Ledger, Side
-from bench.ports import free_port
+from bench.harness.driver import Ledger, Side
+from bench.harness.ports import free_port
 
 # Frames and windows wide enough for a message of 1 MiB; the default refuses none of ours either,
 # but is slower with it.

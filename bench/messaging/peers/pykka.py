@@ -10,7 +10,7 @@ from typing import Any
 
 import pykka
 
-from bench.messaging.driver import Ledger, Side
+from bench.harness.driver import Ledger, Side
 
 ANSWER_TIMEOUT_S = 30.0
 

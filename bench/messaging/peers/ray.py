@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from bench.messaging.driver import Ledger, Side
+from bench.harness.driver import Ledger, Side
 
 OBJECT_STORE_BYTES = 400_000_000
 

@@ -10,8 +10,8 @@ from typing import Any
 
 from thespian.actors import Actor, ActorSystem
 
-from bench.messaging.driver import Ledger, Side
-from bench.ports import free_port
+from bench.harness.driver import Ledger, Side
+from bench.harness.ports import free_port
 
 ANSWER_TIMEOUT_S = 30.0
 

@@ -9,8 +9,8 @@ from typing import Any
 
 import xoscar
 
-from bench.messaging.driver import Ledger, Side
-from bench.ports import free_port
+from bench.harness.driver import Ledger, Side
+from bench.harness.ports import free_port
 
 
 class Receiver(xoscar.Actor):

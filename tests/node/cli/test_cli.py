@@ -16,7 +16,7 @@ from zlib import crc32
 
 import pytest
 
-from bench.ports import free_port
+from bench.harness.ports import free_port
 from node.cli import admin as client
 from node.cli import entry as cli
 from node.errors import SettingsError

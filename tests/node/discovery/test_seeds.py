@@ -5,7 +5,7 @@ import socket
 
 import pytest
 
-from bench.ports import free_port
+from bench.harness.ports import free_port
 from gossip.events import ClusterFounded
 from node import ActorSystem
 from node.discovery.seeds import SeedResolver

@@ -21,8 +21,8 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from bench.etcd import EtcdCluster
-from bench.ports import free_ports
+from bench.harness.etcd import EtcdCluster
+from bench.harness.ports import free_ports
 from lease import sqlite_file
 from node.entity_stores import etcd as remembered_etcd
 from node.entity_stores import sqlite as remembered_sqlite

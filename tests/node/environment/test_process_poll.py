@@ -9,7 +9,7 @@ import sys
 
 import pytest
 
-from bench.ports import free_ports
+from bench.harness.ports import free_ports
 from examples.counter import Add, Counter
 from node import ActorSystem
 from node.environment import process_poll

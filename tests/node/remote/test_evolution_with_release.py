@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from bench.ports import free_ports
+from bench.harness.ports import free_ports
 from tests.compat import release
 from tests.compat.test_rolling_upgrade import old_source  # noqa: F401 - a fixture
 

@@ -19,9 +19,9 @@ from typing import Any
 
 import yaml
 
-from bench import programs
-from bench.etcd import EtcdCluster
-from bench.ports import free_port
+from bench.harness import programs
+from bench.harness.etcd import EtcdCluster
+from bench.harness.ports import free_port
 from tests.support.servers.certificates import Authority
 
 READY_S = 60.0

@@ -9,7 +9,7 @@ import subprocess
 import time
 from typing import Self
 
-from bench.ports import free_port
+from bench.harness.ports import free_port
 from tests.support.servers.postgresql import PASSWORD, USER, Postgresql
 
 READY_S = 30.0

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Self
 from urllib.parse import quote
 
-from bench.ports import free_port
+from bench.harness.ports import free_port
 
 USER = "postgres"
 PASSWORD = "s3cret/p@ss:w?rd#%+ &"

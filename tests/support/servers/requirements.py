@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bench import programs
-from bench.gossip.namespaces import can_make_networks
+from bench.harness import programs
+from bench.harness.namespaces import can_make_networks
 from tests.support.servers import pgbouncer, postgresql
 
 

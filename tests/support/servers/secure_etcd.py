@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from bench.etcd import EtcdCluster
+from bench.harness.etcd import EtcdCluster
 from lease.etcd_client import text
 from tests.support.servers.certificates import Authority, openssl
 

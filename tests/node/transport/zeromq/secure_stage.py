@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 import zmq
 
-from bench.ports import free_ports
-from bench.relays import Gate, Relays
+from bench.harness.ports import free_ports
+from bench.harness.relays import Gate, Relays
 from gossip.membership import NodeId
 from node.transport.interface import Lane
 from node.transport.keys import (

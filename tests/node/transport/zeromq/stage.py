@@ -18,7 +18,7 @@ from types import TracebackType
 import pytest
 import zmq
 
-from bench.ports import free_port, free_ports
+from bench.harness.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.transport.chunking import Whole
 from node.transport.handshake import Hello, pack_hello

@@ -15,8 +15,8 @@ from typing import Any
 
 import pytest
 
-from bench.ports import free_port, free_ports
-from bench.processes import Member, Members
+from bench.harness.ports import free_port, free_ports
+from bench.harness.processes import Member, Members
 from gossip.membership import Member as Record
 from gossip.membership import NodeId
 from gossip.messages import Head, JoinRequest

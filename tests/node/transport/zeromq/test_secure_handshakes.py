@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import zmq
 
-from bench.ports import free_port, free_ports
+from bench.harness.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.errors import SettingsError
 from node.transport.interface import Lane

@@ -11,8 +11,8 @@ from types import TracebackType
 
 import pytest
 
-from bench.ports import free_ports
-from bench.processes import Member, Members
+from bench.harness.ports import free_ports
+from bench.harness.processes import Member, Members
 from node.transport.interface import Lane
 from node.transport.zeromq.links import LinkTiming
 from node.transport.zeromq.tcp_connections import bytes_received, hang_up, identify

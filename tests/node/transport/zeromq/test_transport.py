@@ -13,7 +13,7 @@ from collections.abc import Callable
 import msgpack
 import pytest
 
-from bench.ports import free_port
+from bench.harness.ports import free_port
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.errors import AddressInUseError, SettingsError

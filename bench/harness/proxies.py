@@ -16,8 +16,8 @@ from collections.abc import Coroutine, Sequence
 from functools import partial
 from typing import Any, Self
 
-from bench.partition.cluster import NO_PROOF
-from bench.relays import Gate, Relays
+from bench.harness.cluster import NO_PROOF
+from bench.harness.relays import Gate, Relays
 
 
 class OneWayProxies:
@@ -93,7 +93,7 @@ class OneWayProxies:
 
 
 class ProxyNetwork:
-    """The network of a `bench.partition.cluster.Cluster`: all on one machine, each reaching the
+    """The network of a `bench.harness.cluster.Cluster`: all on one machine, each reaching the
     others by proxies, so that the kernel must prove nothing."""
 
     def __init__(self, ports: list[list[int]], proxies: OneWayProxies) -> None:
@@ -110,7 +110,7 @@ class ProxyNetwork:
             if other != host
         }
         control, data = self._ports[host]
-        member = [sys.executable, "-m", "bench.partition.proxied_member", json.dumps(ways)]
+        member = [sys.executable, "-m", "bench.harness.proxied_member", json.dumps(ways)]
         ports = ["--port", str(control), "--data-port", str(data)]
         return [*member, *ports, *NO_PROOF]
 

@@ -20,10 +20,10 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, Self
 
-from bench.ports import free_port, free_ports
-from node.system.history import boottime_s
+from bench.harness.facts import boottime_s
+from bench.harness.ports import free_port, free_ports
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 COUNTER_APP = "examples.counter:setup"
 
 POLL_S = 0.005

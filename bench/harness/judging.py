@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from itertools import combinations
 from pathlib import Path
 
-from bench.partition.subject import DONE, STOP
+from bench.harness.subject import DONE, STOP
 
 
 @dataclass(frozen=True, slots=True)

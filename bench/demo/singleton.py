@@ -1,5 +1,5 @@
 """`make demo`: three real processes, kill -9 of the host, then a graceful leave, told live; then
-one fault at each of the three levels, side by side (`bench.demo_levels`).
+one fault at each of the three levels, side by side (`bench.demo.levels`).
 
 Decides the order of the acts and how they are shown. Every instant comes from the members' own
 histories (CLOCK_BOOTTIME). Exits 0 when both hand-overs happened, 1 with the members' logs when
@@ -9,7 +9,6 @@ not, 130 on Ctrl-C; in every case none of its processes is left.
 from __future__ import annotations
 
 import signal
-import sys
 import tempfile
 from collections.abc import Callable
 from pathlib import Path
@@ -19,8 +18,8 @@ from rich.console import Console
 from rich.live import Live
 from rich.text import Text
 
-from bench import demo_levels
-from bench.processes import Line, Member, Members, NotSeenError
+from bench.demo import levels as demo_levels
+from bench.harness.processes import Line, Member, Members, NotSeenError
 from node.system.history import boottime_s
 
 SINGLETON = "counter"
@@ -216,10 +215,3 @@ def _mark(
     if any(begin <= at_s and at_s - cell_s <= end for begin, end in spans):
         return HOSTS
     return RUNS if at_s <= end_at_s else ENDED
-
-
-if __name__ == "__main__":
-    # An exception, unlike the default, runs what ends the members.
-    for ending in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(ending, lambda number, frame: sys.exit(128 + number))
-    sys.exit(main())

@@ -22,16 +22,16 @@ from rich.table import Table
 from rich.text import Text
 
 from bench.failover.rounds import spans_of
-from bench.gossip.namespaces import Hosts, can_make_networks
-from bench.partition.cluster import (
+from bench.harness.cluster import (
     Cluster,
     Life,
     LoopbackNetwork,
     NamespaceNetwork,
     Network,
 )
-from bench.partition.judging import Instance
-from bench.ports import free_ports
+from bench.harness.judging import Instance
+from bench.harness.namespaces import Hosts, can_make_networks
+from bench.harness.ports import free_ports
 from node.system.history import boottime_s
 
 NODES = 3

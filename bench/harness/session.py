@@ -16,7 +16,7 @@ from collections.abc import Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
-from bench.messaging.driver import Driver, Figures, RefusedError, Side, shown
+from bench.harness.driver import Driver, Figures, RefusedError, Side, shown
 
 Perform = Callable[[str, float], Awaitable[Figures]]
 

@@ -19,8 +19,8 @@ from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
 from typing import Protocol, Self
 
-from bench.etcd import EtcdServer
-from bench.gossip.namespaces import Hosts
+from bench.harness.etcd import EtcdServer
+from bench.harness.namespaces import Hosts
 from node.system.history import boottime_s
 
 LOOK_S = 0.02

@@ -1,11 +1,11 @@
-"""The application of a member in the benches of faults: `--app bench.partition.subject:setup`.
+"""The application of a member in the benches of faults: `--app bench.harness.subject:setup`.
 
 Decides what counts as a step and how it is written down: the *subject actor itself* writes each
 step it begins, one line and one `write` of the kernel, so that a file of all members is in order
 and a SIGKILL loses nothing. It has the kinds of user code that a real singleton has: a plain
 handler, a coroutine that resumes every 10 ms, a timer, a child with a timer. On every member a
 customer sends it work all the time, and writes down what it sent. Judges nothing:
-`bench.partition.judging` reads the files.
+`bench.harness.judging` reads the files.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ import secrets
 import signal
 import time
 
-from bench.gossip.peers.facts import ORPHANS_END_AFTER_S, boottime_s
+from bench.harness.facts import ORPHANS_END_AFTER_S, boottime_s
 from node import Actor, ActorRef, ActorSystem, message, on
 from node.actors.authority import Authority
 from node.actors.supervision import StopReason

@@ -17,8 +17,8 @@ import urllib.request
 from collections.abc import Sequence
 from pathlib import Path
 
-from bench import programs
-from bench.ports import free_ports
+from bench.harness import programs
+from bench.harness.ports import free_ports
 
 READY_S = 30.0
 

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from bench.gossip import results as gossip
-from bench.report import Row
+from bench.reporting.report import Row
 
 HEADING = re.compile(r"^## (.+)$", re.MULTILINE)
 

@@ -17,7 +17,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Self
 
-from bench.processes import ROOT, clean_environment
+from bench.harness.processes import ROOT, clean_environment
 
 READY_TIMEOUT_S = 60.0
 ANSWER_TIMEOUT_S = 60.0

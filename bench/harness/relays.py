@@ -2,7 +2,7 @@
 
 Decides nothing of what passes: gates do, one for each way of each connection. Ends so that no
 socket is left behind, whatever a connection was just doing: asyncio's own servers lose one that is
-accepted in the turn in which they close. Called by `bench.partition.proxies`,
+accepted in the turn in which they close. Called by `bench.harness.proxies`,
 `bench.lease.outages` and the tests of security, on their own loops.
 """
 

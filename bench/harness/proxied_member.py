@@ -1,6 +1,6 @@
 """A member that reaches the others by proxies alone.
 
-`python -m bench.partition.proxied_member WAYS [flags of python -m node]`: every dial to a port in
+`python -m bench.harness.proxied_member WAYS [flags of python -m node]`: every dial to a port in
 WAYS (JSON) goes to the proxy there; nothing else of it differs from `python -m node`.
 """
 
@@ -59,7 +59,7 @@ def main(ways: str, *flags: str) -> int:
     vars(processes)["MEMBER_COMMAND"] = (
         sys.executable,
         "-m",
-        "bench.partition.proxied_member",
+        "bench.harness.proxied_member",
         ways,
     )
     return cli.main(flags)

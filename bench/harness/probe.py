@@ -3,7 +3,7 @@
 Decides what is measured: the time from handing a `Ping` to our transport until the `Ack` comes
 out of it, two hundred times a second, from a real member over the real lane. A thin coat around
 the transport sees the answers pass; nothing else of the member is touched.
-`python -m bench.messaging.probe HOST:PORT` serves the row `probe`; called by `rounds`.
+`python -m bench.harness.probe HOST:PORT` serves the row `probe`; called by `rounds`.
 """
 
 from __future__ import annotations
@@ -15,8 +15,8 @@ from typing import Any, cast
 
 import uvloop
 
-from bench.messaging.driver import Figures, latency
-from bench.messaging.session import serve
+from bench.harness.driver import Figures, latency
+from bench.harness.session import serve
 from gossip.membership import NodeId
 from gossip.messages import Ack, Ping
 from node import ActorSystem

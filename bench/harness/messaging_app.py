@@ -2,8 +2,8 @@
 
 Decides which actors and messages are measured. `receive` and `drive` are applications of
 `python -m node --app …`: the receiver offers a singleton only so that the driver finds it, and
-gives out the ref of the plain actor that is measured. `python -m bench.messaging.ours` is the
-process of the local rows. Called by `rounds`.
+gives out the ref of the plain actor that is measured. `python -m bench.harness.messaging_app` is
+the process of the local rows. Called by `rounds`.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from typing import Any
 
 import uvloop
 
-from bench.messaging.driver import ROWS, Driver, Figures, Ledger, RefusedError, TellRow
-from bench.messaging.session import resident_bytes, say, serve
+from bench.harness.driver import ROWS, Driver, Figures, Ledger, RefusedError, TellRow
+from bench.harness.session import resident_bytes, say, serve
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
 
 DESK = "bench-desk"

@@ -20,14 +20,14 @@ from pathlib import Path
 from subprocess import Popen
 from typing import Any, Protocol, Self
 
-from bench.gossip.namespaces import Hosts
-from bench.partition.judging import Instance, StepsFile
-from bench.partition.subject import COUNTERS, EACH_HOSTS, STEPS
-from bench.processes import Line, Member, NotSeenError, spawn
+from bench.harness.judging import Instance, StepsFile
+from bench.harness.namespaces import Hosts
+from bench.harness.processes import Line, Member, NotSeenError, spawn
+from bench.harness.subject import COUNTERS, EACH_HOSTS, STEPS
 from gossip.membership import Cause
 from node.system.history import boottime_s
 
-APP = "bench.partition.subject:setup"
+APP = "bench.harness.subject:setup"
 PORT = 25520
 SEEDS_MAX = 5
 PROVEN = Cause.CRASHED.name.lower()

@@ -1,0 +1,1 @@
+"""The demos behind `make demo` and `make demo-sharding`."""

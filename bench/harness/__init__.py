@@ -1,0 +1,1 @@
+"""Code shared by the benchmarks, demos and tests that run real processes."""

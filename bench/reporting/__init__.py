@@ -1,0 +1,1 @@
+"""Result rows, Markdown pages and plots shared by the benchmarks."""
