@@ -1,0 +1,62 @@
+"""Errors raised by journals."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from node.errors import TenureError
+
+if TYPE_CHECKING:
+    from node.journal.store import Name
+
+
+class JournalError(TenureError):
+    """Base class of journal errors. Only `JournalUnavailableError` is worth a retry."""
+
+
+class JournalUnavailableError(JournalError):
+    """The outcome is unknown: the call may have taken effect, or may still do so. Repeat it."""
+
+
+class JournalFullError(JournalUnavailableError):
+    """The store has no space left. Committed data is intact; repeat the call until it succeeds."""
+
+
+class JournalFormatError(JournalError):
+    """The journal is stored in a format that this release does not support."""
+
+
+class JournalReplacedError(JournalError):
+    """The journal that this object was using has been deleted or replaced by another one."""
+
+
+class JournalNotFoundError(JournalError):
+    """A journal that was opened read-only does not exist."""
+
+
+class JournalReadOnlyError(JournalError):
+    """A write was attempted on a journal that was opened read-only."""
+
+
+class JournalDamagedError(JournalError):
+    """Stored data is missing or does not match its checksum.
+
+    `name` is the stream, `seq` the sequence number of an event or snapshot, `key` the key of a
+    receipt or reminder, and `position` the position of an event found by `Journal.read`. Each is
+    None where it does not apply; all are None if the database itself is corrupt.
+    """
+
+    def __init__(
+        self,
+        text: str,
+        name: Name | None = None,
+        *,
+        seq: int | None = None,
+        key: bytes | None = None,
+        position: int | None = None,
+    ) -> None:
+        super().__init__(text)
+        self.name = name
+        self.seq = seq
+        self.key = key
+        self.position = position

@@ -1,0 +1,299 @@
+"""Convert between the contract's values and checksummed rows, for all built-in stores.
+
+A checksum is a CRC-32 that also covers the row's stream, its sequence number or key, and its kind,
+so a row that ends up in the wrong place is detected too. A kind's id is a hash of its content, so
+writers agree on it without a round trip. These formulas are part of the stored format.
+"""
+
+from __future__ import annotations
+
+import functools
+import hashlib
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+from zlib import crc32
+
+from node.journal.errors import JournalDamagedError
+from node.journal.store import (
+    DATA_BYTES_MAX,
+    DELAY_MAX_S,
+    KEY_BYTES_MAX,
+    NAME_BYTES_MAX,
+    Commit,
+    Entry,
+    Event,
+    Head,
+    Kind,
+    Loaded,
+    Name,
+    Page,
+    Receipt,
+    Reminder,
+    Snapshot,
+    Span,
+)
+
+Row = Sequence[Any]
+"""Values read from a store. A damaged row can have any type in any column."""
+
+INT_MAX = 2**63 - 1
+_STREAM_FACTOR = 0x9E3779B1  # odd, so streams differ in the 32 bits that `crc32` uses
+_RESTORE = "restore the journal from a backup, or erase the stream"
+
+
+@functools.lru_cache(maxsize=4096)
+def kind_id(kind: Kind) -> int:
+    """Return the 63-bit hash that identifies `kind` in rows."""
+    _check_text("kind name", kind.name, KEY_BYTES_MAX)
+    _check_bytes("kind shape", kind.shape, DATA_BYTES_MAX)
+    digest = hashlib.blake2b(kind.name.encode() + b"\0" + kind.shape, digest_size=8).digest()
+    return int.from_bytes(digest, "big") >> 1
+
+
+def intact_kinds(rows: Iterable[Row]) -> dict[int, Kind]:
+    """Decode rows of (id, name, shape), leaving out those that do not match their id."""
+    kinds = {}
+    for stored_id, name, shape in rows:
+        try:
+            if kind_id(kind := Kind(name, shape)) == stored_id:
+                kinds[stored_id] = kind
+        except ValueError:
+            continue
+    return kinds
+
+
+def _checksum(stream: int, number: int, label: bytes, *parts: bytes) -> int:
+    checksum = crc32(label, stream * _STREAM_FACTOR + number)
+    for part in parts:
+        checksum = crc32(part, checksum + len(part))
+    return checksum
+
+
+def _matches(checksum: object, stream: int, number: int, label: bytes, *parts: bytes) -> bool:
+    try:
+        return checksum == _checksum(stream, number, label, *parts)
+    except TypeError:
+        return False
+
+
+def _check_text(what: str, text: str, size_max: int = NAME_BYTES_MAX) -> None:
+    if not isinstance(text, str) or "\0" in text or len(text.encode()) > size_max:
+        raise ValueError(
+            f"invalid {what} {text!r:.80}: expected a string of at most {size_max} bytes in UTF-8, "
+            "without NUL"
+        )
+
+
+def _check_bytes(what: str, value: object, size_max: int) -> None:
+    if not isinstance(value, bytes):
+        raise ValueError(f"invalid {what}: expected bytes, got {type(value).__name__}")
+    if len(value) > size_max:
+        raise ValueError(f"the {what} has {len(value)} bytes; the journal's limit is {size_max}")
+
+
+def check_type(cluster: str | None, type_name: str | None) -> None:
+    """Raise ValueError unless every store can hold these names."""
+    _check_text("cluster name", cluster or "")
+    _check_text("type name", type_name or "")
+
+
+def check_name(name: Name) -> None:
+    """Raise ValueError unless every store can hold this stream name."""
+    _check_text("cluster name", name.cluster)
+    _check_text("type name", name.type_name)
+    _check_bytes("entity id", name.entity_id, KEY_BYTES_MAX)
+
+
+def check_number(what: str, value: int, least: int) -> None:
+    """Raise ValueError unless `value` is a 64-bit integer of at least `least`."""
+    if not isinstance(value, int) or not least <= value <= INT_MAX:
+        raise ValueError(f"invalid {what} {value!r}: expected an integer from {least} to 2**63 - 1")
+
+
+def check_spans(spans: Sequence[Span]) -> None:
+    """Raise ValueError for a span that cannot be loaded."""
+    for span in spans:
+        check_number("after", span.after, 0)
+        check_number("limit", span.limit, 1)
+
+
+def microseconds(what: str, seconds: float) -> int:
+    """Convert a duration, which may be negative. Raises ValueError if it is out of range."""
+    if not abs(seconds) <= DELAY_MAX_S:
+        raise ValueError(f"invalid {what} {seconds!r}: expected at most {DELAY_MAX_S:g} seconds")
+    return round(seconds * 1e6)
+
+
+def claimed(names: Sequence[Name], heads: dict[Name, Head]) -> list[Head | None]:
+    """Arrange `heads` in the order of `names`; only the last of equal names gets its head."""
+    return [heads.pop(name, None) for name in reversed(names)][::-1]
+
+
+class Batch:
+    """The validated rows of the commits of one `append`. Each row starts with its stream."""
+
+    __slots__ = ("cancelled", "events", "heads", "kinds", "receipts", "reminders", "snapshots")
+
+    def __init__(self, commits: Sequence[Commit]) -> None:
+        self.heads: list[tuple[int, int, int | None, int, int]] = []
+        """(stream, epoch, version, seq before, seq after), in the order of the commits."""
+        self.events: list[tuple[int, int, int, int, bytes]] = []
+        """(stream, seq, kind, checksum, data)"""
+        self.receipts: list[tuple[int, bytes, int, bytes, bytes]] = []
+        """(stream, key, checksum, digest, answer)"""
+        self.reminders: list[tuple[int, bytes, int, int, int, int, bytes]] = []
+        """(stream, key, delay in µs, shard, kind, checksum, data)"""
+        self.cancelled: list[tuple[int, bytes]] = []
+        """(stream, key) of the reminders to delete"""
+        self.snapshots: list[tuple[int, int, int, bytes, bytes]] = []
+        """(stream, seq, checksum, shape, data)"""
+        self.kinds: dict[int, Kind] = {}
+        last_kind, last_id = None, 0
+        for commit in commits:
+            stream, seq = commit.stream, commit.seq
+            for kind, data in commit.events:
+                if kind is not last_kind:
+                    last_kind, last_id = kind, kind_id(kind)
+                    self.kinds[last_id] = kind
+                if type(data) is not bytes or len(data) > DATA_BYTES_MAX:
+                    _check_bytes("event", data, DATA_BYTES_MAX)
+                seq += 1
+                checksum = crc32(data, stream * _STREAM_FACTOR + seq + last_id)
+                self.events.append((stream, seq, last_id, checksum, data))
+            has_extras = commit.receipts or commit.reminders or commit.snapshot
+            if has_extras:
+                self._add_extras(commit, seq)
+            if commit.version is None and (has_extras or commit.events):
+                raise ValueError(f"the commit for stream {stream} has changes but no version")
+            self.heads.append((stream, commit.epoch, commit.version, commit.seq, seq))
+        if len(commits) > 1 and len({head[0] for head in self.heads}) < len(commits):
+            raise ValueError("a batch has several commits for one stream: merge them into one")
+
+    def _add_extras(self, commit: Commit, last_seq: int) -> None:
+        stream = commit.stream
+        for key, (digest, answer) in (commit.receipts or {}).items():
+            _check_bytes("receipt key", key, KEY_BYTES_MAX)
+            _check_bytes("digest", digest, KEY_BYTES_MAX)
+            _check_bytes("answer", answer, DATA_BYTES_MAX)
+            checksum = _checksum(stream, 0, key, digest, answer)
+            self.receipts.append((stream, key, checksum, digest, answer))
+        for key, reminder in (commit.reminders or {}).items():
+            _check_bytes("reminder key", key, KEY_BYTES_MAX)
+            if reminder is None:
+                self.cancelled.append((stream, key))
+                continue
+            kind, data, delay_s, shard = reminder
+            _check_bytes("reminder", data, DATA_BYTES_MAX)
+            check_number("shard", shard, 0)
+            self.kinds[number := kind_id(kind)] = kind
+            checksum = _checksum(stream, number + shard, key, data)
+            delay_us = microseconds("reminder delay", delay_s)
+            self.reminders.append((stream, key, delay_us, shard, number, checksum, data))
+        if commit.snapshot is not None:
+            seq, shape, data = commit.snapshot
+            _check_bytes("snapshot shape", shape, DATA_BYTES_MAX)
+            _check_bytes("snapshot", data, DATA_BYTES_MAX)
+            if not 0 <= seq <= last_seq:
+                raise ValueError(f"the snapshot is at event {seq}, but the last is {last_seq}")
+            self.snapshots.append((stream, seq, _checksum(stream, seq, shape, data), shape, data))
+
+
+def _damaged_event(name: Name, seq: int, what: str, at: int | None = None) -> JournalDamagedError:
+    text = f"event {seq} of stream {name} {what}: {_RESTORE}"
+    return JournalDamagedError(text, name, seq=seq, position=at)
+
+
+def _damaged_key(name: Name, what: str, key: bytes) -> JournalDamagedError:
+    text = f"{what} {key!r} of stream {name} is damaged: {_RESTORE}"
+    return JournalDamagedError(text, name, key=key)
+
+
+def _event_fault(stream: int, row: Row, kinds: Mapping[int, Kind]) -> str | None:
+    seq, kind, checksum, data = row
+    if not isinstance(seq, int) or not isinstance(kind, int):
+        return "is damaged"
+    if not _matches(checksum, stream, seq + kind, data):
+        return "does not match its checksum"
+    return None if kind in kinds else "has a kind that is missing or damaged"
+
+
+def start_of(span: Span, row: Row | None) -> Loaded:
+    """Return the empty page at which `span` starts.
+
+    `row` is the stream's snapshot as (seq, checksum, shape, data). A store may leave it out if its
+    shape differs from that of the span.
+    """
+    head = span.head
+    after = min(max(span.after, head.erased), head.seq)
+    if row is None or span.shape is None:
+        return Loaded(None, [], after, {})
+    seq, checksum, shape, data = row
+    if not _matches(checksum, head.id, seq, shape, data):
+        text = f"the snapshot of stream {head.name} at event {seq} does not match its checksum"
+        return Loaded(None, [], after, {}, JournalDamagedError(text, head.name, seq=seq))
+    if shape != span.shape or not after <= seq <= head.seq:
+        return Loaded(None, [], after, {})
+    return Loaded(Snapshot(seq, shape, data), [], seq, {})
+
+
+def loaded(
+    head: Head,
+    start: Loaded,
+    events: Sequence[Row],
+    reminders: Iterable[Row],
+    kinds: Mapping[int, Kind],
+) -> Loaded | JournalDamagedError:
+    """Verify and decode the page that follows `start`.
+
+    Events are (seq, kind, checksum, data). Reminders are (key, remaining µs, shard, kind, checksum,
+    data).
+    """
+    base = head.id * _STREAM_FACTOR
+    try:
+        decoded: list[Event] = [
+            (kinds[kind], data)
+            for expected, (seq, kind, checksum, data) in enumerate(events, start.seq + 1)
+            if seq == expected and crc32(data, base + seq + kind) == checksum
+        ]
+    except (KeyError, TypeError):
+        decoded = []
+    if len(decoded) < len(events):
+        for seq, row in enumerate(events, start.seq + 1):
+            fault = "is missing" if row[0] != seq else _event_fault(head.id, row, kinds)
+            if fault is not None:
+                return _damaged_event(head.name, seq, fault)
+    if not events and start.seq < head.seq:
+        return _damaged_event(head.name, start.seq + 1, "is missing")
+    found = {}
+    for key, delay_us, shard, kind, checksum, data in reminders:
+        is_typed = isinstance(shard, int) and isinstance(delay_us, int) and kind in kinds
+        if not is_typed or not _matches(checksum, head.id, kind + shard, key, data):
+            return _damaged_key(head.name, "reminder", key)
+        found[key] = Reminder(kinds[kind], data, delay_us / 1e6, shard)
+    return Loaded(start.snapshot, decoded, start.seq + len(decoded), found, start.snapshot_error)
+
+
+def receipt(head: Head, key: bytes, row: Row | None) -> Receipt | JournalDamagedError | None:
+    """Verify and decode a row of (checksum, digest, answer)."""
+    if row is None:
+        return None
+    checksum, digest, answer = row
+    if not _matches(checksum, head.id, 0, key, digest, answer):
+        return _damaged_key(head.name, "receipt", key)
+    return Receipt(digest, answer)
+
+
+def page(
+    cluster: str, type_name: str, after: int, rows: Iterable[Row], kinds: Mapping[int, Kind]
+) -> Page:
+    """Verify and decode rows of (position, entity id, stream, seq, kind, checksum, data)."""
+    entries: list[Entry] = []
+    for row in rows:
+        position, entity_id, stream, seq, kind, _, data = row
+        fault = _event_fault(stream, row[3:], kinds)
+        if fault is not None:
+            if entries:
+                break
+            raise _damaged_event(Name(cluster, type_name, entity_id), seq, fault, position)
+        entries.append(Entry(position, entity_id, seq, kinds[kind], data))
+    return Page(entries, entries[-1].position if entries else after)

@@ -1,0 +1,319 @@
+"""The journal contract: streams of events, each with one writer that the journal itself fences.
+
+A writer claims a stream, loads it page by page, and then appends one commit at a time:
+
+    (head,) = await journal.claim([Name("shop", "cart", b"42")])
+    (loaded,) = await journal.load([Span(head, shape=state_shape)])
+    commit = Commit(head.id, head.epoch, head.version, head.seq, events=[(kind, data)])
+    (outcome,) = await journal.append([commit])
+
+`node.journal.conformance` tests an implementation against this contract.
+"""
+
+from __future__ import annotations
+
+import enum
+from abc import ABC, abstractmethod
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from node.journal.errors import JournalDamagedError
+
+FORMAT = 1
+"""The version of the stored format. A journal in any other format is refused."""
+NAME_BYTES_MAX = 255
+"""The longest cluster name or type name, in UTF-8."""
+KEY_BYTES_MAX = 1024
+"""The longest entity id, receipt key or reminder key."""
+DATA_BYTES_MAX = 16 << 20
+"""The largest event, snapshot, answer or reminder."""
+DELAY_MAX_S = 1e11
+"""The longest delay of a reminder, about 3,000 years."""
+PAGE_EVENTS = 1000
+PAGE_BYTES = 1 << 20
+"""A page ends with the event that brings its data to this size."""
+RECEIPT_TTL_S = 24 * 3600.0
+
+
+class Name(NamedTuple):
+    """The name of a stream. `cluster` and `type_name` contain no NUL; any part may be empty."""
+
+    cluster: str
+    type_name: str
+    entity_id: bytes
+
+    def __str__(self) -> str:
+        entity_id = self.entity_id.decode("utf-8", "backslashreplace")
+        return f"{self.cluster}/{self.type_name}/{entity_id}"
+
+
+class Kind(NamedTuple):
+    """The wire name of an event class and an opaque description of its fields, stored once."""
+
+    name: str
+    shape: bytes
+
+
+Event = tuple[Kind, bytes]
+"""An event's kind and data. A plain tuple, because a replay creates very many."""
+
+
+class Head(NamedTuple):
+    """The state of a stream at the moment it was claimed or looked up."""
+
+    name: Name
+    id: int
+    """Identifies the stream in commits. It never changes."""
+    epoch: int
+    """The fencing token. Each claim or erase raises it, to at least the store's clock in µs."""
+    version: int
+    """The number of commits, including those without events."""
+    seq: int
+    """The sequence number of the last event. The first is 1, and numbers are never reused."""
+    erased: int = 0
+    """Events up to this sequence number were erased. The stream has `seq - erased` events."""
+
+
+class Snapshot(NamedTuple):
+    """The state after event `seq`. `shape` is opaque and is only compared for equality."""
+
+    seq: int
+    shape: bytes
+    data: bytes
+
+
+class Receipt(NamedTuple):
+    """The digest of a command that had an idempotency key, and the answer to it."""
+
+    digest: bytes
+    answer: bytes
+
+
+class Reminder(NamedTuple):
+    """A message that becomes due `delay_s` from now, on the store's clock.
+
+    In a commit, "now" is when the commit is first stored. In a load it is the time of that load,
+    so a loaded reminder is due if `delay_s <= 0`. `shard` (0 to 2**63 - 1) is for `Journal.due`.
+    """
+
+    kind: Kind
+    data: bytes
+    delay_s: float
+    shard: int = 0
+
+
+@dataclass(slots=True)
+class Commit:
+    """An atomic change to one stream or, if `version` is None, only a check of `epoch`.
+
+    `version` and `seq` are those of the stream before the commit. Afterwards the stream has
+    `version + 1` and `seq + len(events)`. A commit must not change from its first `append` until
+    its outcome is DONE or FENCED.
+    """
+
+    stream: int
+    epoch: int
+    version: int | None = None
+    seq: int = 0
+    events: Sequence[Event] = ()
+    receipts: Mapping[bytes, Receipt] | None = None
+    """By key. A receipt replaces a stored one with the same key."""
+    reminders: Mapping[bytes, Reminder | None] | None = None
+    """By key. A reminder replaces a stored one with the same key, and None deletes it."""
+    snapshot: Snapshot | None = None
+    """Replaces the stored snapshot. Its `seq` is at most `seq + len(events)`."""
+
+
+class Outcome(enum.Enum):
+    """The result of one commit or erase."""
+
+    DONE = "done"
+    """It is durable, through this call or an earlier one. For a check: the epoch is current."""
+    FENCED = "fenced"
+    """The stream has another epoch, or is not where the commit expects it. This call wrote
+    nothing, but an earlier call with an unknown outcome may have. Claim the stream again."""
+    BUSY = "busy"
+    """Another transaction has locked the stream, possibly an earlier call with an unknown outcome.
+    This call wrote nothing. Send the same commit again."""
+
+
+class Span(NamedTuple):
+    """A request for up to `limit` events after `after`, but none beyond `head.seq`.
+
+    With `shape`, the page starts from the stored snapshot if that has this shape, is intact, and
+    lies between `after` and `head.seq`. Leave `shape` out to ignore the snapshot. To continue, pass
+    `Span(head, loaded.seq, reminders=False)`. `Span(head, head.seq)` loads only the reminders.
+    """
+
+    head: Head
+    after: int = 0
+    shape: bytes | None = None
+    reminders: bool = True
+    limit: int = PAGE_EVENTS
+
+
+class Loaded(NamedTuple):
+    """One page of a stream. The stream is complete when `seq == head.seq`."""
+
+    snapshot: Snapshot | None
+    events: list[Event]
+    """Consecutive events that end at `seq`. At least one, unless the stream is complete."""
+    seq: int
+    reminders: dict[bytes, Reminder]
+    """All current reminders by key, if the span asked for them."""
+    snapshot_error: JournalDamagedError | None = None
+    """Set if the snapshot was ignored because it is damaged."""
+
+
+class Due(NamedTuple):
+    """A stream with a reminder that became due at `at_us` on the store's clock."""
+
+    at_us: int
+    stream: int
+    name: Name
+
+
+class Entry(NamedTuple):
+    """An event with its position in the journal. Positions ascend, with gaps."""
+
+    position: int
+    entity_id: bytes
+    seq: int
+    kind: Kind
+    data: bytes
+
+
+class Page(NamedTuple):
+    """Entries in order of position. Pass `position` as `after` to continue."""
+
+    entries: list[Entry]
+    position: int
+
+
+class Journal(ABC):
+    """A store of event streams, used from one event loop. Calls may overlap.
+
+    Batch methods return one result per item, in order. Every call ends within the store's own
+    timeout and may be repeated. Cancelling a call leaves its outcome unknown. Any call may raise:
+
+    - `JournalUnavailableError`, including `JournalFullError`: the outcome is unknown.
+    - `JournalReplacedError` or `JournalFormatError`: this object cannot use the journal.
+    - `JournalDamagedError`: the database as a whole is corrupt.
+    - ValueError: an argument exceeds a limit of this module. No item of the batch was processed,
+      so check the limits before batching the work of several actors.
+
+    The constructor creates nothing; the first call creates a missing journal. A journal opened
+    read-only raises `JournalNotFoundError` instead, and `JournalReadOnlyError` for writes.
+    """
+
+    @property
+    @abstractmethod
+    def location(self) -> str:
+        """The URL without secrets, for logs and errors."""
+
+    @abstractmethod
+    async def identity(self) -> str:
+        """Return the random id that the journal received when it was created.
+
+        Members use the same journal if their ids are equal, whatever their URLs. A backup keeps
+        the id. Each call contacts the store, so it also serves as a health check.
+        """
+
+    @abstractmethod
+    async def claim(self, names: Sequence[Name]) -> list[Head | None]:
+        """Give each stream a new epoch, which fences its previous writer. Create missing streams.
+
+        The head includes every commit of earlier epochs that is or ever will be DONE. The last
+        claim wins. None means that the stream is busy: claim it again. If a name occurs several
+        times, all but the last occurrence are busy.
+        """
+
+    @abstractmethod
+    async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
+        """Load one page for each span. This neither claims a stream nor checks its epoch.
+
+        A damaged or missing event, or a damaged reminder, is returned as an error, so it does not
+        affect the other spans. None means that events were erased after `head` was obtained.
+        """
+
+    @abstractmethod
+    async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
+        """Store the commits, at most one per stream, in one durable transaction.
+
+        A commit is stored if epoch, version and seq match the stream. After an unknown outcome,
+        send the same commit again, in any batch: it is DONE, and is not stored twice, if the
+        stream has its epoch and is exactly this one commit ahead. A check is never BUSY.
+        """
+
+    @abstractmethod
+    async def receipts(
+        self, keys: Sequence[tuple[Head, bytes]]
+    ) -> list[Receipt | JournalDamagedError | None]:
+        """Look up receipts by stream and key. None means that there is no such receipt."""
+
+    @abstractmethod
+    async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
+        """Delete up to `limit` receipts, of any stream, that are at least `age_s` old.
+
+        Returns their number. Receipts expire only through this call, so make it periodically.
+        """
+
+    @abstractmethod
+    async def due(
+        self,
+        cluster: str,
+        type_name: str,
+        shards: Sequence[int] | None = None,
+        *,
+        shard_count: int | None = None,
+        after: Due | None = None,
+        limit: int = 1000,
+    ) -> list[Due]:
+        """List the streams that have due reminders in `shards` (None: in all), oldest first.
+
+        A stream appears once per distinct due time, until a commit deletes or replaces the
+        reminder. Pass the last item as `after` to continue, so that streams that stay due cannot
+        hide others. With `shard_count`, a reminder belongs to `reminder.shard % shard_count`:
+        a caller that stores the entity's hash there can change its number of shards later.
+        """
+
+    @abstractmethod
+    async def read(
+        self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
+    ) -> Page:
+        """Read a type's events after a position, each stream in order of sequence number.
+
+        No event ever appears at or before a position that was returned, so a reader skips only
+        erased events. An empty page means that the reader has seen every commit that was DONE
+        before the call. A page ends before a damaged event; if that event comes first, the call
+        raises `JournalDamagedError`.
+        """
+
+    @abstractmethod
+    async def erase(self, head: Head) -> Outcome:
+        """Delete the events, snapshot, receipts and reminders of a stream claimed as `head`.
+
+        The epoch advances, so every writer is fenced, including the caller and any commit with an
+        unknown outcome. The name, version and seq remain. A repeat is DONE and deletes nothing
+        that was written since.
+        """
+
+    @abstractmethod
+    async def head(self, name: Name) -> Head | None:
+        """Look up a stream for `load` without claiming it. None means that it does not exist."""
+
+    @abstractmethod
+    async def streams(
+        self,
+        cluster: str | None = None,
+        type_name: str | None = None,
+        *,
+        after: Name | None = None,
+        limit: int = 1000,
+    ) -> list[Head]:
+        """List streams in bytewise order of name, without claiming them. None matches any."""
+
+    @abstractmethod
+    async def close(self) -> None:
+        """Release the connection. Later calls raise `JournalUnavailableError`. Idempotent."""
