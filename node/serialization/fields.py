@@ -1,14 +1,10 @@
-"""Kinds of fields: what one annotated value must be, and what it looks like on the wire.
+"""Field kinds: how a value of one annotated type is checked, packed and unpacked.
 
-Decides: the checks and the wire form of plain values, containers, classes and unions. Does not
-decide which annotation means which kind, nor how classes are compiled: that is
-`node.serialization.schema`, its only caller besides `node.serialization.scalars`, which adds enums,
-dates, decimals and UUIDs.
+This module has `FieldKind` and the kinds of plain values and classes. The others are in `scalars`,
+`containers` and `unions`; `schema` selects the kind for an annotation.
 
-A wire value is what msgpack reads: None, bool, int, float, str, bytes, list, dict, an extension.
-What no kind accepts is a `MessageError`; nothing else is raised, whatever a peer sends.
-
-Budget: a list of atoms is checked at the speed of `map(type, …)`; other items cost one call each.
+A wire value is what msgpack returns: None, bool, int, float, str, bytes, list, dict or an
+extension. Invalid input, including anything a peer sends, raises only `MessageError`.
 """
 
 from __future__ import annotations
@@ -23,7 +19,7 @@ from node.errors import MessageError
 
 DEPTH_MAX = 32
 LARGE_BYTES_MIN = 32 * 1024
-"""From this length on `pack_with_large` wraps a `bytes` value in `Large`."""
+"""`pack_with_large` wraps `bytes` values of at least this length in `Large`."""
 
 INT_MIN = -(2**63)
 INT_MAX = 2**64 - 1
@@ -31,16 +27,16 @@ ANY_NAME = "any plain value"
 
 
 class Extension:
-    """Base of values which the codec carries as one opaque msgpack extension (actor refs)."""
+    """Base class of values that the codec sends as an opaque msgpack extension (actor refs)."""
 
     __slots__ = ()
 
 
 class Large:
-    """A `bytes` value of `LARGE_BYTES_MIN` or more, which may travel outside the packed list.
+    """A `bytes` value of at least `LARGE_BYTES_MIN` that may be sent outside the packed list.
 
-    Packers do not know it: what packs the list gives a `default=` that takes it out, or says why
-    not. The reader must find plain `bytes` in its place.
+    The msgpack packer needs a `default=` hook that extracts or rejects it. The receiver must
+    restore plain `bytes` before unpacking.
     """
 
     __slots__ = ("data",)
@@ -55,19 +51,18 @@ Convert = Callable[[Any, int], Any]
 
 @dataclass(frozen=True, slots=True)
 class FieldKind:
-    """One annotated type. Functions take (value, depth); `pack` None = the value as it is.
+    """The functions and metadata for one annotated type. Functions take (value, depth).
 
-    `types` are met in memory, `wires` on the wire (an int: the code of an extension). `inline` is
-    an expression over `{v}`: where it holds, the value is good and the same on both sides, and no
-    function is called. `exact`: each value of exactly this type is good (an int: of 64 bits) and
-    the same on both sides. `tag` tells a kind that is a list on the wire from others in a union.
-
-    `pack_large` is `pack` with large bytes wrapped; None = there can be none. `inline_pack` and
-    `inline_large` are the same as expressions: `{v}` stands first and binds `x`, `{f}` is the
-    function.
-
-    `form`, `parts` (the kinds of items, keys or union members) and `values` (of a literal) give
-    the structure of the type to `node.serialization.shapes`.
+    - `types`, `wires`: the types of a value in memory and on the wire (an int is an extension
+    code).
+    - `pack`: None if the value needs no conversion.
+    - `pack_large`: `pack` with large bytes wrapped; None if the type cannot hold any.
+    - `inline`: an expression over `{v}` that is true for valid values that need no conversion.
+    - `inline_pack`, `inline_large`: the pack functions as expressions. `{v}` must be evaluated
+      first, because it binds `x`; `{f}` is the function.
+    - `exact`: a type whose direct instances are all valid as they are (ints: within 64 bits).
+    - `tag`: distinguishes this kind from other list-valued members of a union.
+    - `form`, `parts` (items, keys or union members), `values` (of a literal): used by `shapes`.
     """
 
     name: str
@@ -87,23 +82,23 @@ class FieldKind:
     values: tuple[Any, ...] = ()
 
     def packing(self, *, large: bool) -> Convert | None:
-        """`pack_large` where it is asked for and there is one, else `pack`."""
+        """Return `pack_large` if it is requested and exists, otherwise `pack`."""
         return self.pack_large if large and self.pack_large is not None else self.pack
 
 
 def wrong(where: str, expected: str, value: object) -> NoReturn:
-    """Raise the `MessageError` that names expected and met type."""
+    """Raise a `MessageError` that names the expected and the actual type."""
     got = type(value).__name__
     if type(value) is int and not INT_MIN <= value <= INT_MAX:
         got = "an int beyond 64 bits (send it as str or bytes)"
     raise MessageError(f"{where}: expected {expected}, got {got}")
 
 
-def _too_deep(where: str) -> NoReturn:
+def too_deep(where: str) -> NoReturn:
     raise MessageError(f"{where}: nested deeper than {DEPTH_MAX} levels")
 
 
-def _as_it_is(value: Any, _depth: int) -> Any:
+def _unchanged(value: Any, _depth: int) -> Any:
     return value
 
 
@@ -111,7 +106,7 @@ def _as_it_is(value: Any, _depth: int) -> Any:
 
 
 def atom(cls: type, where: str) -> FieldKind:
-    """str, bytes, bool or int."""
+    """The kind of str, bytes, bool or int."""
     condition = f"type({{v}}) is {cls.__name__}"
     if cls is int:
         condition += f" and {INT_MIN} <= {{v}} <= {INT_MAX}"
@@ -127,18 +122,18 @@ def atom(cls: type, where: str) -> FieldKind:
         return value
 
     name = cls.__name__
-    made = FieldKind(name, (cls,), (cls,), check, unpack, inline=condition, exact=cls, form=name)
+    result = FieldKind(name, (cls,), (cls,), check, unpack, inline=condition, exact=cls, form=name)
     if cls is not bytes:
-        return made
+        return result
     return replace(
-        made,
+        result,
         pack_large=lambda value, _: value if len(value) < LARGE_BYTES_MIN else Large(value),
         inline_large=f"x if len({{v}}) < {LARGE_BYTES_MIN} else Large(x)",
     )
 
 
 def float_kind(where: str) -> FieldKind:
-    """A float; an int becomes one."""
+    """The kind of float. An int is accepted and converted."""
 
     def check(value: object, _depth: int) -> None:
         unpack(value, 0)
@@ -157,8 +152,6 @@ def float_kind(where: str) -> FieldKind:
 
 
 def none_kind(where: str) -> FieldKind:
-    """None."""
-
     def check(value: object, _depth: int) -> None:
         if value is not None:
             wrong(where, "None", value)
@@ -170,7 +163,7 @@ def none_kind(where: str) -> FieldKind:
 
 
 def extension_kind(cls: type, where: str) -> FieldKind:
-    """What the codec itself carries."""
+    """The kind of an `Extension`, which the codec serializes."""
 
     def check(value: object, _depth: int) -> None:
         if not isinstance(value, cls):
@@ -188,22 +181,22 @@ def extension_kind(cls: type, where: str) -> FieldKind:
 # Any plain value
 
 SMALL = frozenset((type(None), bool, int, float, str))
-"""Types of plain values that neither are nor hold bytes."""
-_GOOD = frozenset((type(None), bool, float, str, bytes))
+"""Types of plain values that cannot contain bytes."""
+_ALWAYS_VALID = frozenset((type(None), bool, float, str, bytes))
 _KEYS = frozenset((str, int, bytes))
 
 
 def any_kind(where: str) -> FieldKind:
-    """A plain value, to any depth up to `DEPTH_MAX`."""
+    """The kind of `Any`: a plain value nested at most `DEPTH_MAX` deep."""
 
     def check(value: object, depth: int) -> None:
         kind = type(value)
-        if kind in _GOOD:
+        if kind in _ALWAYS_VALID:
             return
         if isinstance(value, int) and kind is int and INT_MIN <= value <= INT_MAX:
             return
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         if isinstance(value, list):
             items: Iterable[object] = value
         elif isinstance(value, dict):
@@ -220,7 +213,7 @@ def any_kind(where: str) -> FieldKind:
         else:
             wrong(where, "a plain value (None, bool, int, float, str, bytes, list, dict)", value)
         for item in items:
-            if type(item) not in _GOOD:
+            if type(item) not in _ALWAYS_VALID:
                 check(item, depth + 1)
 
     def unpack(value: object, depth: int) -> object:
@@ -241,7 +234,7 @@ def any_kind(where: str) -> FieldKind:
 
 
 def _wrap_large(value: Any, _depth: int = 0) -> Any:
-    """A plain value with large bytes in it wrapped; itself where there are none."""
+    """Wrap the large bytes in a plain value. Return the value itself if it has none."""
     if not _holds_large(value):
         return value
     if isinstance(value, list):
@@ -268,7 +261,7 @@ def _holds_large(value: object) -> bool:
 
 
 def _check_all(item: FieldKind) -> Callable[[Collection[Any], int], None]:
-    """A function that checks each of many items."""
+    """Return a function that checks a collection, without a call per item for atoms."""
     check_item, exact = item.check, item.exact
 
     def one_by_one(values: Collection[Any], depth: int) -> None:
@@ -284,17 +277,17 @@ def _check_all(item: FieldKind) -> Callable[[Collection[Any], int], None]:
             one_by_one(values, depth)
 
     def ints_at_once(values: Collection[int], depth: int) -> None:
-        is_good = only.issuperset(map(type, values)) and (
+        is_valid = only.issuperset(map(type, values)) and (
             not values or (min(values) >= INT_MIN and max(values) <= INT_MAX)
         )
-        if not is_good:
+        if not is_valid:
             one_by_one(values, depth)
 
     return ints_at_once if exact is int else at_once
 
 
 def _unpack_all(item: FieldKind) -> Callable[[list[Any], int], list[Any]]:
-    """A function that unpacks each of many items; it may return the list it was given."""
+    """Return a function that unpacks a list of items. It may return its argument."""
     unpack_item = item.unpack
     if item.exact is None:
         return lambda values, depth: [unpack_item(each, depth) for each in values]
@@ -307,27 +300,25 @@ def _unpack_all(item: FieldKind) -> Callable[[list[Any], int], list[Any]]:
 
 
 def _pack_all(pack_item: Convert | None) -> Callable[[Iterable[Any], int], list[Any]]:
-    """A function that makes the list of the packed items."""
     if pack_item is None:
         return lambda values, _depth: list(values)
     return lambda values, depth: [pack_item(each, depth + 1) for each in values]
 
 
 def list_kind(item: FieldKind, where: str) -> FieldKind:
-    """`list[T]`: a list."""
-    made = _items_kind(list, f"list[{item.name}]", item, where)
-    return made if item.pack is not None else replace(made, pack=None)
+    result = _items_kind(list, f"list[{item.name}]", item, where)
+    return result if item.pack is not None else replace(result, pack=None)
 
 
 def tuple_kind(item: FieldKind, where: str) -> FieldKind:
-    """`tuple[T, ...]`: a list."""
+    """The kind of `tuple[T, ...]`."""
     return _items_kind(tuple, f"tuple[{item.name}, ...]", item, where)
 
 
 def set_kind(cls: type, item: FieldKind, where: str) -> FieldKind:
-    """`set[T]` or `frozenset[T]`: a list, in no order; what it holds twice counts once."""
-    made = _items_kind(cls, f"{cls.__name__}[{item.name}]", item, where)
-    unpack_items = made.unpack
+    """The kind of `set[T]` or `frozenset[T]`: an unordered list whose duplicates are dropped."""
+    result = _items_kind(cls, f"{cls.__name__}[{item.name}]", item, where)
+    unpack_items = result.unpack
 
     def unpack(value: object, depth: int) -> object:
         try:
@@ -335,9 +326,9 @@ def set_kind(cls: type, item: FieldKind, where: str) -> FieldKind:
         except MessageError:
             raise
         except Exception as error:
-            raise MessageError(f"{where}: an item cannot be hashed ({error})") from error
+            raise MessageError(f"{where}: an item is not hashable ({error})") from error
 
-    return replace(made, unpack=unpack)
+    return replace(result, unpack=unpack)
 
 
 def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> FieldKind:
@@ -347,16 +338,16 @@ def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> Field
         if not isinstance(value, cls):
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         check_items(value, depth + 1)
 
     def unpack(value: Any, depth: int) -> Any:
         if type(value) is not list:
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
-        made = unpack_items(value, depth + 1)
-        return made if cls is list else cls(made)
+            too_deep(where)
+        result = unpack_items(value, depth + 1)
+        return result if cls is list else cls(result)
 
     return FieldKind(
         name,
@@ -373,14 +364,14 @@ def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> Field
 
 
 def fixed_tuple_kind(items: list[FieldKind], where: str) -> FieldKind:
-    """`tuple[A, B]`: a list of as many."""
+    """The kind of `tuple[A, B]`: a list of fixed length."""
     name = f"tuple[{', '.join(item.name for item in items) or '()'}]"
 
     def check(value: object, depth: int) -> None:
         if not isinstance(value, tuple) or len(value) != len(items):
             _wrong_length(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         for item, each in zip(items, value, strict=True):
             item.check(each, depth + 1)
 
@@ -399,7 +390,7 @@ def fixed_tuple_kind(items: list[FieldKind], where: str) -> FieldKind:
         if type(value) is not list or len(value) != len(items):
             _wrong_length(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         return tuple(
             [item.unpack(each, depth + 1) for item, each in zip(items, value, strict=True)]
         )
@@ -426,26 +417,25 @@ def _wrong_length(where: str, name: str, value: object) -> NoReturn:
 
 
 def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
-    """`dict[K, V]`: a map where msgpack can hash the keys when it reads them; else a list of
-    pairs."""
+    """The kind of `dict[K, V]`: a map for str, int or bytes keys, otherwise a list of pairs."""
     name = f"dict[{key.name}, {item.name}]"
     plain = key.types in ((str,), (int,), (bytes,)) and key.pack is None
     check_keys, check_items = _check_all(key), _check_all(item)
     unpack_key, unpack_item = key.unpack, item.unpack
-    pack_key = key.pack or _as_it_is
+    pack_key = key.pack or _unchanged
     has_atoms = key.exact is not None and item.exact is not None
-    of_keys, of_items = {key.exact}, {item.exact}
+    key_types, item_types = {key.exact}, {item.exact}
 
     def check(value: object, depth: int) -> None:
         if not isinstance(value, dict):
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         check_keys(value.keys(), depth + 1)
         check_items(value.values(), depth + 1)
 
     def packing(*, large: bool) -> Convert:
-        pack_item = item.packing(large=large) or _as_it_is
+        pack_item = item.packing(large=large) or _unchanged
         if plain:
             return lambda value, depth: {k: pack_item(v, depth + 1) for k, v in value.items()}
         return lambda value, depth: [
@@ -456,11 +446,11 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
         if type(value) is not dict:
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         if (
             has_atoms
-            and of_keys.issuperset(map(type, value))
-            and of_items.issuperset(map(type, value.values()))
+            and key_types.issuperset(map(type, value))
+            and item_types.issuperset(map(type, value.values()))
         ):
             return value
         return {unpack_key(k, depth + 1): unpack_item(v, depth + 1) for k, v in value.items()}
@@ -469,13 +459,14 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
         if type(value) is not list:
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
-        made = {}
+            too_deep(where)
+        items = {}
         for pair in value:
             if type(pair) is not list or len(pair) != 2:
                 wrong(where, f"{name} as pairs", pair)
-            made[_hashable(unpack_key(pair[0], depth + 1), where)] = unpack_item(pair[1], depth + 1)
-        return made
+            each = unpack_item(pair[1], depth + 1)
+            items[_hashable(unpack_key(pair[0], depth + 1), where)] = each
+        return items
 
     return FieldKind(
         name,
@@ -495,7 +486,7 @@ def _hashable(key: object, where: str) -> object:
     try:
         hash(key)
     except Exception as error:
-        raise MessageError(f"{where} key: cannot be hashed ({error})") from error
+        raise MessageError(f"{where} key: not hashable ({error})") from error
     return key
 
 
@@ -511,23 +502,23 @@ def class_kind(
     pack_large_fields: Convert | None,
     unpack_fields: Convert,
 ) -> FieldKind:
-    """A class of fields: a list of them. `tag` is its wire name."""
+    """The kind of a nested class, packed as a list of its fields. `tag` is its wire name."""
 
     def check(value: object, depth: int) -> None:
         if type(value) is not cls:
             wrong(where, cls.__name__, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         check_fields(value, depth + 1)
 
     def unpack(value: object, depth: int) -> object:
         if type(value) is not list:
             wrong(where, cls.__name__, value)
         if depth >= DEPTH_MAX:
-            _too_deep(where)
+            too_deep(where)
         return unpack_fields(value, depth + 1)
 
-    # Packing does not count the depth: what it packs was checked.
+    # Packing needs no depth limit, because the value has been checked.
     return FieldKind(
         cls.__name__,
         (cls,),
@@ -545,10 +536,10 @@ def class_kind(
 
 
 def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
-    """One of several kinds, found by the type in memory and on the wire.
+    """The kind of a union. The member is selected by the type of the value.
 
-    Of several kinds that are lists on the wire each is `[tag, list]`. Raises `MessageError` when
-    two look the same.
+    If several members are lists on the wire, each is packed as `[tag, list]`. Raises `MessageError`
+    if two members are indistinguishable on the wire.
     """
     lists = [kind for kind in kinds if list in kind.wires]
     if len(lists) > 1:
@@ -559,7 +550,7 @@ def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
         for wire in kind.wires:
             other = by_wire.setdefault(wire, kind)
             if other is not kind:
-                _look_the_same(where, other, kind)
+                _ambiguous(where, other, kind)
         by_type.update(dict.fromkeys(kind.types, kind))
     if float in by_type and int not in by_type:
         # An int must be packed as a float where it would otherwise be read as an enum member.
@@ -595,7 +586,7 @@ def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
     same = all(kind.pack is None for kind in kinds)
     large = [kind for kind in kinds if kind.pack_large is not None]
     only_bytes = same and [kind.types for kind in large] == [(bytes,)]
-    # A partial fast path is fine: what no expression accepts goes through the functions.
+    # The inline expressions may cover only some members; the functions handle the rest.
     inlines = [f"({kind.inline})" for kind in kinds if kind.inline is not None]
     return FieldKind(
         names,
@@ -622,26 +613,26 @@ def _by_type(table: dict[Any, FieldKind], value: object) -> FieldKind | None:
     return None
 
 
-def _look_the_same(where: str, one: FieldKind, other: FieldKind) -> NoReturn:
+def _ambiguous(where: str, one: FieldKind, other: FieldKind) -> NoReturn:
     raise MessageError(
-        f"{where}: {one.name} and {other.name} look the same on the wire; wrap one of them in a "
-        f"@message"
+        f"{where}: {one.name} and {other.name} are indistinguishable when serialized; wrap one of "
+        f"them in a @message class"
     )
 
 
 def _tagged(kinds: list[FieldKind], where: str) -> FieldKind:
-    """Several lists in one union: `[tag, list]`; the tag of a class is its wire name."""
+    """Combine the list-valued members of a union as `[tag, list]`."""
     by_tag: dict[str, FieldKind] = {}
     by_type: dict[type, FieldKind] = {}
     for kind in kinds:
         if kind.tag is None:
             raise MessageError(
-                f"{where}: of several classes in a union each needs a wire name; decorate "
-                f"{kind.name} with @message"
+                f"{where}: in a union of several classes or collections, each class needs a wire "
+                f"name; decorate {kind.name} with @message"
             )
         other = by_tag.setdefault(kind.tag, kind)
         if other is not kind:
-            _look_the_same(where, other, kind)
+            _ambiguous(where, other, kind)
         by_type.update(dict.fromkeys(kind.types, kind))
     names = " | ".join(kind.name for kind in kinds)
 

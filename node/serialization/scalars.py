@@ -1,16 +1,12 @@
-"""Kinds of single values beyond the plain ones: enums, literals, dates, spans, decimals, UUIDs.
+"""Field kinds of enums, literals, dates, durations, decimals and UUIDs.
 
-Decides: their wire form. Does not decide which annotation means which kind: that is
-`node.serialization.schema`, its only caller. Each has a form of its own, so that a union of any of
-them is read without doubt:
+- An enum member is packed as its value if all values are str or all are int, otherwise as its name.
+- A literal is packed as its value.
+- `datetime`, `date`, `timedelta`, `UUID` and `Decimal` are msgpack extensions 16 to 20, so a union
+  of them is unambiguous.
 
-- an enum is the value of its member where all its values are str, or all are int; else the name;
-- a literal is its value;
-- `datetime` (with a time zone), `date`, `timedelta`, `UUID` and `Decimal` are extensions 16 to 20.
-
-A datetime keeps its instant and its offset from UTC, not the name of its zone. One without a zone
-is refused: it means another instant on each host. `decimal` and `uuid` are imported only by who
-uses them.
+A datetime keeps its instant and UTC offset, but not the name of its zone. A naive one is rejected.
+`decimal` and `uuid` are imported only when a field uses them.
 """
 
 from __future__ import annotations
@@ -34,7 +30,7 @@ DECIMAL_CODE = 20
 
 DECIMAL_CHARACTERS_MAX = 1_024
 DECIMAL_EXPONENT_MAX = 999_999
-"""Largest power of ten of a decimal: what follows, `int()` first, costs memory in proportion."""
+"""Limits the exponent, because operations such as `int()` need memory in proportion to it."""
 
 _EPOCH = dt.datetime(1970, 1, 1, tzinfo=dt.UTC)
 _MICROSECOND = dt.timedelta(microseconds=1)
@@ -44,11 +40,10 @@ _TIMEDELTA = struct.Struct("!iII")
 
 
 def enum_kind(cls: type[enum.Enum], where: str) -> FieldKind:
-    """A member of an enum."""
     name = cls.__name__
     if issubclass(cls, enum.Flag):
         raise MessageError(
-            f"{where}: {name} is a Flag and cannot travel; send its int, or a list of an Enum"
+            f"{where}: the Flag {name} cannot be serialized; send its int or a list of Enum members"
         )
     values = [member._value_ for member in cls]
     by_wire: dict[Any, enum.Enum]
@@ -75,7 +70,7 @@ def enum_kind(cls: type[enum.Enum], where: str) -> FieldKind:
             wrong(where, name, value)
         member = by_wire.get(value)
         if member is None:
-            raise MessageError(f"{where}: {_short(value)} is no {name} known here")
+            raise MessageError(f"{where}: {name} has no member {_short(value)} here")
         return member
 
     return FieldKind(
@@ -90,7 +85,7 @@ def _short(value: object) -> str:
 def literal_kind(
     values: tuple[Any, ...], kind_of: Callable[[type], FieldKind], where: str
 ) -> FieldKind:
-    """One of the values of a `Literal`; `kind_of` gives the kind of one's type."""
+    """The kind of a `Literal`. `kind_of` returns the kind for the type of a value."""
     name = f"Literal[{', '.join(map(_short, values))}]"
     kinds = {type(value): kind_of(type(value)) for value in values}
     packed: dict[tuple[type, Any], Any] = {}
@@ -100,23 +95,23 @@ def literal_kind(
         wire = value if pack_value is None else pack_value(value, 0)
         if unpacked.setdefault((type(wire), wire), value) is not value:
             raise MessageError(
-                f"{where}: {_short(value)} and {_short(unpacked[type(wire), wire])} look the same "
-                f"on the wire; leave one of them out"
+                f"{where}: {_short(value)} and {_short(unpacked[type(wire), wire])} are "
+                f"indistinguishable when serialized; remove one of them"
             )
         packed[type(value), value] = wire
-    of_wires = {cls for cls, _ in unpacked}
+    wire_types = {cls for cls, _ in unpacked}
 
     def check(value: object, _depth: int) -> None:
         if type(value) not in kinds or (type(value), value) not in packed:
-            _no_literal(where, name, value)
+            _wrong_literal(where, name, value)
 
     def pack(value: object, _depth: int) -> object:
         return packed[type(value), value]
 
     def unpack(value: object, _depth: int) -> object:
-        # Only then it can be hashed for sure.
-        if type(value) not in of_wires or (type(value), value) not in unpacked:
-            _no_literal(where, name, value)
+        # Check the type first: the value may be unhashable.
+        if type(value) not in wire_types or (type(value), value) not in unpacked:
+            _wrong_literal(where, name, value)
         return unpacked[type(value), value]
 
     is_plain = all(kind.pack is None for kind in kinds.values())
@@ -133,7 +128,7 @@ def literal_kind(
     )
 
 
-def _no_literal(where: str, name: str, value: object) -> NoReturn:
+def _wrong_literal(where: str, name: str, value: object) -> NoReturn:
     raise MessageError(f"{where}: expected {name}, got {_short(value)}")
 
 
@@ -145,7 +140,7 @@ def _extension(
     write: Callable[[Any], bytes],
     read: Callable[[bytes], object],
 ) -> FieldKind:
-    """A class as extension `code`; `check` looks at an instance, `read` may raise anything."""
+    """Pack a class as extension `code`. `check` validates an instance; `read` may raise."""
     name = cls.__name__
 
     def check_value(value: object, _depth: int) -> None:
@@ -154,7 +149,7 @@ def _extension(
         check(value)
 
     def pack(value: Any, _depth: int) -> msgpack.ExtType:
-        # Not by its constructor: that checks code and data once more, at twice the price.
+        # Bypass the constructor, which would validate the code and data again.
         return tuple.__new__(msgpack.ExtType, (code, write(value)))
 
     def unpack(value: Any, _depth: int) -> object:
@@ -165,23 +160,23 @@ def _extension(
         except MessageError:
             raise
         except Exception as error:
-            raise MessageError(f"{where}: no {name} ({_short(error)})") from error
+            raise MessageError(f"{where}: invalid {name} ({_short(error)})") from error
 
     return FieldKind(name, (cls,), (code,), check_value, unpack, pack, form=name.lower())
 
 
 def datetime_kind(where: str) -> FieldKind:
-    """An instant and its offset from UTC, both in µs."""
+    """Packed as the instant and the UTC offset, both in microseconds."""
 
     def offset(value: dt.datetime) -> dt.timedelta:
         try:
             found = value.utcoffset()
         except Exception as error:
-            raise MessageError(f"{where}: its time zone fails ({_short(error)})") from error
+            raise MessageError(f"{where}: utcoffset() failed ({_short(error)})") from error
         if found is None:
             raise MessageError(
-                f"{where}: a datetime without time zone means another instant on each host; give "
-                f"it one, such as datetime.now(UTC)"
+                f"{where}: a datetime without time zone is ambiguous between hosts; use an aware "
+                f"one, such as datetime.now(UTC)"
             )
         return found
 
@@ -196,7 +191,7 @@ def datetime_kind(where: str) -> FieldKind:
         instant_us, offset_us = _DATETIME.unpack(data)
         if not offset_us:
             return _EPOCH + dt.timedelta(0, 0, instant_us)
-        # By the local time: that in UTC may lie before the first year, or after the last.
+        # Compute in local time: the UTC time may be outside the range of datetime.
         local = _EPOCH.replace(tzinfo=None) + dt.timedelta(0, 0, instant_us + offset_us)
         return local.replace(tzinfo=dt.timezone(dt.timedelta(0, 0, offset_us)))
 
@@ -204,7 +199,7 @@ def datetime_kind(where: str) -> FieldKind:
 
 
 def date_kind(where: str) -> FieldKind:
-    """The number of a day; a datetime is none."""
+    """Packed as the ordinal of the day. A datetime is rejected."""
 
     def check(value: dt.date) -> None:
         if isinstance(value, dt.datetime):
@@ -220,7 +215,7 @@ def date_kind(where: str) -> FieldKind:
 
 
 def timedelta_kind(where: str) -> FieldKind:
-    """Days, seconds and µs, as the class keeps them."""
+    """Packed as days, seconds and microseconds."""
 
     def write(value: dt.timedelta) -> bytes:
         return _TIMEDELTA.pack(value.days, value.seconds, value.microseconds)
@@ -228,15 +223,14 @@ def timedelta_kind(where: str) -> FieldKind:
     def read(data: bytes) -> dt.timedelta:
         return dt.timedelta(*_TIMEDELTA.unpack(data))
 
-    return _extension(dt.timedelta, TIMEDELTA_CODE, where, _always, write, read)
+    return _extension(dt.timedelta, TIMEDELTA_CODE, where, _no_check, write, read)
 
 
-def _always(_value: object) -> None:
+def _no_check(_value: object) -> None:
     return None
 
 
 def uuid_kind(where: str) -> FieldKind:
-    """Its 16 bytes."""
     from uuid import UUID
 
     def write(value: UUID) -> bytes:
@@ -245,24 +239,24 @@ def uuid_kind(where: str) -> FieldKind:
     def read(data: bytes) -> UUID:
         return UUID(bytes=data)
 
-    return _extension(UUID, UUID_CODE, where, _always, write, read)
+    return _extension(UUID, UUID_CODE, where, _no_check, write, read)
 
 
 def decimal_kind(where: str) -> FieldKind:
-    """Its digits as text, NaN and infinity too; no signalling NaN, which raises where it is met."""
+    """Packed as a string. NaN and infinity are allowed, but a signalling NaN is not."""
     from decimal import Decimal
 
     def check(value: Decimal) -> None:
         if value.is_snan():
-            raise MessageError(f"{where}: a signalling NaN cannot travel")
+            raise MessageError(f"{where}: a signalling NaN cannot be serialized")
         if value.is_finite() and abs(value.adjusted()) > DECIMAL_EXPONENT_MAX:
             raise MessageError(
-                f"{where}: a decimal travels with an exponent up to {DECIMAL_EXPONENT_MAX}, "
-                f"this one has {value.adjusted()}"
+                f"{where}: the exponent of a Decimal is limited to {DECIMAL_EXPONENT_MAX}, "
+                f"got {value.adjusted()}"
             )
         if len(Decimal.__str__(value)) > DECIMAL_CHARACTERS_MAX:
             raise MessageError(
-                f"{where}: a decimal travels with up to {DECIMAL_CHARACTERS_MAX} characters; "
+                f"{where}: a Decimal is limited to {DECIMAL_CHARACTERS_MAX} characters; "
                 f"send a longer one as str"
             )
 
@@ -271,10 +265,10 @@ def decimal_kind(where: str) -> FieldKind:
 
     def read(data: bytes) -> Decimal:
         if len(data) > DECIMAL_CHARACTERS_MAX:
-            raise MessageError(f"{where}: a decimal of {len(data)} characters")
-        made = Decimal(data.decode("ascii"))
-        check(made)
-        return made
+            raise MessageError(f"{where}: a Decimal of {len(data)} characters is too long")
+        result = Decimal(data.decode("ascii"))
+        check(result)
+        return result
 
     return _extension(Decimal, DECIMAL_CODE, where, check, write, read)
 
@@ -286,4 +280,4 @@ SCALARS: dict[str, Callable[[str], FieldKind]] = {
     "uuid.UUID": uuid_kind,
     "decimal.Decimal": decimal_kind,
 }
-"""Kinds by full class name: looking one up imports nothing."""
+"""Keyed by qualified class name, so that a lookup imports nothing."""

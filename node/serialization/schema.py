@@ -1,26 +1,11 @@
-"""Annotated classes as positional lists: checks, packing and unpacking, compiled once per class.
+"""Compile annotated classes into functions that check, pack and unpack them.
 
-Decides which annotations can be serialized and how an object is built from its fields. Does not
-decide what one field looks like (`node.serialization.fields`, `node.serialization.scalars`), nor
-how lists become bytes (`node.remote.codec`, `node.transport.wire`). Serves user messages
-(`@message`), control messages (plain frozen dataclasses) and named tuples alike.
+An object is packed as a positional list of its fields, which `node.remote.codec` or
+`node.transport.wire` turns into bytes. This works for `@message` classes, control messages (plain
+frozen dataclasses) and named tuples. docs/messaging.md lists the supported field types.
 
 `unpack` reads by position: a missing trailing field takes its default and an extra one is ignored.
-Control messages evolve that way. User messages are matched by field name, in
-`node.serialization.shapes`.
-
-What a field may be: str, int (64 bits), float (takes an int), bool, bytes, None, `list[T]`,
-`dict[K, V]`, `tuple[T, ...]`, `tuple[A, B]`, `set[T]`, `frozenset[T]`, an `Enum`, a `Literal`,
-`datetime` with a time zone, `date`, `timedelta`, `UUID`, `Decimal`, a dataclass or named tuple of
-such fields, `ActorRef`, `Any` or `object` (any plain value), and unions whose members the wire can
-tell apart; of several classes in one union each needs a `@message` name. `Annotated` and `NewType`
-are what they stand for.
-
-Large `bytes` are packed in two ways: `pack` leaves them in the list, `pack_with_large` wraps each
-in `Large`, so that the data lane can send it as a part of its own without looking for it.
-
-Budget: a flat class of three fields is checked in 0.15 µs, packed in 0.1 µs, unpacked in 0.3 µs;
-that is why code is generated, atoms are compared inline, and only other fields call a function.
+Control messages evolve that way. `shapes` matches the fields of user messages by name.
 """
 
 from __future__ import annotations
@@ -91,14 +76,15 @@ class _Unpack(Protocol[T_co]):
 
 @dataclass(frozen=True, slots=True)
 class Schema(Generic[T]):
-    """What is compiled for one class.
+    """The compiled functions of one class, and its fields in order.
 
-    `check(obj)` raises `MessageError` naming class, field, expected and met type. `pack(obj)`
-    gives the positional list of an object that passed `check`; `pack_with_large(obj)` the same
-    with large `bytes` as `Large` (map keys excepted), and is `pack` itself where no field can hold
-    any; `check_and_pack(obj)` is `check` and that in one. `unpack(list)` builds an object out of
-    what a peer sent (as msgpack read it; the object may keep lists and maps of it) and raises
-    nothing but `MessageError`. `fields` describes each field, in order.
+    - `check(obj)` raises a `MessageError` that names the field, the expected and the actual type.
+    - `pack(obj)` returns the positional list of an object that passed `check`.
+    - `pack_with_large(obj)` also wraps large `bytes` (except map keys) in `Large`, so that the data
+      lane can send them separately without a search. It is `pack` if no field can hold any.
+    - `check_and_pack(obj)` combines `check` and `pack_with_large`.
+    - `unpack(list)` builds an object from untrusted msgpack output and raises only `MessageError`.
+      The object may share lists and dicts with its input.
     """
 
     cls: type[T]
@@ -107,7 +93,7 @@ class Schema(Generic[T]):
     pack_with_large: _Pack[T]
     check_and_pack: _Pack[T]
     unpack: _Unpack[T]
-    fields: tuple[tuple[_Field, FieldKind], ...] = ()
+    fields: tuple[tuple[Field, FieldKind], ...] = ()
 
     def builder(self) -> Callable[[list[Any]], T]:
         """Return a function that calls the constructor with one value per field."""
@@ -119,10 +105,10 @@ _ANY_KIND = kinds.any_kind("value")
 
 @dataclass(frozen=True, slots=True, eq=False)
 class ValueSchema:
-    """The same for a single value of an annotated type.
+    """The equivalent of `Schema` for a single value of an annotated type.
 
-    `is_flat`: checking it costs next to nothing. `takes_any`: the type says nothing. `as_is`: a
-    value of exactly this class that msgpack takes needs none of the functions; None = none does.
+    `is_flat` means that the check is trivial, and `takes_any` that the type is `Any`. A direct
+    instance of `as_is` that msgpack accepts needs none of the functions.
     """
 
     name: str
@@ -137,16 +123,16 @@ class ValueSchema:
     where: str = "value"
 
 
-# Large bytes excepted: they are packed as `Large`.
+# Large bytes are the exception: they are packed as `Large`.
 _SAME_ON_THE_WIRE = ((int,), (str,), (bytes,), (bool,), (type(None),))
 
 _compiled: dict[type, Schema[Any]] = {}
 
 
 def schema_of(cls: type[T]) -> Schema[T]:
-    """The schema of a dataclass or named tuple; compiled at the first call.
+    """Return the schema of a dataclass or named tuple, compiling it on first use.
 
-    Raises `MessageError` when a field's annotation is nothing the wire can carry.
+    Raises `MessageError` if the type of a field cannot be serialized.
     """
     try:
         return _compiled[cls]
@@ -155,13 +141,11 @@ def schema_of(cls: type[T]) -> Schema[T]:
 
 
 def answer_schema(cls: type) -> ValueSchema:
-    """The schema of what an `Ask` class is answered with; any plain value for other classes."""
+    """Return the schema of the reply to an `Ask` class, or of `Any` for other classes."""
     return ANSWERS[cls]
 
 
 class _Answers(dict[type, ValueSchema]):
-    """message class → the schema of its answers."""
-
     def __missing__(self, cls: type) -> ValueSchema:
         annotation = answer_annotation(cls)
         found = self[cls] = value_schema(
@@ -174,15 +158,15 @@ class _Answers(dict[type, ValueSchema]):
 
 
 ANSWERS: dict[type, ValueSchema] = _Answers()
-"""`ANSWERS[type(message)]` is `answer_schema`, without a call."""
+"""`ANSWERS[cls]` is `answer_schema(cls)` without a function call."""
 
 
 def value_schema(
     annotation: Any, where: str, *, module: str = "", scope: Mapping[str, object] | None = None
 ) -> ValueSchema:
-    """The schema of one value; `where` begins its error texts.
+    """Compile the schema of one value, or raise `MessageError`.
 
-    `module` and `scope` are where a name written as text is looked up. Raises `MessageError`.
+    `where` prefixes error messages. String annotations are resolved in `module` and `scope`.
     """
     holder = type("Holder", (), {"__annotations__": {"value": annotation}, "__module__": module})
     kind = _Compiler(scope).kind(_hints(holder, scope, where)["value"], where)
@@ -206,22 +190,22 @@ def _at_top(pack: Convert | None) -> Callable[[Any], Any]:
 
 
 class _Checks(dict[type, Callable[[Any], None]]):
-    """type → its check; classes that are no `@message` pass (they stay in the process)."""
+    """Maps a type to its check. Other classes than `@message` stay local and are not checked."""
 
     def __missing__(self, cls: type) -> Callable[[Any], None]:
         if wire_name(cls) is None:
-            self[cls] = _pass
+            self[cls] = _no_check
         else:
             self[cls] = schema_of(cls).check
         return self[cls]
 
 
-def _pass(_value: object) -> None:
+def _no_check(_value: object) -> None:
     return None
 
 
 CHECKS: dict[type, Callable[[Any], None]] = _Checks()
-"""`CHECKS[type(value)](value)` is the cheapest check of something that is about to be sent."""
+"""`CHECKS[type(value)](value)` is the cheapest way to check an outgoing message."""
 
 
 def _hints(
@@ -231,8 +215,8 @@ def _hints(
         return typing.get_type_hints(cls, localns=dict(scope) if scope else None)
     except Exception as error:
         raise MessageError(
-            f"{where or cls.__qualname__}: an annotation cannot be resolved ({error}); define what "
-            f"it names before the class, at module level"
+            f"{where or cls.__qualname__}: an annotation cannot be resolved ({error}); define the "
+            f"type at module level, before the class"
         ) from error
 
 
@@ -241,25 +225,25 @@ class _Compiler:
 
     def __init__(self, scope: Mapping[str, object] | None) -> None:
         self._scope = scope
-        self._open: list[type] = []
+        self._in_progress: list[type] = []
 
     def schema(self, cls: type[T]) -> Schema[T]:
         known = _compiled.get(cls)
         if known is not None:
             return known
-        self._open.append(cls)
+        self._in_progress.append(cls)
         hints = _hints(cls, defining_scope(cls) or self._scope)
         fields = [
             (field, self.kind(hints[field.name], f"{cls.__name__}.{field.name}"))
-            for field in _fields(cls)
+            for field in fields_of(cls)
         ]
-        self._open.pop()
-        made = _generate(cls, fields)
-        _compiled[cls] = made
-        return made
+        self._in_progress.pop()
+        result = generate(cls, fields)
+        _compiled[cls] = result
+        return result
 
     def kind(self, annotation: Any, where: str) -> FieldKind:
-        annotation = _plain(annotation)
+        annotation = _underlying(annotation)
         origin = get_origin(annotation) or annotation
         args = get_args(annotation)
         if annotation is None or annotation is type(None):
@@ -283,9 +267,9 @@ class _Compiler:
                 return found
         text = annotation.__qualname__ if isinstance(annotation, type) else str(annotation)
         raise MessageError(
-            f"{where}: {text} cannot travel; use str, int, float, bool, bytes, None, list, dict, "
-            f"tuple, set, Enum, Literal, datetime, date, timedelta, UUID, Decimal, ActorRef, a "
-            f"dataclass or named tuple of these, or a union"
+            f"{where}: {text} cannot be serialized; use str, int, float, bool, bytes, None, list, "
+            f"dict, tuple, set, Enum, Literal, datetime, date, timedelta, UUID, Decimal, ActorRef, "
+            f"a dataclass or named tuple of these, or a union"
         )
 
     def _container(self, origin: type, args: tuple[Any, ...], where: str) -> FieldKind | None:
@@ -314,13 +298,13 @@ class _Compiler:
             return kinds.extension_kind(cls, where)
         if issubclass(cls, enum.Enum):
             return enum_kind(cls, where)
-        if dataclasses.is_dataclass(cls) or _is_named_tuple(cls):
+        if dataclasses.is_dataclass(cls) or is_named_tuple(cls):
             return self._nested(cls, where)
         return None
 
     def _nested(self, cls: type, where: str) -> FieldKind:
         name = wire_name(cls)
-        if cls in self._open:  # it contains itself: its functions exist only later
+        if cls in self._in_progress:  # a recursive class: its functions do not exist yet
             return kinds.class_kind(
                 cls,
                 name,
@@ -330,9 +314,9 @@ class _Compiler:
                 lambda value, depth: schema_of(cls).pack_with_large(value, depth),
                 lambda value, depth: schema_of(cls).unpack(value, depth),
             )
-        made: Any = self.schema(cls)
-        large = None if made.pack_with_large is made.pack else made.pack_with_large
-        return kinds.class_kind(cls, name, where, made.check, made.pack, large, made.unpack)
+        result: Any = self.schema(cls)
+        large = None if result.pack_with_large is result.pack else result.pack_with_large
+        return kinds.class_kind(cls, name, where, result.check, result.pack, large, result.unpack)
 
     def _literal(self, values: tuple[Any, ...], where: str) -> FieldKind:
         return literal_kind(values, lambda cls: self.kind(cls, where), where)
@@ -349,8 +333,8 @@ class _Compiler:
         return kinds.union_kind(found, where)
 
 
-def _plain(annotation: Any) -> Any:
-    """What a `NewType` or `Annotated` stands for."""
+def _underlying(annotation: Any) -> Any:
+    """Return the type that underlies a `NewType` or `Annotated`."""
     while True:
         if isinstance(annotation, typing.NewType):
             annotation = annotation.__supertype__
@@ -361,32 +345,32 @@ def _plain(annotation: Any) -> Any:
 
 
 def _members(args: tuple[Any, ...]) -> list[Any]:
-    """The members of a union, those of unions behind a name among them."""
+    """Return the distinct members of a union, flattening nested unions."""
     found: dict[Any, None] = {}
-    for arg in map(_plain, args):
+    for arg in map(_underlying, args):
         inner = get_origin(arg) in (Union, types.UnionType)
         found.update(dict.fromkeys(_members(get_args(arg)) if inner else [arg]))
     return list(found)
 
 
-def _is_named_tuple(cls: type) -> bool:
+def is_named_tuple(cls: type) -> bool:
     return issubclass(cls, tuple) and hasattr(cls, "_field_defaults")
 
 
 @dataclass(frozen=True, slots=True)
-class _Field:
+class Field:
     name: str
     has_default: bool
     default: Callable[[], object]
     by_keyword: bool
 
 
-def _fields(cls: type) -> list[_Field]:
-    if _is_named_tuple(cls):
+def fields_of(cls: type) -> list[Field]:
+    if is_named_tuple(cls):
         shape: Any = cls
         defaults: dict[str, object] = shape._field_defaults
         return [
-            _Field(name, name in defaults, _constant(defaults.get(name)), by_keyword=False)
+            Field(name, name in defaults, _constant(defaults.get(name)), by_keyword=False)
             for name in shape._fields
         ]
     if not dataclasses.is_dataclass(cls):
@@ -396,14 +380,14 @@ def _fields(cls: type) -> list[_Field]:
         by_keyword = field.kw_only is True
         if not field.init:
             raise MessageError(
-                f"{cls.__name__}.{field.name}: a field with init=False cannot travel"
+                f"{cls.__name__}.{field.name}: a field with init=False cannot be serialized"
             )
         factory = field.default_factory
         if factory is not dataclasses.MISSING:
-            found.append(_Field(field.name, True, factory, by_keyword))
+            found.append(Field(field.name, True, factory, by_keyword))
         else:
             has_default = field.default is not dataclasses.MISSING
-            found.append(_Field(field.name, has_default, _constant(field.default), by_keyword))
+            found.append(Field(field.name, has_default, _constant(field.default), by_keyword))
     return found
 
 
@@ -414,14 +398,14 @@ def _constant(value: object) -> Callable[[], object]:
 # Generated code
 
 
-def _generate(cls: type[T], fields: list[tuple[_Field, FieldKind]]) -> Schema[T]:
-    """Write and compile the functions of a class; `d` is the depth at which an object lies."""
+def generate(cls: type[T], fields: list[tuple[Field, FieldKind]]) -> Schema[T]:
+    """Generate and compile the functions of a class. `d` is the nesting depth of the object."""
     name = cls.__name__
-    space: dict[str, Any] = {
+    namespace: dict[str, Any] = {
         "cls": cls,
         "wrong_class": lambda value: wrong(name, name, value),
         "wrong_list": lambda value: wrong(name, "a list of fields", value),
-        "unpack_other": _unpack_other(cls, fields),
+        "unpack_resized": _unpack_resized(cls, fields),
         "build": _build(cls, [field for field, _ in fields]),
         "Extension": Extension,
         "Large": Large,
@@ -432,15 +416,15 @@ def _generate(cls: type[T], fields: list[tuple[_Field, FieldKind]]) -> Schema[T]
     unpack = [
         "def unpack(w, d=0):",
         "  if type(w) is not list: wrong_list(w)",
-        f"  if len(w) != {len(fields)}: return unpack_other(w, d)",
+        f"  if len(w) != {len(fields)}: return unpack_resized(w, d)",
         *([f"  {values}= w"] if fields else []),
     ]
     packed: list[str] = []
     packed_large: list[str] = []
     packed_checked: list[str] = []
     for i, (field, kind) in enumerate(fields):
-        space |= {f"check{i}": kind.check, f"unpack{i}": kind.unpack}
-        space |= {f"pack{i}": kind.pack, f"large{i}": kind.pack_large}
+        namespace |= {f"check{i}": kind.check, f"unpack{i}": kind.unpack}
+        namespace |= {f"pack{i}": kind.pack, f"large{i}": kind.pack_large}
         unless = "" if kind.inline is None else f"if not ({kind.inline.format(v=f'v{i}')}): "
         check += [f"  v{i} = o.{field.name}", f"  {unless}check{i}(v{i}, d)"]
         unpack.append(f"  {unless}v{i} = unpack{i}(v{i}, d)")
@@ -451,7 +435,7 @@ def _generate(cls: type[T], fields: list[tuple[_Field, FieldKind]]) -> Schema[T]
                 else _packed(value, kind.pack_large, kind.inline_large, f"large{i}")
             )
         packed.append(_packed(f"o.{field.name}", kind.pack, kind.inline_pack, f"pack{i}"))
-    builder = _fast_builder(cls, [field.name for field, _ in fields], space)
+    builder = _fast_builder(cls, [field.name for field, _ in fields], namespace)
     unpack += builder or [f"  return build([{values}])"]
     pack = [f"def pack(o, d=0): return [{', '.join(packed)}]", "pack_large = pack"]
     if packed_large != packed:
@@ -461,27 +445,27 @@ def _generate(cls: type[T], fields: list[tuple[_Field, FieldKind]]) -> Schema[T]
         *check[1:],
         f"  return [{', '.join(packed_checked)}]",
     ]
-    exec("\n".join([*check, *pack, *both, *unpack]), space)
+    exec("\n".join([*check, *pack, *both, *unpack]), namespace)
     return Schema(
         cls,
-        space["check"],
-        space["pack"],
-        space["pack_large"],
-        space["check_and_pack"],
-        space["unpack"],
+        namespace["check"],
+        namespace["pack"],
+        namespace["pack_large"],
+        namespace["check_and_pack"],
+        namespace["unpack"],
         tuple(fields),
     )
 
 
 def _packed(value: str, pack: Convert | None, inline: str | None, function: str) -> str:
-    """The expression that packs what the expression `value` gives."""
+    """Return the expression that packs the expression `value`."""
     if inline is not None:
         return inline.format(v=f"(x := {value})", f=function)
     return value if pack is None else f"{function}({value}, d)"
 
 
-def _build(cls: type[T], fields: list[_Field]) -> Callable[[list[Any]], T]:
-    """A function that calls the constructor with all values, in order."""
+def _build(cls: type[T], fields: list[Field]) -> Callable[[list[Any]], T]:
+    """Return a function that calls the constructor with a list of all field values."""
     keywords = [field.name for field in fields if field.by_keyword]
     order = [i for i, field in enumerate(fields) if not field.by_keyword]
     named = [i for i, field in enumerate(fields) if field.by_keyword]
@@ -495,17 +479,15 @@ def _build(cls: type[T], fields: list[_Field]) -> Callable[[list[Any]], T]:
         except MessageError:
             raise
         except Exception as error:
-            raise MessageError(
-                f"{cls.__name__}: refused by its own constructor ({error})"
-            ) from error
+            raise MessageError(f"{cls.__name__}: its constructor failed ({error})") from error
 
     return build
 
 
-def _unpack_other(
-    cls: type[T], fields: list[tuple[_Field, FieldKind]]
+def _unpack_resized(
+    cls: type[T], fields: list[tuple[Field, FieldKind]]
 ) -> Callable[[list[Any], int], T]:
-    """A function that unpacks a list of fewer or more fields than the class has here."""
+    """Return a function that unpacks a list with fewer or more fields than the local class."""
     build = _build(cls, [field for field, _ in fields])
     required = 1 + max((i for i, (f, _) in enumerate(fields) if not f.has_default), default=-1)
 
@@ -523,17 +505,16 @@ def _unpack_other(
     return unpack
 
 
-def _fast_builder(cls: type, names: list[str], space: dict[str, Any]) -> list[str] | None:
-    """Lines that build an object of `cls` without its constructor; None when that may do more.
+def _fast_builder(cls: type, names: list[str], namespace: dict[str, Any]) -> list[str] | None:
+    """Return code that bypasses the constructor, or None if that does more than store fields.
 
-    The constructor of a frozen class calls `object.__setattr__` per field, which costs three times
-    as much as all the rest. A twin with the same slots is not frozen: an object is filled as one
-    of its, and then becomes one of `cls`.
+    The constructor of a frozen class calls `object.__setattr__` per field, which dominates the cost
+    of unpacking. The code fills an unfrozen twin with the same slots, then changes its class.
     """
-    if cls.__bases__ == (tuple,) and _is_named_tuple(cls):
+    if cls.__bases__ == (tuple,) and is_named_tuple(cls):
         if cls.__new__.__code__.co_name != "<lambda>":
             return None
-        space["new_tuple"] = tuple.__new__
+        namespace["new_tuple"] = tuple.__new__
         return [f"  return new_tuple(cls, ({''.join(f'v{i}, ' for i in range(len(names)))}))"]
     init = getattr(cls.__init__, "__code__", None)  # type: ignore[misc]
     is_plain = (
@@ -549,7 +530,7 @@ def _fast_builder(cls: type, names: list[str], space: dict[str, Any]) -> list[st
     )
     if not is_plain:
         return None
-    space["Twin"] = type(cls.__name__, cls.__bases__, {"__slots__": tuple(names)})
+    namespace["Twin"] = type(cls.__name__, cls.__bases__, {"__slots__": tuple(names)})
     return [
         "  o = Twin()",
         *(f"  o.{name} = v{i}" for i, name in enumerate(names)),

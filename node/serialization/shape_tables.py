@@ -1,5 +1,4 @@
-"""Number the shapes (`node.serialization.shapes`) of one connection, so that each is sent only
-once.
+"""Number the shapes of one connection, so that each is sent only once.
 
 A number is never reused, because a message that waits behind a large one may leave long after it
 was encoded. Once a table is full, further shapes are sent inline with each message and the receiver

@@ -1,9 +1,9 @@
 """Describe the layout of a message class, and read values that were packed with another layout.
 
-`node.serialization.schema` packs an object as a list of its fields, without names. A *shape* holds
-what that list omits: the name and type of every field, recursively. Given the writer's shape, a
-reader whose class has changed matches fields by name, or raises `MessageError` naming the field.
-This module knows nothing about connections or storage:
+`schema` packs an object as a list of its fields, without names. A *shape* holds what that list
+omits: the name and type of every field, recursively. Given the writer's shape, a reader whose class
+has changed matches fields by name, or raises `MessageError` naming the field. This module knows
+nothing about connections or storage:
 
     data, packed = describe(Pay), schema_of(Pay).pack(pay)  # writer: keep `data` once per class
     pay = Shape(data).read(packed, Pay)                     # reader: any later version of Pay
@@ -37,7 +37,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.serialization import scalars
-from node.serialization.fields import DEPTH_MAX, Extension, FieldKind
+from node.serialization.fields import DEPTH_MAX, Extension, FieldKind, too_deep
 from node.serialization.messages import wire_name
 from node.serialization.schema import ValueSchema, schema_of
 
@@ -296,10 +296,10 @@ class Shape:
             root = self._parsed()
             if root.form != "class" or type(packed) is not list:
                 _corrupt(cls.__name__)
-            made: T = _read_class(packed, root, cls, 0)
+            result: T = _read_class(packed, root, cls, 0)
         except MessageError as error:
             raise MessageError(f"cannot read {name}: {error}") from error
-        return made
+        return result
 
     def read_value(self, packed: object, schema: ValueSchema) -> Any:
         """Build a value of the type that `schema` describes."""
@@ -365,7 +365,7 @@ def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -
     if form == "enum":
         return _read_enum(value, written, kind, where)
     if depth >= DEPTH_MAX:
-        raise MessageError(f"{where}: nested deeper than {DEPTH_MAX} levels")
+        too_deep(where)
     if form == "class":
         cls = _local_class(written, kind, where, is_tagged=is_tagged)
         return _read_class(value, written, cls, depth + 1)
@@ -431,20 +431,20 @@ def _read_dict(value: Any, written: _Type, kind: FieldKind, where: str, depth: i
             _corrupt(where)
         key = _read(pair[0], written.parts[0], key_kind, f"{where} key", depth + 1)
         pairs.append((key, _read(pair[1], written.parts[1], item_kind, f"{where}[*]", depth + 1)))
-    made = _collect(dict, pairs, where)
+    result = _collect(dict, pairs, where)
     if local.form == "any":
-        local.check(dict.fromkeys(made), depth)  # a plain dict allows only some types of key
-    return made
+        local.check(dict.fromkeys(result), depth)  # a plain dict allows only some types of key
+    return result
 
 
 def _collect(cls: type, items: list[Any], where: str) -> Any:
     try:
-        made = cls(items)
+        result = cls(items)
     except Exception as error:
-        raise MessageError(f"{where}: an item cannot be hashed ({error})") from error
-    if len(made) != len(items):
+        raise MessageError(f"{where}: an item is not hashable ({error})") from error
+    if len(result) != len(items):
         raise MessageError(f"{where}: a {cls.__name__} would drop items that are equal here")
-    return made
+    return result
 
 
 def _local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -> type:
@@ -467,17 +467,17 @@ def _read_class(values: list[Any], written: Any, cls: type, depth: int) -> Any:
     if plan is None:
         plan = written.plans[cls] = _match_fields(written, cls), schema.builder()
     positions, build = plan
-    made = []
+    result = []
     for index, (local, kind) in zip(positions, schema.fields, strict=True):
         where = f"{cls.__name__}.{local.name}"
         if index is not None:
-            made.append(_read(values[index], written.parts[index], kind, where, depth))
+            result.append(_read(values[index], written.parts[index], kind, where, depth))
             continue
         try:
-            made.append(local.default())
+            result.append(local.default())
         except Exception as error:
             raise MessageError(f"{where}: its default factory failed ({error})") from error
-    return build(made)
+    return build(result)
 
 
 def _match_fields(written: _Definition, cls: type) -> list[int | None]:

@@ -270,7 +270,7 @@ async def test_a_message_that_refuses_itself_at_the_other_node_fails_its_ask_at_
             REFUSED.add(8)
             heard: list[DeadLetter] = []
             first.events.subscribe(DeadLetter, heard.append)
-            with pytest.raises(TenureError, match="refused by its own constructor") as caught:
+            with pytest.raises(TenureError, match="its constructor failed") as caught:
                 await far.ask(message, timeout_s=WAIT_S)
             assert not isinstance(caught.value, TimeoutError)
             assert [letter.why.name for letter in heard] == ["UNREADABLE"]

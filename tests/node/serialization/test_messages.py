@@ -1,4 +1,4 @@
-"""`@message` and the register of wire names."""
+"""`@message` and the registry of wire names."""
 
 from __future__ import annotations
 
@@ -22,24 +22,24 @@ def test_message_is_a_frozen_dataclass_with_slots() -> None:
     assert hash(point) == hash(Point(1, 0))
     assert not hasattr(point, "__dict__")
     with pytest.raises(dataclasses.FrozenInstanceError):
-        point.x = 2  # type: ignore[misc]  # that is the test
+        point.x = 2  # type: ignore[misc]
 
 
-def test_name_leads_to_class_and_back() -> None:
+def test_wire_name_and_class_map_to_each_other() -> None:
     assert message_class("test.message.point") is Point
     assert wire_name(Point) == "test.message.point"
     assert message_class("test.message.nobody") is None
     assert wire_name(int) is None
 
 
-def test_derived_class_is_no_message_without_a_name_of_its_own() -> None:
+def test_subclass_does_not_inherit_the_wire_name() -> None:
     class Derived(Point):
         pass
 
     assert wire_name(Derived) is None
 
 
-def test_name_taken_by_another_class_is_an_error_that_names_both() -> None:
+def test_duplicate_wire_name_error_names_both_classes() -> None:
     with pytest.raises(MessageError, match=r"test_messages\.Point.*test_messages\..*Other"):
 
         @message("test.message.point")
@@ -80,9 +80,9 @@ def test_answer_type_is_found_through_bases() -> None:
     assert answer_annotation(Point) is None
 
 
-def test_decorator_without_a_name_says_how_to_write_it() -> None:
+def test_decorator_without_a_name_shows_the_usage() -> None:
     with pytest.raises(MessageError, match=r"write @message\('some\.name'\)"):
 
-        @message  # type: ignore[arg-type]  # that is the test
+        @message  # type: ignore[arg-type]
         class Nameless:
             pass

@@ -1,5 +1,4 @@
-"""Enums, literals, dates, decimals, UUIDs, sets: what they look like on the wire, and what is
-refused. Hostile input raises nothing but MessageError."""
+"""Serialization of enums, literals, dates, decimals, UUIDs and sets."""
 
 from __future__ import annotations
 
@@ -174,7 +173,6 @@ def _values(event: Event) -> list[object]:
 def test_malformed_input_raises_nothing_but_message_error(
     sent: Event, changes: list[tuple[int, Any]], whole: Any
 ) -> None:
-    """Whatever a peer sends: an object of checked fields, or MessageError."""
     schema = schema_of(Event)
     packed = schema.pack(sent)
     for place, value in changes:
@@ -216,9 +214,7 @@ def test_malformed_input_raises_nothing_but_message_error(
         (Decimal, Decimal("-1.50"), msgpack.ExtType(20, b"-1.50")),
     ],
 )
-def test_packed_form_is_what_another_version_reads(
-    annotation: Any, value: object, wire: object
-) -> None:
+def test_packed_form_is_stable(annotation: Any, value: object, wire: object) -> None:
     schema = value_schema(annotation, "value")
     assert schema.pack(value) == wire
     assert schema.pack_with_large(value) == wire
@@ -239,9 +235,9 @@ def test_packed_form_is_what_another_version_reads(
         (UUID, str(UUID(int=1)), "expected UUID, got str"),
         (Decimal, 1.5, "expected Decimal, got float"),
         (Decimal, Decimal("sNaN"), "signalling"),
-        (Decimal, Decimal("1E-1000000"), "exponent up to 999999"),
-        (Decimal, Decimal("0E+1000000"), "exponent up to 999999"),
-        (Decimal, Decimal(10**1100 + 1), "up to 1024 characters"),
+        (Decimal, Decimal("1E-1000000"), "exponent .* 999999"),
+        (Decimal, Decimal("0E+1000000"), "exponent .* 999999"),
+        (Decimal, Decimal(10**1100 + 1), "1024 characters"),
         (set[int], frozenset([1]), r"expected set\[int\], got frozenset"),
         (frozenset[int], {1}, r"expected frozenset\[int\], got set"),
         (set[int], {2**64}, r"value\[\*\]: expected int, got an int beyond"),
@@ -249,7 +245,7 @@ def test_packed_form_is_what_another_version_reads(
         (list[int] | set[int], (1,), r"expected list\[int\] \| set\[int\], got tuple"),
     ],
 )
-def test_wrong_value_is_told_at_tell(annotation: Any, value: object, text: str) -> None:
+def test_check_rejects_invalid_value(annotation: Any, value: object, text: str) -> None:
     with pytest.raises(MessageError, match=text):
         value_schema(annotation, "value").check(value)
 
@@ -257,35 +253,33 @@ def test_wrong_value_is_told_at_tell(annotation: Any, value: object, text: str) 
 @pytest.mark.parametrize(
     ("annotation", "wire", "text"),
     [
-        (Size, "x", "'x' is no Size known here"),
+        (Size, "x", "Size has no member 'x'"),
         (Size, 1, "expected Size, got int"),
         (Size, ["s"], "expected Size, got list"),
-        (Mixed, "TWELVE", "is no Mixed known here"),
+        (Mixed, "TWELVE", "Mixed has no member 'TWELVE'"),
         (Literal["a"], [], "expected Literal"),
         (Literal[1], True, "got True"),
-        (set[list[int]], [[1]], "an item cannot be hashed"),
-        (set[Any], [{}], "an item cannot be hashed"),
-        (dt.datetime, msgpack.ExtType(16, b"1"), "value: no datetime"),
-        (dt.datetime, msgpack.ExtType(16, b"\x7f" * 16), "value: no datetime"),
-        (dt.datetime, msgpack.ExtType(16, b"\x7f" * 8 + bytes(8)), "value: no datetime"),
+        (set[list[int]], [[1]], "an item is not hashable"),
+        (set[Any], [{}], "an item is not hashable"),
+        (dt.datetime, msgpack.ExtType(16, b"1"), "value: invalid datetime"),
+        (dt.datetime, msgpack.ExtType(16, b"\x7f" * 16), "value: invalid datetime"),
+        (dt.datetime, msgpack.ExtType(16, b"\x7f" * 8 + bytes(8)), "value: invalid datetime"),
         (dt.datetime, msgpack.ExtType(17, b"\0\0\0\2"), "expected datetime, got ExtType"),
         (dt.datetime, 5, "expected datetime, got int"),
-        (dt.date, msgpack.ExtType(17, bytes(4)), "value: no date"),
-        (dt.timedelta, msgpack.ExtType(18, b"\x7f" * 12), "value: no timedelta"),
-        (UUID, msgpack.ExtType(19, b"1"), "value: no UUID"),
-        (Decimal, msgpack.ExtType(20, b"one"), "value: no Decimal"),
-        (Decimal, msgpack.ExtType(20, b"\xff"), "value: no Decimal"),
-        (Decimal, msgpack.ExtType(20, b"1" * 2000), "a decimal of 2000 characters"),
-        (Decimal, msgpack.ExtType(20, b"1E99999999"), "exponent up to"),
+        (dt.date, msgpack.ExtType(17, bytes(4)), "value: invalid date"),
+        (dt.timedelta, msgpack.ExtType(18, b"\x7f" * 12), "value: invalid timedelta"),
+        (UUID, msgpack.ExtType(19, b"1"), "value: invalid UUID"),
+        (Decimal, msgpack.ExtType(20, b"one"), "value: invalid Decimal"),
+        (Decimal, msgpack.ExtType(20, b"\xff"), "value: invalid Decimal"),
+        (Decimal, msgpack.ExtType(20, b"1" * 2000), "a Decimal of 2000 characters"),
+        (Decimal, msgpack.ExtType(20, b"1E99999999"), "exponent .* 999999"),
         (UUID | Decimal, msgpack.ExtType(16, b""), r"expected UUID \| Decimal, got ExtType"),
         (list[int] | set[int], ["[dict]", []], r"got '\[dict\]'"),
         (list[int] | set[int], [1], "got list"),
         (Any, msgpack.ExtType(16, b""), "expected a plain value"),
     ],
 )
-def test_what_a_peer_sends_wrong_is_a_message_error(
-    annotation: Any, wire: object, text: str
-) -> None:
+def test_unpack_rejects_invalid_value(annotation: Any, wire: object, text: str) -> None:
     with pytest.raises(MessageError, match=text):
         value_schema(annotation, "value").unpack(wire)
 
@@ -301,7 +295,7 @@ def test_a_datetime_keeps_instant_and_offset() -> None:
         assert there_and_back(dt.datetime, edge.replace(tzinfo=east)) == edge.replace(tzinfo=east)
 
 
-def test_a_time_zone_that_fails_is_a_message_error() -> None:
+def test_failing_time_zone_raises_message_error() -> None:
     class Broken(dt.tzinfo):
         def utcoffset(self, _: dt.datetime | None) -> dt.timedelta:
             raise RuntimeError("no such zone")
@@ -312,11 +306,11 @@ def test_a_time_zone_that_fails_is_a_message_error() -> None:
         def tzname(self, _: dt.datetime | None) -> str:
             return "broken"
 
-    with pytest.raises(MessageError, match=r"its time zone fails .*no such zone"):
+    with pytest.raises(MessageError, match=r"utcoffset.. failed .*no such zone"):
         value_schema(dt.datetime, "value").check(dt.datetime(2026, 1, 1, tzinfo=Broken()))
 
 
-def test_decimals_keep_their_digits_also_beyond_the_precision_of_the_context() -> None:
+def test_decimal_keeps_digits_beyond_the_context_precision() -> None:
     with decimal.localcontext(prec=3):
         assert str(there_and_back(Decimal, Decimal("1.2345600"))) == "1.2345600"
     assert there_and_back(Decimal, Decimal("NaN")).is_nan()
@@ -325,18 +319,18 @@ def test_decimals_keep_their_digits_also_beyond_the_precision_of_the_context() -
 @pytest.mark.parametrize(
     ("annotation", "text"),
     [
-        (Access, "Access is a Flag and cannot travel"),
-        (str | Size, "str and Size look the same on the wire"),
-        (Literal["a"] | str, "look the same on the wire"),
-        (Literal[Size.SMALL, "s"], "look the same on the wire"),
-        (list[int] | list[str], "look the same on the wire"),
-        (dict[str, int] | dict[int, str], "look the same on the wire"),
+        (Access, "Flag Access cannot be serialized"),
+        (str | Size, "str and Size are indistinguishable"),
+        (Literal["a"] | str, "are indistinguishable"),
+        (Literal[Size.SMALL, "s"], "are indistinguishable"),
+        (list[int] | list[str], "are indistinguishable"),
+        (dict[str, int] | dict[int, str], "are indistinguishable"),
         (set[int] | Place, "decorate Place with @message"),
-        (dt.time, "time cannot travel"),
-        (tuple[int, *tuple[str, ...]], "cannot travel"),
+        (dt.time, "time cannot be serialized"),
+        (tuple[int, *tuple[str, ...]], "cannot be serialized"),
     ],
 )
-def test_what_the_wire_cannot_tell_apart_is_refused_when_compiled(
+def test_ambiguous_or_unsupported_type_is_rejected_when_compiled(
     annotation: Any, text: str
 ) -> None:
     with pytest.raises(MessageError, match=text):
@@ -349,7 +343,6 @@ def test_containers_without_item_types_hold_any_plain_value() -> None:
     assert there_and_back(frozenset, frozenset([b"x"])) == frozenset([b"x"])
 
 
-def test_a_class_that_does_not_use_them_loads_neither_decimal_nor_uuid() -> None:
-    """A node starts without them: `node.serialization.schema` finds them by name."""
+def test_decimal_and_uuid_are_imported_lazily() -> None:
     text = "import sys, node.schema; sys.exit('uuid' in sys.modules or 'decimal' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", text], timeout=30, check=False).returncode == 0

@@ -1,4 +1,4 @@
-"""Checks, packing and unpacking of fields; what a peer sends raises nothing but MessageError."""
+"""Checking, packing and unpacking of fields."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ def test_every_kind_of_field_survives_the_wire() -> None:
 
 
 def test_packed_form_is_positional() -> None:
-    """What another version reads: the order of fields is the protocol."""
+    """The order of fields is part of the protocol."""
     assert schema_of(Line).pack(Line("x", 3)) == ["x", 3]
     assert schema_of(Order).pack(order())[8:18] == [
         [[[1, "-"], 1]],
@@ -164,9 +164,7 @@ def test_packed_form_is_positional() -> None:
         ("user", 1, "Order.user: expected str, got int"),
     ],
 )
-def test_wrong_field_is_named_with_expected_and_met_type(
-    field: str, value: object, text: str
-) -> None:
+def test_error_names_the_field_and_both_types(field: str, value: object, text: str) -> None:
     wrong = order(**{field: value})
     with pytest.raises(MessageError) as caught:
         schema_of(Order).check(wrong)
@@ -186,8 +184,7 @@ def test_float_takes_an_int_and_becomes_one_on_the_wire() -> None:
     assert (type(back.price), type(back.more)) == (float, float)
 
 
-def test_classes_grow_at_the_end() -> None:
-    """An older sender lacks trailing fields, a newer one has more: both are understood."""
+def test_missing_and_extra_trailing_fields_are_accepted() -> None:
     schema = schema_of(Order)
     packed = schema.pack(order())
     assert schema.unpack(packed[:-2]) == order()
@@ -198,12 +195,12 @@ def test_classes_grow_at_the_end() -> None:
 
 
 def test_unknown_enum_value_is_refused() -> None:
-    with pytest.raises(MessageError, match=r"Order\.color: 9 is no Color known here"):
+    with pytest.raises(MessageError, match=r"Order\.color: Color has no member 9"):
         schema_of(Order).unpack([*schema_of(Order).pack(order())[:11], 9, *[None] * 9])
 
 
 @pytest.mark.parametrize("value", [None, 3, "x", {}, b"", 1.0])
-def test_what_is_no_list_is_refused(value: object) -> None:
+def test_unpack_requires_a_list(value: object) -> None:
     with pytest.raises(MessageError, match="Line: expected a list of fields"):
         schema_of(Line).unpack(value)
 
@@ -214,7 +211,7 @@ def test_control_messages_use_the_same_schema() -> None:
     schema.check(member)
     assert schema.unpack(through_wire(schema.pack(member))) == member
     assert schema_of(Tombstone).unpack([["h", 1, 2], 3, 1]).id == NodeId("h", 1, 2)
-    with pytest.raises(MessageError, match=r"Tombstone\.cause: 77 is no Cause"):
+    with pytest.raises(MessageError, match=r"Tombstone\.cause: Cause has no member 77"):
         schema_of(Tombstone).unpack([["h", 1, 2], 3, 77])
 
 
@@ -241,14 +238,14 @@ def test_classes_inside_functions_and_recursive_ones_compile() -> None:
         schema.check(deep)
 
 
-def test_depth_of_any_is_bounded_also_for_a_list_in_itself() -> None:
+def test_depth_limit_stops_a_self_containing_list() -> None:
     circle: list[Any] = []
     circle.append(circle)
     with pytest.raises(MessageError, match="nested deeper than 32 levels"):
         value_schema(Any, "value").check(circle)
 
 
-def test_annotations_that_cannot_travel_are_refused_when_compiled() -> None:
+def test_unsupported_annotations_are_rejected_when_compiled() -> None:
     @message("test.schema.deque")
     class WithDeque:
         names: collections.deque[str]
@@ -267,11 +264,11 @@ def test_annotations_that_cannot_travel_are_refused_when_compiled() -> None:
 
     @message("test.schema.unresolved")
     class Unresolved:
-        value: Missing  # type: ignore[name-defined]  # noqa: F821 - that is the test
+        value: Missing  # type: ignore[name-defined]  # noqa: F821
 
     for cls, text in [
-        (WithDeque, r"WithDeque\.names: collections.deque\[str\] cannot travel; use str"),
-        (Ambiguous, r"Ambiguous\.value: .* look the same on the wire"),
+        (WithDeque, r"WithDeque\.names: collections.deque\[str\] cannot be serialized; use str"),
+        (Ambiguous, r"Ambiguous\.value: .* are indistinguishable"),
         (Unnamed, r"decorate Plain with @message"),
         (Unresolved, "Missing"),
         (int, "int is neither a dataclass nor a named tuple"),
@@ -280,7 +277,7 @@ def test_annotations_that_cannot_travel_are_refused_when_compiled() -> None:
             schema_of(cls)
 
 
-def test_constructor_that_refuses_is_a_message_error() -> None:
+def test_failing_constructor_raises_message_error() -> None:
     @message("test.schema.positive")
     class Positive:
         value: int
@@ -289,23 +286,23 @@ def test_constructor_that_refuses_is_a_message_error() -> None:
             if self.value < 0:
                 raise ValueError("below zero")
 
-    with pytest.raises(MessageError, match="Positive: refused by its own constructor"):
+    with pytest.raises(MessageError, match="Positive: its constructor failed"):
         schema_of(Positive).unpack([-1])
 
 
-def test_objects_from_the_wire_are_like_those_of_the_constructor() -> None:
-    """They are built without it where it only stores fields; nothing else may tell."""
+def test_unpacked_objects_equal_constructed_ones() -> None:
+    """Unpacking bypasses a constructor that only stores fields."""
     built, line = schema_of(Line).unpack(["x", 3]), Line("x", 3)
     assert (built, hash(built), repr(built), type(built)) == (line, hash(line), repr(line), Line)
     with pytest.raises(dataclasses.FrozenInstanceError):
-        built.count = 4  # type: ignore[misc]  # that is the test
+        built.count = 4  # type: ignore[misc]
     assert dataclasses.replace(built, item="y") == Line("y", 3)
     assert isinstance(schema_of(Order).unpack(schema_of(Order).pack(order())), Ask)
     spot = schema_of(Spot).unpack([1, "a"])
     assert (spot, type(spot)) == (Spot(1, "a"), Spot)
 
 
-def test_a_constructor_of_ones_own_is_called() -> None:
+def test_custom_constructor_is_called() -> None:
     @message("test.schema.doubled")
     class Doubled:
         value: int
@@ -402,9 +399,7 @@ class Tip(NamedTuple):
         (Any, {"a": [SMALL, {"b": LARGE}], "c": 1}),
     ],
 )
-def test_large_bytes_are_wrapped_where_asked_for_and_nowhere_else(
-    annotation: Any, value: Any
-) -> None:
+def test_only_pack_with_large_wraps_large_bytes(annotation: Any, value: Any) -> None:
     schema = value_schema(annotation, "value")
     holder = dataclasses.make_dataclass("Holder", [("value", annotation)])
     of_class: Any = schema_of(holder)
@@ -431,8 +426,7 @@ def test_large_bytes_are_wrapped_where_asked_for_and_nowhere_else(
         assert schema.unpack(through_wire(packed)) == value
 
 
-def test_classes_without_bytes_have_one_way_to_pack() -> None:
-    """They pay nothing for large values."""
+def test_class_without_bytes_has_one_pack_function() -> None:
     assert schema_of(Line).pack_with_large is schema_of(Line).pack
     assert schema_of(Tombstone).pack_with_large is schema_of(Tombstone).pack
 
@@ -447,7 +441,7 @@ def test_large_bytes_inside_a_class_that_contains_itself_are_found() -> None:
     assert packed[0][1].data is LARGE
 
 
-def test_answers_know_whether_they_are_cheap_to_check() -> None:
+def test_reply_schema_reports_whether_it_is_flat() -> None:
     assert answer_schema(Order).name == "Line"
     assert not answer_schema(Order).is_flat
     assert answer_schema(Line).takes_any
@@ -508,7 +502,6 @@ def test_round_trip(sent: Order) -> None:
 def test_malformed_input_raises_nothing_but_message_error(
     sent: Order, changes: list[tuple[int, Any]], whole: Any
 ) -> None:
-    """Whatever a peer sends: an object of checked fields, or MessageError."""
     schema = schema_of(Order)
     packed = schema.pack(sent)
     for place, value in changes:
