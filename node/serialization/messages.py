@@ -1,9 +1,4 @@
-"""Which classes travel: `@message` and the register of wire names, `Ask` and its answer type.
-
-Decides: what a message class is (a frozen dataclass with slots), and that a wire name belongs to
-one class. Does not decide how fields look on the wire: that is `node.serialization.schema`. Used by
-user code, and by `node.serialization.schema` and `node.remote.codec` to find a class by its name.
-"""
+"""The `@message` decorator, its registry of wire names, and the `Ask` base class."""
 
 from __future__ import annotations
 
@@ -22,7 +17,7 @@ _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:/-]{0,127}")
 
 
 class Ask(Generic[T_co]):
-    """Base of a message that is answered with a `T`: `class Add(Ask[int])`."""
+    """Base class of a message that expects a reply of type `T`: `class Add(Ask[int])`."""
 
     __slots__ = ()
 
@@ -31,8 +26,8 @@ class Ask(Generic[T_co]):
 class _Entry:
     name: str
     cls: type
-    scope: Mapping[str, object] | None  # names of the function that defined a local class
-    entity_id: str | None = None  # the field that names the sharded entity it is for
+    scope: Mapping[str, object] | None  # the locals of the function that defined the class
+    entity_id: str | None = None
 
 
 _by_name: dict[str, _Entry] = {}
@@ -41,74 +36,74 @@ _by_class: dict[type, _Entry] = {}
 
 @dataclass_transform(frozen_default=True, field_specifiers=(dataclasses.field,))
 def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], type[T]]:
-    """Make the class a frozen dataclass with slots that travels under the wire name `name`.
+    """Make the class a frozen dataclass with slots, and register it under a wire name.
 
-    entity_id: the field with the id of the sharded entity that it is for; `Entities.tell` reads it.
+    Other members identify the class by `name`, so keep it stable. `entity_id` names the field that
+    holds the id of the target entity, for `Entities.tell`.
 
-    The name is what other processes know the class by: stable, and unique in the process. The
-    same class imported again replaces itself. Raises `MessageError` (at import) when the name is
-    taken by another class or is not a name.
+    Raises `MessageError` if the name is invalid or belongs to another class. Importing the same
+    class again replaces its registration.
     """
     if not isinstance(name, str):
         raise MessageError(
-            f"@message needs a wire name and got {name!r}: write @message('some.name')"
+            f"@message needs a wire name, got {name!r}: write @message('some.name')"
         )
     if not _NAME.fullmatch(name):
         raise MessageError(
-            f"{name!r} is not a wire name: use 1 to 128 letters, digits and _ . : / -, "
+            f"invalid wire name {name!r}: expected 1 to 128 letters, digits and _ . : / -, "
             f"such as 'jobs.schedule'"
         )
     scope = sys._getframe(1).f_locals
 
     def register(cls: type[T]) -> type[T]:
-        made = dataclasses.dataclass(frozen=True, slots=True)(cls)
-        if entity_id is not None and entity_id not in vars(made)["__dataclass_fields__"]:
+        result = dataclasses.dataclass(frozen=True, slots=True)(cls)
+        if entity_id is not None and entity_id not in vars(result)["__dataclass_fields__"]:
             raise MessageError(
-                f"{_qualified(made)} has no field {entity_id!r}: entity_id names the one with the "
-                "id of the entity"
+                f"{_qualified(result)} has no field {entity_id!r}: set entity_id to the name of the "
+                "field that holds the entity id"
             )
         taken = _by_name.get(name)
-        if taken is not None and _qualified(taken.cls) != _qualified(made):
+        if taken is not None and _qualified(taken.cls) != _qualified(result):
             raise MessageError(
                 f"the wire name {name!r} is used by {_qualified(taken.cls)} and by "
-                f"{_qualified(made)}: give one of them another name"
+                f"{_qualified(result)}: change one of the names"
             )
         if taken is not None:
             _by_class.pop(taken.cls, None)
-        local = "<locals>" in made.__qualname__
-        entry = _Entry(name, made, {**scope, made.__name__: made} if local else None, entity_id)
-        _by_name[name] = _by_class[made] = entry
-        return made
+        local = "<locals>" in result.__qualname__
+        entry = _Entry(name, result, {**scope, result.__name__: result} if local else None, entity_id)
+        _by_name[name] = _by_class[result] = entry
+        return result
 
     return register
 
 
 def message_class(name: str) -> type | None:
-    """The class registered under a wire name, or None."""
+    """Return the class registered under a wire name, or None."""
     entry = _by_name.get(name)
     return None if entry is None else entry.cls
 
 
 def wire_name(cls: type) -> str | None:
-    """The wire name of a class; None when it is not (or no longer) a registered message."""
+    """Return the wire name of a class, or None if it is not currently registered."""
     entry = _by_class.get(cls)
     return None if entry is None else entry.name
 
 
 def entity_field(cls: type) -> str | None:
-    """The field with the id of the entity that such a message is for; None: it does not say."""
+    """Return the `entity_id` that was passed to `@message`, if any."""
     entry = _by_class.get(cls)
     return None if entry is None else entry.entity_id
 
 
 def defining_scope(cls: type) -> Mapping[str, object] | None:
-    """Names seen where a message class inside a function was defined; None for a global one."""
+    """Return the names visible to a message class defined in a function, otherwise None."""
     entry = _by_class.get(cls)
     return None if entry is None else entry.scope
 
 
 def answer_annotation(cls: type) -> Any:
-    """The `T` of the `Ask[T]` a class derives from, as written; None when it is no `Ask`."""
+    """Return the unresolved `T` of the class's `Ask[T]` base, or None if it has none."""
     for base in cls.__mro__:
         for generic in base.__dict__.get("__orig_bases__", ()):
             if get_origin(generic) is Ask:
