@@ -45,9 +45,7 @@ def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], t
     class again replaces its registration.
     """
     if not isinstance(name, str):
-        raise MessageError(
-            f"@message needs a wire name, got {name!r}: write @message('some.name')"
-        )
+        raise MessageError(f"@message needs a wire name, got {name!r}: write @message('some.name')")
     if not _NAME.fullmatch(name):
         raise MessageError(
             f"invalid wire name {name!r}: expected 1 to 128 letters, digits and _ . : / -, "
@@ -59,7 +57,7 @@ def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], t
         result = dataclasses.dataclass(frozen=True, slots=True)(cls)
         if entity_id is not None and entity_id not in vars(result)["__dataclass_fields__"]:
             raise MessageError(
-                f"{_qualified(result)} has no field {entity_id!r}: set entity_id to the name of the "
+                f"{_qualified(result)} has no field {entity_id!r}: entity_id must name the "
                 "field that holds the entity id"
             )
         taken = _by_name.get(name)
@@ -71,7 +69,9 @@ def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], t
         if taken is not None:
             _by_class.pop(taken.cls, None)
         local = "<locals>" in result.__qualname__
-        entry = _Entry(name, result, {**scope, result.__name__: result} if local else None, entity_id)
+        entry = _Entry(
+            name, result, {**scope, result.__name__: result} if local else None, entity_id
+        )
         _by_name[name] = _by_class[result] = entry
         return result
 
