@@ -302,7 +302,7 @@ class Context:
     @property
     def children(self) -> tuple[ActorRef[Any], ...]:
         """The actors it spawned that have not ended, oldest first."""
-        return tuple(child.ref for child in (self._cell.children or {}).values())
+        return tuple(child.ref for child in self._cell.children)
 
     @property
     def sender(self) -> ActorRef[Any] | None:
@@ -378,7 +378,7 @@ class Context:
             mailbox_max=mailbox_max,
             when_full=when_full,
             stash_max=stash_max,
-        )
+        ).ref
 
     def stop(self, ref: ActorRef[Any], *, drain: bool = True) -> None:
         """Stop an actor of this process (also oneself) once it handled what it has already got;

@@ -11,6 +11,8 @@ import types
 from collections.abc import Callable, Coroutine, Generator
 from typing import Any, Protocol
 
+CANCELS_MAX = 3  # a coroutine that survives this many cancellations is abandoned
+
 
 class Failed:
     """What a coroutine of user code raised; a result could be any object, also an exception."""
@@ -31,15 +33,13 @@ class Owner(Protocol):
     driven: Coroutine[Any, Any, object] | None
     """The coroutine; anything else than it, and it is not resumed any more."""
 
-    def look(self) -> object:
-        """It has run until its next await, or to its end."""
-
 
 @types.coroutine
 def drive(
     owner: Owner,
     coroutine: Coroutine[Any, Any, object],
     begin_step: Callable[[], None],
+    end_step: Callable[[], object],
 ) -> Generator[Any, Any, object]:
     """Await a coroutine of user code, and return its result or what it raised as `Failed`.
 
@@ -53,12 +53,12 @@ def drive(
         try:
             awaited = step(value)
         except StopIteration as done:
-            owner.look()
+            end_step()
             return done.value
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
-            owner.look()
+            end_step()
             return Failed(error)
-        owner.look()
+        end_step()
         try:
             value = yield awaited
             step = coroutine.send

@@ -12,7 +12,8 @@ most `BATCH` messages before other actors have theirs.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Hashable
+from collections import deque
+from collections.abc import Callable, Hashable
 from typing import TYPE_CHECKING, Any, Literal
 
 from node.actors.supervision import StopReason
@@ -68,7 +69,37 @@ class Delivery:
         return f"Delivery({self.message!r} {kind} to {self.path}#{self.uid}, hops={self.hops})"
 
 
-class StopMark:
+class BlockedSenders(deque[tuple[object, asyncio.Future[None]]]):
+    """Messages waiting for capacity in a full mailbox, each with the future its sender awaits."""
+
+    __slots__ = ()
+
+    def admit(self, capacity: int, put: Callable[[object], None]) -> None:
+        """Pass up to `capacity` messages to `put`. An asker keeps waiting for its reply."""
+        while self and capacity > 0:
+            item, taken = self.popleft()
+            if not taken.done():  # otherwise the sender has given up
+                put(item)
+                capacity -= 1
+                if not isinstance(item, Delivery) or item.asker is None:
+                    taken.set_result(None)
+
+    def reject(self, refuse: Callable[[object], None]) -> None:
+        """Pass all messages to `refuse`, which fails the asks, and release the other senders."""
+        for item, taken in self:
+            if not taken.done():
+                refuse(item)
+            if not taken.done():
+                taken.set_result(None)
+
+
+class Signal:
+    """A mailbox item from the runtime. It never becomes a dead letter and is never handed over."""
+
+    __slots__ = ()
+
+
+class StopMark(Signal):
     """The stop order in its place: what lies before it is still handled. `is_first`: no message
     may get before it."""
 
@@ -79,7 +110,7 @@ class StopMark:
         self.is_first = is_first
 
 
-class ChildFailed:
+class ChildFailed(Signal):
     """A child of the instance `parent` escalated `error`."""
 
     __slots__ = ("error", "parent")
@@ -89,7 +120,7 @@ class ChildFailed:
         self.parent = parent
 
 
-class SiblingFailed:
+class SiblingFailed(Signal):
     """A sibling of `instance` failed, and all of their group restart."""
 
     __slots__ = ("delay_s", "error", "instance", "reason")
@@ -103,7 +134,7 @@ class SiblingFailed:
         self.instance = instance
 
 
-class TimerTick:
+class TimerTick(Signal):
     """One timer of an actor, and what lies in the mailbox when it is due.
 
     `waiting`: it lies there already, so a slow actor gets one tick and not many.

@@ -15,18 +15,17 @@ from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.authority import Authority, is_loss
 from node.actors.context_vars import start_task
-from node.actors.driving import Abandoned, Failed, cancelled_by_others, drive
+from node.actors.driving import CANCELS_MAX, Abandoned, Failed, cancelled_by_others, drive
 from node.actors.gating.guard import Guard, runs_tasks
 from node.actors.gating.scope import LOST_AUTHORITY
+from node.actors.mailbox import Signal
 from node.errors import RETRY_ADVICE, AuthorityLostError
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
 
-CANCELS_MAX = 3  # then one that takes no notice is abandoned
 
-
-class Pipe:
+class Pipe(Signal):
     """One awaitable on its way, later what lies in the mailbox with its outcome.
 
     `outcome` is the result, or a `Failed`. `message` is what it was made into, once it is handled.
@@ -85,8 +84,17 @@ class Pipe:
         tasks = self._cell.tasks
         return tasks.guard(self._awaited, self._task, lambda: self.abandon(LOST_AUTHORITY))
 
-    def look(self) -> None:
-        """As `Owner`."""
+    def build_message(self) -> None:
+        """Convert the outcome to `message`. Raises an error that `on_error` does not take."""
+        outcome = self.outcome
+        if not isinstance(outcome, Failed):
+            self.message = outcome if self.on_result is None else self.on_result(outcome)
+        elif self.on_error is not None and isinstance(outcome.error, Exception):
+            self.message = self.on_error(outcome.error)
+        else:
+            raise outcome.error
+
+    def _end_step(self) -> None:
         runtime = self._cell.runtime
         now = runtime.clock()
         took_s = now - runtime.looked_at
@@ -150,7 +158,7 @@ class Pipe:
         runtime = self._cell.runtime
         runtime.step()
         try:
-            outcome = await drive(self, coroutine, runtime.step)
+            outcome = await drive(self, coroutine, runtime.step, self._end_step)
         except Abandoned:
             return
         if self.driven is not coroutine:

@@ -131,10 +131,38 @@ class Failures:
         self.count = 0
         self.last = ""
 
-    def add(self, text: str) -> None:
-        """It has failed once more."""
-        self.count += 1
-        self.last = text
+
+def decide(
+    policy: Supervision,
+    failures: Failures,
+    error: BaseException,
+    now: float,
+    *,
+    started: bool,
+    stopping: bool,
+) -> tuple[str, str, float]:
+    """Return the `ActorFailed.outcome`, the stop reason's detail and the restart delay.
+
+    A restart is charged to `failures`. An actor whose start failed cannot resume, and is not
+    restarted if it is already stopping.
+    """
+    directive = policy.directive if isinstance(policy, AllForOne) else policy
+    if isinstance(directive, Resume) and started:
+        return "resume", "", 0.0
+    detail = describe(error)
+    if isinstance(directive, Restart) and (started or not stopping):
+        failures.count += 1
+        failures.last = detail
+        delay_s = restart_delay_s(directive, failures.at, now)
+        if delay_s is not None:
+            return "restart", detail, delay_s
+        detail = f"{directive.retries} restarts in {directive.within_s:g} s are spent; {detail}"
+    return "escalate" if isinstance(directive, Escalate) else "stop", detail, 0.0
+
+
+def describe(error: BaseException) -> str:
+    """Return the type and text of an error from user code."""
+    return f"{type(error).__name__}: {failure_text(error)}"
 
 
 def times_failed(count: int, last: str) -> str:

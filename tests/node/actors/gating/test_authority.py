@@ -26,8 +26,8 @@ from hypothesis import strategies as st
 from node import AuthorityLost, AuthorityLostError, DeadActorError
 from node.actors.actor import Actor, Terminated, on
 from node.actors.authority import Gate
-from node.actors.cell import Cell
 from node.actors.gating.guard import CANCELS_MAX
+from node.actors.handler_task import HandlerTask
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.supervision import (
@@ -636,22 +636,20 @@ def test_so_is_what_was_taken_out_already(what: str) -> None:
     stage.ref.tell(Do(prepare))
     stage.settle()
     stage.take()
-    cell = stage.runtime.cell_at(stage.ref.path, 0)
-    assert cell is not None
     bring: dict[str, Callable[[], object]] = {
         "tick": lambda: stage.run_for(0.999_999),
         "end": lambda: stage.runtime.stop(other),
         "pipe": lambda: done.set_result("pipe"),
         "behaviour": lambda: stage.ref.tell(Greet("it")),
     }
-    begin = cell._begin
+    start = HandlerTask.start
 
-    def begin_and_shut(driver: Coroutine[Any, Any, None]) -> None:
-        begin(driver)
+    def start_and_shut(*args) -> None:
+        start(*args)
         stage.shut()
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Cell, "_begin", lambda _cell, driver: begin_and_shut(driver))
+        patch.setattr(HandlerTask, "start", start_and_shut)
         bring[what]()
         stage.run_for(0.5)
     assert (stage.take(), stage.count("holds")) == ([], 1)
@@ -1212,7 +1210,7 @@ def test_a_pipe_is_not_resumed_and_its_actor_may_hear_of_it(has_on_error: bool) 
     assert (stage.failures, stage.letters) == ([], [])
     cell = stage.runtime.cell_at(stage.ref.path, 0)
     assert cell is not None
-    assert not cell._pipes
+    assert not cell._dependents.pipes
 
 
 def test_a_pipe_that_has_not_begun_waits() -> None:
