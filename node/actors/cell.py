@@ -1,30 +1,19 @@
-"""One actor's life: mailbox, turns, failures, restarts, children, and its end.
+"""Run one actor: its mailbox, handlers, restarts and stop. All code runs on the loop's thread.
 
-Decides: when user code of an actor runs and what becomes of it. Does not decide where an actor
-lives (`node.actors.runtime`) or what crosses nodes (`node.remote.endpoint`). Everything runs on the
-loop's thread.
+Plain handlers are called in `_work`. Async handlers are awaited in `_run`, and hooks in
+`_run_hook`. Messages are handled in order. Only a stop without drain, a child's escalated failure
+and an `AllForOne` restart jump the queue; `Terminated` follows the dead actor's messages.
 
-A cell has one place that calls plain handlers (`_work`), one that awaits the coroutines of
-handlers (`_run`) and one for those of hooks (`_run_hook`); `node.actors.driving` resumes either.
+Anything that user code raises is a failure of the actor, including `SystemExit` and cancellation.
+`KeyboardInterrupt` is then also raised out of the loop. A coroutine that ignores cancellation
+during a stop is abandoned, so a stopped actor never runs again.
 
-What waits is handled in its order, with few exceptions that come before all of it: an order to stop
-without drain, a child's escalated failure, the restart of a group. `Terminated` is none of them: a
-watcher gets what the dead actor had told it first.
+A *gated* cell starts no step of user code without authority: messages and starts wait, and
+coroutines are parked (`node.actors.gating.scope`). Stops, `post_stop` and the failures of children
+and siblings do not wait. A cell that is stopped without authority does not drain.
 
-Whatever user code raises is a failure of its actor, also what is no `Exception`: cancellation,
-`SystemExit`. Only `KeyboardInterrupt` goes on to whoever runs the loop, once it was treated as a
-failure too (`Runtime.actor_failed`). A coroutine that is to stop and takes no notice of being
-cancelled is abandoned: it is never resumed again, so an actor that ended does not act any more.
-
-A gate cell (`authority`) begins no step of user code while it may not act: messages and starts
-wait, and its coroutines are parked and later cancelled (`node.actors.gating.scope`). Orders to stop
-and failures of others need no authority, nor does `post_stop`. A cell that is told to stop while it
-has no authority handles no further message.
-
-Budget: a told message costs one append, one dict lookup and one call; an idle cell holds no task,
-no timer and no mailbox; a coroutine costs one task per busy period. Without a gate the gate costs
-one look at a slot per `_pace` messages and per resume; with one, a look at the clock per message
-and per step.
+Cost: one append, one dict lookup and one call per message, and one task per busy period of async
+handlers. An idle cell has no task or timer. Gating adds a clock read per message and step.
 """
 
 from __future__ import annotations
@@ -98,34 +87,27 @@ if TYPE_CHECKING:
 STASH_MAX = 1_000
 PIPES_MAX = 10_000
 PACE_MAX = 4
-SLOW_S = 0.001  # so long between two looks at the clock, and the next comes after one message
+SLOW_S = 0.001  # a slower step resets the pace, so the clock is read after every message
 _construct = operator.attrgetter("__init__")
 
 
 class State(enum.Enum):
-    """Where an actor is in its life."""
+    """The lifecycle state of an actor."""
 
     STARTING = "starting"
     RUNNING = "running"
-    RESTARTING = "restarting"  # the old instance ends
-    BACKOFF = "backoff"  # no instance; a timer builds the next
-    STOPPING = "stopping"  # children, then post_stop
+    RESTARTING = "restarting"  # the old instance is ending
+    BACKOFF = "backoff"  # there is no instance until a timer fires
+    STOPPING = "stopping"  # children stop, then `post_stop` runs
     STOPPED = "stopped"
 
 
-_AT = {State.STOPPING: "stop", State.STOPPED: "stop", State.RESTARTING: "restart"}
-_SILENT = {
-    State.STARTING: "it is starting",
-    State.RESTARTING: "it is restarting",
-    State.BACKOFF: "it waits for its restart",
-    State.STOPPING: "it is stopping",
-}
-_RUNNING = State.RUNNING  # as a global it is found five times as fast
+_PHASES = {State.STOPPING: "stop", State.STOPPED: "stop", State.RESTARTING: "restart"}
+_RUNNING = State.RUNNING  # a global is faster to look up than an enum member
 
 
 class Cell:
-    """Holds one actor through all its instances. Made by `node.actors.runtime`, which calls
-    `start`."""
+    """An actor's identity and mailbox, which outlive its instances. Created by the runtime."""
 
     __slots__ = (
         "_asker",
@@ -139,7 +121,7 @@ class Cell:
         "_handlers",
         "_is_forced",
         "_is_overdue",
-        "_is_to_restart",
+        "_must_restart",
         "_pace",
         "_runner",
         "_scheduled",
@@ -190,33 +172,33 @@ class Cell:
         self.parent = parent
         self.ref: ActorRef[Any] = ActorRef(runtime, None, path, uid, self)
         self.state = State.STARTING
-        self.closed = False  # what is sent from now on is a dead letter
+        self.closed = False  # new messages become dead letters
         self.actor: Actor | None = None
         self.current: object = None  # the mailbox item being handled
         self.mailbox: deque[object] | None = None
         self.mailbox_max = sys.maxsize if mailbox_max is None else mailbox_max
-        self.is_passivated = False  # a gate actor asked to stop, whatever else stops it
+        self.is_passivated = False  # set even if it was already stopping for another reason
         self.timers: Timers | None = None
         self.variables = runtime.context  # `start` gives each instance its own copy
         self.watching: dict[ActorRef[Any], None] | None = None
-        self.watchers: dict[tuple[ActorRef[Any], int], int] | None = None  # → number of the watch
+        self.watchers: dict[tuple[ActorRef[Any], int], int] | None = None  # values: watch numbers
         self.on_started: Callable[[], None] | None = None
         self.on_stopped: list[Callable[[StopReason], None]] | None = None
         self._handlers = handlers_of(cls)
-        self._behaviour: Callable[[Any], object] | None = None  # in place of the handlers
+        self._behaviour: Callable[[Any], object] | None = None  # replaces the handlers
         self._supervision = supervision
         self._when_full: WhenFull = when_full or "drop"
         self._blocked: BlockedSenders | None = None
         self._stash: list[object] | None = None
         self._stash_max = STASH_MAX if stash_max is None else stash_max
-        self._failures: Failures | None = None  # with them it was to restart
-        self._asker: Asker | None = None  # of the message being handled, while unanswered
-        self._pace = 1  # messages handled between two looks at the clock
-        self._scheduled = True  # somebody will look into the mailbox: put() need not ask for it
+        self._failures: Failures | None = None
+        self._asker: Asker | None = None  # of the current message, until it gets a reply
+        self._pace = 1  # messages handled between two clock reads
+        self._scheduled = True  # the mailbox will be read, so `put` need not request a turn
         self._runner: HandlerTask | None = None
-        self._is_overdue = False  # its drain ends with the first handler that has to be cancelled
-        self._is_forced = False  # none is begun any more
-        self._is_to_restart = False  # a sibling failed, and shares its fate
+        self._is_overdue = False  # stop draining once a handler has to be cancelled
+        self._is_forced = False  # `end_now` was called, so no coroutine may start
+        self._must_restart = False  # a `SiblingFailed` is queued
         authority = None if parent is None else parent.authority
         self._gate = None if authority is None else ActorGate(authority, path)
         self._hand_over: HandOver | None = None
@@ -225,19 +207,19 @@ class Cell:
         self._backoff: asyncio.Handle | None = None
 
     def gate_by(self, authority: Authority, hand_over: HandOver | None) -> None:
-        """Act only with this authority. Called before it has begun."""
+        """Let the actor run only with `authority`. Must be called before it starts."""
         self._gate = ActorGate(authority, self.path)
         self._hand_over = hand_over
         TaskHook.of(self.runtime.loop)
 
     @property
     def authority(self) -> Authority | None:
-        """Without it no step begins; None: it needs none."""
+        """The authority that the actor needs to run, or None if it is not gated."""
         return None if self._gate is None else self._gate.authority
 
     @property
     def tasks(self) -> TaskScope:
-        """The guarded coroutines of a gate cell."""
+        """The guarded coroutines of a gated cell."""
         gate = self._gate
         assert gate is not None
         if gate.tasks is None:
@@ -257,13 +239,13 @@ class Cell:
         """The children that have not stopped, oldest first."""
         return () if self._dependents is None else self._dependents.children.values()
 
-    # Messages in
+    # Enqueueing
 
     def put(self, item: object) -> TenureError | None:
-        """Take a message (bare, or a `Delivery`) into the mailbox, or make it a dead letter.
+        """Enqueue a bare message or a `Delivery`, or make it a dead letter.
 
-        Returns what a sender of this process is to be told by an exception, if anything. Raises
-        nothing but `WrongThreadError` and `WrongProcessError`.
+        Return the error, if any, that a local sender should raise. Raises only `WrongThreadError`
+        and `WrongProcessError`.
         """
         if self.closed:
             self._refuse(item, Why.STOPPED)
@@ -283,14 +265,14 @@ class Cell:
         return None
 
     def put_all(self, messages: list[object]) -> None:
-        """`put` several bare messages that came from another node, in their order."""
+        """Enqueue several bare messages from another node, in order."""
         waiting = len(self.mailbox) if self.mailbox is not None else 0
         if self.closed or waiting + len(messages) > self.mailbox_max:
             for message in messages:
                 self.put(message)
             return
         self.put(messages[0])
-        assert self.mailbox is not None  # and somebody will look into it
+        assert self.mailbox is not None  # and `put` has scheduled a turn
         self.mailbox.extend(messages[1:])
 
     def _full(self, item: object) -> TenureError | None:
@@ -303,21 +285,23 @@ class Cell:
         if self._when_full != "fail":
             return None
         return MailboxFullError(
-            f"{self.path}: {Why.MAILBOX_FULL}: {self.mailbox_max} messages wait; send less, or "
-            f"spawn it with a greater mailbox_max"
+            f"{self.path}: {Why.MAILBOX_FULL} ({self.mailbox_max} messages); send more slowly, or "
+            f"spawn the actor with a larger mailbox_max"
         )
 
     def offer(self, item: object) -> asyncio.Future[None] | None:
-        """As `put`, but where the mailbox is one to wait for, the future of when it was taken.
+        """Like `put`, but with backpressure: return a future if the sender has to wait.
 
-        Raises `MailboxFullError` where `put` returns it, and for the actor's own message.
+        Raises the error that `put` returns, or `MailboxFullError` if the actor would wait for
+        itself.
         """
         mailbox = self.mailbox
         is_full = mailbox is not None and len(mailbox) >= self.mailbox_max
         if is_full and self._when_full == "wait" and not self.closed:
             if self._runner is not None and self.runs_in(asyncio.current_task()):
                 raise MailboxFullError(
-                    f"{self.path}: {Why.MAILBOX_FULL}, and only this handler's end makes room: tell"
+                    f"{self.path}: {Why.MAILBOX_FULL}, and waiting for it in the actor's own "
+                    f"handler would deadlock; use tell"
                 )
             taken = self.runtime.loop.create_future()
             self._block(item, taken)
@@ -329,23 +313,24 @@ class Cell:
 
     @property
     def silence(self) -> str:
-        """In words, why an ask that waits here has no answer yet."""
-        words = _SILENT.get(State.STOPPING if self.closed else self.state)
-        if words is None:
+        """Why an ask that is queued here has no reply yet, for its timeout error."""
+        state = State.STOPPING if self.closed else self.state
+        if state is State.RUNNING:
             return "it runs here, and has not answered"
+        doing = "waits for its restart" if state is State.BACKOFF else f"is {state.value}"
         failures = self._failures
         if failures is not None and failures.count:
-            words += f"; {times_failed(failures.count, failures.last)}"
-        return f"held here, {words}"
+            doing += f"; {times_failed(failures.count, failures.last)}"
+        return f"held here, it {doing}"
 
     @property
     def waiting_count(self) -> int:
-        """Messages in the mailbox."""
+        """The number of items in the mailbox."""
         return 0 if self.mailbox is None else len(self.mailbox)
 
     @property
     def is_idle(self) -> bool:
-        """It has nothing to do: nothing waits or is put aside, and nothing is under way."""
+        """True if the actor has no queued, stashed or running work."""
         dependents = self._dependents
         return not (self._scheduled or self._stash or (dependents and dependents.pipes))
 
@@ -371,7 +356,7 @@ class Cell:
         return self.mailbox
 
     def push(self, item: object) -> None:
-        """Take what the runtime itself sends (a tick, `Terminated`): no bound, no dead letter."""
+        """Enqueue an item regardless of the mailbox's bound. A stopping actor drops it silently."""
         if self.state is State.STOPPING or self.state is State.STOPPED:
             return
         if self.mailbox is None:
@@ -384,8 +369,8 @@ class Cell:
             self.runtime.ready(self.turn)
             self._scheduled = True
 
-    def _hurry(self) -> None:
-        """As `_wake`, for what does not wait for the gate."""
+    def _wake_urgently(self) -> None:
+        """Like `_wake`, for a signal that must not wait for authority."""
         if self._gate is not None and self._gate.held is not None:
             self.runtime.ready(self._gate.resume)
         self._wake()
@@ -401,21 +386,21 @@ class Cell:
     # Turns
 
     def begin(self) -> None:
-        """The first turn of a new cell: start it. Called by the runtime's pump."""
+        """Start a new cell. This is its first turn in the runtime's pump."""
         self.start()
         self.look()
-        self._pace = 1  # nothing is known of its handlers yet
+        self._pace = 1  # the speed of its handlers is not known yet
 
     def turn(self) -> None:
-        """Handle what waits, up to a batch. Called by the runtime's pump."""
+        """Handle up to one batch of messages. Called by the runtime's pump."""
         try:
             coroutine = self.variables.copy().run(Cell._work, self)
         except BaseException:
-            self._go_on()
-            raise  # to the pump
+            self._reschedule()
+            raise  # the pump reports it
         runtime = self.runtime
-        if runtime.looked_at < runtime.until:  # else it has just looked, and its time is up
-            # As `look`, which would cost an ask 2 %.
+        if runtime.looked_at < runtime.until:  # otherwise `_work` has just read the clock
+            # `look`, inlined to save a call per ask.
             now = runtime.clock()
             took_s = now - runtime.looked_at
             runtime.looked_at = now
@@ -433,17 +418,16 @@ class Cell:
         if self._blocked is not None:
             self._admit(self._blocked)
 
-    def _go_on(self) -> None:
-        # Something came out of what is not the actor's own: Ctrl-C, such as of a subscriber of
-        # events, or a bug of ours. What waits must not wait for ever.
+    def _reschedule(self) -> None:
+        # An error that is not the actor's interrupted the turn: a bug in tenure, or Ctrl-C in an
+        # event subscriber. The queued messages must still be handled.
         if self.state is State.RUNNING:
             self.runtime.ready(self.turn)
 
     def look(self) -> bool:
-        """Look at the clock; True when the loop's other work is to have its turn.
+        """Time the last step and adjust the pace. Return True if the pump's time slice is over.
 
-        A slow actor handles one message until the next look, so that others wait for one of its
-        handlers at most.
+        A slow actor is timed after every message, so it delays others by one handler at most.
         """
         runtime = self.runtime
         now = runtime.clock()
@@ -461,9 +445,9 @@ class Cell:
         self._pace = 1
 
     def handling(self) -> str:
-        """What it is at: `Worker.greet(Greet)`, or its start, stop or restart."""
+        """Describe the current work: `Worker.greet(Greet)`, `start`, `stop` or `restart`."""
         if self.current is None:
-            return _AT.get(self.state, "start")
+            return _PHASES.get(self.state, "start")
         kind = type(self._message())
         handler: object = self._behaviour or find_handler(self.cls, kind)
         return f"{getattr(handler, '__qualname__', self.cls.__qualname__)}({kind.__name__})"
@@ -474,8 +458,7 @@ class Cell:
         return self._runner
 
     def _work(self) -> Coroutine[Any, Any, object] | None:
-        """Handle up to `BATCH` messages, fewer when the time of this turn of the loop is up; return
-        the first coroutine met, which `_run` drives."""
+        """Handle up to `BATCH` messages within the time slice. Return the first coroutine met."""
         mailbox, gate = self.mailbox, self._gate
         actor = self.actor
         left = BATCH
@@ -520,7 +503,7 @@ class Cell:
         return None
 
     def _open(self, item: object) -> tuple[object, Handler | None]:
-        """What is in a mailbox item and who handles it; None: nothing (more) to handle."""
+        """Unwrap a mailbox item. Return its message, and its handler unless it is dealt with."""
         message = item
         if isinstance(item, Delivery):
             message = item.message
@@ -558,7 +541,7 @@ class Cell:
         return message, handler
 
     def _open_pipe(self, pipe: Pipe) -> object:
-        """The message that the outcome is made into; None: there is none."""
+        """Return the message for a pipe's outcome, or None if there is none."""
         if self._dependents is None or pipe not in self._dependents.pipes:
             return None
         self._dependents.remove_pipe(pipe)
@@ -569,7 +552,7 @@ class Cell:
         return pipe.message
 
     def become(self, behaviour: Callable[[Any], object] | None) -> None:
-        """Give all messages to `behaviour`; None: to the handlers again."""
+        """Route all messages to `behaviour`, or back to the handlers if it is None."""
         self._behaviour = behaviour
         self._handlers = handlers_of(self.cls) if behaviour is None else {}
 
@@ -578,7 +561,7 @@ class Cell:
         return self._behaviour(message)
 
     def unhandled(self) -> None:
-        """Treat the message being handled as one that nobody handles."""
+        """Make the current message a dead letter."""
         self._unhandled(self.current, self._message())
 
     def _unhandled(self, item: object, message: object) -> None:
@@ -588,7 +571,7 @@ class Cell:
         )
 
     async def _run(self, runner: HandlerTask, coroutine: Coroutine[Any, Any, object]) -> None:
-        """Drive the coroutines of handlers, one after the other, until the mailbox is empty."""
+        """Await async handlers one after another, until the mailbox is empty or the turn ends."""
         if runner.task is None and not await runner.defer(coroutine):
             return
         mine = runner.task
@@ -623,7 +606,7 @@ class Cell:
                 count += 1
                 if count % BATCH == 0 or runtime.looked_at >= runtime.until:
                     runner.began_at, runner.cancels, runner.driven = math.inf, 0, None
-                    with contextlib.suppress(asyncio.CancelledError):  # no handler is under way
+                    with contextlib.suppress(asyncio.CancelledError):  # no handler is running
                         await asyncio.sleep(0)
                     if runner.task is not mine:
                         break
@@ -639,10 +622,10 @@ class Cell:
         except Abandoned:
             return
         except KeyboardInterrupt as error:
-            self._go_on()
-            self.runtime.interrupt(error)  # out of a task it would also be logged, later
+            self._reschedule()
+            self.runtime.interrupt(error)  # raising it from a task would also log it later
         except Exception as error:  # noqa: BLE001 - as in the pump
-            self._go_on()
+            self._reschedule()
             self.runtime.turn_failed(self.turn, error)
         finally:
             if runner.task is mine:
@@ -667,12 +650,12 @@ class Cell:
         item = self.current
         if not isinstance(item, Delivery):
             item = self._message()
-        elif asker is None:  # it is answered already, or somebody else answers it
+        elif asker is None:  # the ask was already answered or forwarded
             item = Delivery(item.message, item.sender, None, item.path, item.uid, item.hops)
         self.runtime.dead_letter(item, self.path, why)
 
     def answer(self, value: object) -> None:
-        """Answer the ask being handled, if there is one."""
+        """Reply to the current ask, if there is one."""
         asker, self._asker = self._asker, None
         if asker is None:
             return
@@ -682,7 +665,7 @@ class Cell:
             self.runtime.actor_failed(self, error, "answer", "resume")
 
     def fail_message(self, error: Exception) -> None:
-        """Fail the ask being handled, and report the error; the actor goes on."""
+        """Fail the current ask and report the error, without applying supervision."""
         self._fail_ask(error)
         self.runtime.actor_failed(self, error, type(self._message()).__name__, "resume")
 
@@ -692,18 +675,18 @@ class Cell:
             asker.fail(ActorFailedError(type(error).__name__, failure_text(error)))
 
     def forward(self, refs: Iterable[ActorRef[Any]], message: object | None) -> None:
-        """Send the message being handled on; the asker goes with it."""
+        """Forward the current message, or `message` instead, with its sender and asker."""
         current = self.current
         sender = current.sender if isinstance(current, Delivery) else None
-        came = current.hops if isinstance(current, Delivery) else 0
+        hops_so_far = current.hops if isinstance(current, Delivery) else 0
         asker, self._asker = self._asker, None
         content = self._message() if message is None else message
         original = current.original if isinstance(current, Delivery) else None
         if original is not None and content is not self._message():
             original = None
         for ref in refs:
-            # Another way, with hops of its own: what has many is taken for lost and waits.
-            hops = came if ref.path == self.path else 0
+            # A new destination starts a new hop count, or the message could be taken for misrouted.
+            hops = hops_so_far if ref.path == self.path else 0
             delivery = Delivery(content, sender, asker, ref.path, ref.uid, hops, original)
             try:
                 if message is not None and ref._cell is None:
@@ -714,7 +697,7 @@ class Cell:
                 raise
 
     def stash_current(self) -> None:
-        """Put the message being handled aside."""
+        """Stash the current message."""
         item = self.current if isinstance(self.current, Delivery) else self._message()
         self._asker = None
         if self._stash is None:
@@ -725,7 +708,7 @@ class Cell:
             self._stash.append(item)
 
     def unstash_all(self) -> None:
-        """Put the stash back in front of the mailbox, unless that is not handled any more."""
+        """Move the stash to the front of the mailbox, unless a stop without drain is pending."""
         if self.closed:
             ahead = takewhile(lambda item: isinstance(item, Signal), self.mailbox or ())
             if any(isinstance(item, StopMark) and item.is_first for item in ahead):
@@ -735,16 +718,16 @@ class Cell:
             self._wake()
         self._stash = None
 
-    # Without authority
+    # Gating
 
     def _may_begin(self, gate: ActorGate) -> bool:
-        """A gate cell is about to handle a message: True when it may.
+        """Return whether a gated cell may handle its next message.
 
-        Else what needs no authority is done, and the rest waits; or nothing of it is handled any
-        more, when the actor is to stop.
+        Without authority, a pending stop and the failures of children and siblings are processed,
+        and everything else waits.
         """
         gate.is_in_coroutine = gate.is_lost = False
-        self._pace = 1  # so the gate is asked before the next one too
+        self._pace = 1  # check the gate before every message
         while not gate.authority.is_open and self.mailbox:
             first = self.mailbox[0]
             if self._stop_reason is not None:
@@ -764,7 +747,7 @@ class Cell:
         self._abandon(LOST_AUTHORITY, Why.AUTHORITY_LOST)
 
     def _end_tasks(self, then: Callable[[], None]) -> None:
-        """End the gate tasks that the instance left running, then go on."""
+        """End the gated tasks that the instance left running, then call `then`."""
         tasks = None if self._gate is None else self._gate.tasks
         if tasks is None:
             then()
@@ -775,7 +758,7 @@ class Cell:
 
     @property
     def _may_act(self) -> bool:
-        """It needs no authority (at present), or has it."""
+        """True if the running code has authority or needs none."""
         gate = self._gate
         return gate is None or gate.is_exempt or gate.authority.is_open
 
@@ -791,11 +774,11 @@ class Cell:
         coroutine.close()
         assert mailbox is not None
         # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen twice.
-        is_whole = isinstance(item, Delivery) and not isinstance(message, Terminated)
+        is_intact = isinstance(item, Delivery) and not isinstance(message, Terminated)
         at = 0
         while at < len(mailbox) and isinstance(mailbox[at], ChildFailed | SiblingFailed):
             at += 1
-        mailbox.insert(at, item if is_whole else message)
+        mailbox.insert(at, item if is_intact else message)
         self._asker = self.current = None
         self.runtime.ready(self.turn)
         return True
@@ -830,7 +813,7 @@ class Cell:
         return self._gate is not None and self._gate.is_loss(error)
 
     def _lose(self, during: str) -> None:
-        """A step has ended for want of authority."""
+        """Handle a step that ended because authority was lost."""
         self.runtime.count("authority: losses")
         if self.state is not State.RUNNING:
             self._start_lost()
@@ -838,12 +821,12 @@ class Cell:
             self._stopped_early(Why.AUTHORITY_LOST)
 
     def _start_lost(self) -> None:
-        """The instance is not whole: it ends, and the next one is built once the gate is open."""
+        """Discard a partly started instance. The next one starts when authority returns."""
         if self._stop_reason is not None:
             self._begin_stop(self._stop_reason)
             return
         self.state = State.RESTARTING
-        why = "its authority was lost while it started"
+        why = "authority was lost during startup"
         self._rebuild(StopReason(StopCause.RESTARTED, why), 0.0)
 
     # Failure and restart
@@ -885,27 +868,27 @@ class Cell:
         return [cell for cell in siblings if isinstance(cell._supervision, AllForOne)]
 
     def _sibling_failed(self, path: str, error: BaseException, delay_s: float) -> None:
-        """Restart, after the present message; the failure counts as one of its own."""
+        """Restart after the current message. The failure counts against this actor's limit too."""
         self._ensure_failures().at.append(self.runtime.clock())
         if self.state is not State.RUNNING or self.closed:
-            return  # what is about to start is new already, and what is about to stop stops
+            return  # it is already starting, restarting or stopping
         reason = _with_sibling(StopCause.RESTARTED, path, error)
         self._ensure_mailbox().appendleft(SiblingFailed(error, delay_s, reason, self.actor))
-        self._is_to_restart = True
+        self._must_restart = True
         if self._runner is not None:
             self._runner.enforce_timeout(self._must_end, self._abandon)
-        self._hurry()
+        self._wake_urgently()
 
     def _child_escalated(self, error: BaseException) -> None:
         if self.state is State.RUNNING:
             self._ensure_mailbox().appendleft(ChildFailed(error, self.actor))
-            self._hurry()
+            self._wake_urgently()
 
     def _restart(
         self, error: BaseException, message: object, delay_s: float, reason: StopReason
     ) -> None:
         self.state = State.RESTARTING
-        self._is_to_restart = False
+        self._must_restart = False
         actor = self.actor
 
         def rebuild(failure: BaseException | None) -> None:
@@ -918,7 +901,7 @@ class Cell:
             self._hook(lambda: actor.pre_restart(_as_exception(error), message), rebuild)
 
     def _rebuild(self, reason: StopReason, delay_s: float) -> None:
-        """End the instance and what depends on it, then start the next."""
+        """End the instance and its dependents, then start a new instance after `delay_s`."""
         actor = self.actor
 
         def post_stop() -> None:
@@ -947,11 +930,11 @@ class Cell:
     # Start
 
     def start(self) -> None:
-        """Build an instance and run its `pre_start`; then messages are handled."""
+        """Create an instance, restore its state and run `pre_start`. Messages wait until then."""
         if self.state is State.STOPPED:
             return
         self._backoff = self.current = self.timers = None
-        self._is_to_restart = False
+        self._must_restart = False
         self.become(None)
         gate = self._gate
         may_act = gate is None or gate.authority.is_open
@@ -969,7 +952,7 @@ class Cell:
         if gate is not None:
             variables.run(GATED_CELL.set, self)
         try:
-            # As `cls(*args)`, with the context in place before the constructor runs.
+            # Like `cls(*args)`, but `self.context` is set before the constructor runs.
             actor = self.cls.__new__(self.cls, *self.args)
             actor.context = Context(self)
             variables.run(_construct(actor), *self.args)
@@ -1027,7 +1010,7 @@ class Cell:
             then(None)
         elif self._is_forced:
             result.close()
-            then(TimeoutError("not begun: no time was left"))
+            then(TimeoutError("the hook was skipped because the stop ran out of time"))
         else:
             runner = self._ensure_runner()
             runner.after_hook = then
@@ -1059,7 +1042,7 @@ class Cell:
         if isinstance(failure, asyncio.CancelledError) and not self._is_loss(failure):
             if runner.cancels:
                 limit_s = self.runtime.stop_timeout_s
-                failure = TimeoutError(f"cancelled, it had to end (stop_timeout_s={limit_s:g})")
+                failure = TimeoutError(f"the hook was cancelled (stop_timeout_s={limit_s:g})")
             else:
                 failure = cancelled_by_others()
         runner.finish_hook(failure)
@@ -1068,10 +1051,10 @@ class Cell:
         if error is not None and not self._is_loss(error):
             self.runtime.actor_failed(self, error, name, "resume")
 
-    # Children
+    # Children and pipes
 
     def spawn_child(self, cls: type[Actor], args: tuple[object, ...], **options: Any) -> Cell:
-        """Make a child; raises `RuntimeError` when this actor is ending."""
+        """Create a child. Raises `RuntimeError` if this instance is ending."""
         if self.state is not State.RUNNING and self.state is not State.STARTING:
             raise RuntimeError(
                 f"{self.path} is {self.state.value} and cannot spawn {cls.__name__}; spawn from "
@@ -1098,22 +1081,22 @@ class Cell:
         on_result: Callable[[Any], object] | None,
         on_error: Callable[[Exception], object] | None,
     ) -> None:
-        """Run it in a task of its own; see `Context.pipe_to_self`."""
+        """Run `awaitable` in its own task; see `Context.pipe_to_self`."""
         pipes = self._ensure_dependents().pipes
         is_ending = self.state is not State.RUNNING and self.state is not State.STARTING
         if is_ending or len(pipes) >= PIPES_MAX:
             if isinstance(awaitable, Coroutine):
                 awaitable.close()
             raise RuntimeError(
-                f"{self.path} is {self.state.value} and cannot begin anything; pipe from its "
-                f"constructor, pre_start or a handler"
+                f"{self.path} is {self.state.value} and cannot start a pipe; call pipe_to_self "
+                f"from its constructor, pre_start or a handler"
                 if is_ending
-                else f"{self.path} has {PIPES_MAX} pipes under way: wait for some of them"
+                else f"{self.path} already has {PIPES_MAX} pipes; wait for some to finish"
             )
         pipes[Pipe(self, awaitable, on_result, on_error)] = None
 
     def pipe_ended(self, pipe: Pipe, *, is_wanted: bool) -> None:
-        """A pipe has its outcome, or was ended. Called by it."""
+        """Enqueue the outcome of a finished pipe, or discard it."""
         dependents = self._ensure_dependents()
         if pipe not in dependents.pipes:
             return
@@ -1125,11 +1108,11 @@ class Cell:
     # Watching
 
     def watch(self, ref: ActorRef[Any]) -> None:
-        """Be told when `ref` ends. Raises TypeError for what is whoever is there."""
+        """Subscribe to the termination of `ref`. Raises `TypeError` for a singleton or entity."""
         if self.runtime.path_handler(ref.path, ref.uid) is not None:
             raise TypeError(
-                f"{ref.path} cannot be watched: a singleton or an entity that ends or moves goes "
-                "on elsewhere, or at its next message; let it tell what you want to know"
+                f"{ref.path} cannot be watched: a singleton or entity outlives its instances; "
+                "have it send a message instead"
             )
         if self.watching is None:
             self.watching = {}
@@ -1138,22 +1121,22 @@ class Cell:
             self.runtime.watch(self, ref)
 
     def unwatch(self, ref: ActorRef[Any]) -> None:
-        """Do not be told."""
+        """Undo `watch`."""
         if self.watching is not None and ref in self.watching:
             del self.watching[ref]
             self.runtime.unwatch(self, ref)
 
-    # End
+    # Stopping
 
     def runs_in(self, task: asyncio.Task[Any] | None) -> bool:
         """Return whether `task` is running a handler or hook of this actor."""
         return task is not None and self._runner is not None and self._runner.task is task
 
     def order_stop(self, reason: StopReason, *, drain: bool = True) -> None:
-        """Stop once what is in the mailbox was handled; without `drain` after the present message.
+        """Stop after the queued messages or, without `drain`, after the current one.
 
-        Later messages are dead letters. A second order changes nothing, unless it takes the drain
-        away. A failed actor that waits for its restart gets it at once, to drain.
+        Later messages become dead letters. A second call can only cancel the drain. An actor in
+        backoff restarts immediately, so that it can drain.
         """
         if self.state is State.STOPPING or self.state is State.STOPPED:
             return
@@ -1174,37 +1157,37 @@ class Cell:
                 self._runner.cancel_now()
         if self._gate is not None:
             self._gate.stop_requested()
-        self._hurry()
+        self._wake_urgently()
 
     def passivate(self) -> None:
-        """Stop with drain, as the actor itself wants it; see `is_passivated`."""
+        """Drain and stop at the actor's own request."""
         is_ending = self.state is State.STOPPING or self.state is State.STOPPED
         if self._gate is not None and not is_ending:
             self.is_passivated = True
         self.order_stop(StopReason(StopCause.STOPPED, PASSIVATED))
 
     def stop_without_drain(self, reason: StopReason) -> None:
-        """It and all below it stop after the messages they are at."""
+        """Stop this actor and its descendants after their current messages."""
         for cell in self._subtree():
             cell.order_stop(reason, drain=False)
 
     @property
     def waits_for_children(self) -> bool:
-        """It has handled its last message, and they have not."""
+        """True if the actor is stopping and some of its children have not stopped yet."""
         return self.state is State.STOPPING and bool(self.children)
 
     def mark_overdue(self) -> None:
-        """It and all below it drain only as long as their handlers end by themselves."""
+        """Make this actor and its descendants stop draining once a handler has to be cancelled."""
         for cell in self._subtree():
             cell._is_overdue = True
 
     def kill(self, reason: StopReason) -> None:
-        """Stop without drain; its coroutine is cancelled now, later ones soon. Children drain."""
+        """Stop without drain, cancel the handler and shorten the stop timeout. Children drain."""
         self.order_stop(reason, drain=False)
         self._ensure_runner().cancel_now(kill=True)
 
     def stop_at_once(self, reason: StopReason) -> None:
-        """As `stop_without_drain`, and handlers are cancelled: another instance acts already."""
+        """Like `stop_without_drain`, but cancel handlers too: another instance is running."""
         for cell in self._subtree():
             if cell.state is not State.STOPPING:
                 cell.order_stop(reason, drain=False)
@@ -1215,7 +1198,7 @@ class Cell:
         return [self, *(cell for child in self.children for cell in child._subtree())]
 
     def end_now(self, reason: StopReason) -> None:
-        """End, and all children before, within this call: coroutines are abandoned, none begins."""
+        """Stop the children and this actor within this call. Running coroutines are abandoned."""
         if self.state is State.STOPPED:
             return
         self._is_forced = self.closed = True
@@ -1272,7 +1255,7 @@ class Cell:
             return
         try:
             run_in(self.variables, self._hand_over.save, actor)
-        except BaseException as error:  # noqa: BLE001 - user code; the next one begins without
+        except BaseException as error:  # noqa: BLE001 - user code; the successor gets no state
             self._report_hook(error, "serialize_for_hand_over")
 
     def _terminated(self, error: BaseException | None) -> None:
@@ -1292,30 +1275,30 @@ class Cell:
             self.runtime.isolate(callback, reason)
 
     def _end_timers(self) -> None:
-        # They stay in place, so that the hooks which are still to run cannot start others.
+        # The ended `Timers` stays in place, so that the remaining hooks cannot start timers.
         if self.timers is None:
             self.timers = Timers(self)
         self.timers.end()
 
     def _must_end(self) -> bool:
         """Return whether the stop timeout applies to this instance's coroutines."""
-        return self.closed or self._is_to_restart or self.state is State.RESTARTING
+        return self.closed or self._must_restart or self.state is State.RESTARTING
 
     @property
     def again_s(self) -> float:
         """Seconds between two cancellations of a coroutine."""
         return self._ensure_runner().again_s
 
-    def _abandon(self, what: str = "being cancelled", why: Why = Why.STOPPED_EARLY) -> None:
-        """Give up the coroutine under way: it gets the chance to clean up, and no other."""
+    def _abandon(self, what: str = "cancellation", why: Why = Why.STOPPED_EARLY) -> None:
+        """Close the running coroutine, which ignored `what`. If it is a handler, stop the actor."""
         runner = self._ensure_runner()
         is_hook = runner.after_hook is not None
         runner.abandon(self.variables, self.path, what)
         if is_hook:
-            runner.finish_hook(TimeoutError(f"abandoned: it took no notice of {what}"))
+            runner.finish_hook(TimeoutError(f"the hook ignored {what} and was abandoned"))
             return
         self._stopped_early(why)
-        reason = StopReason(StopCause.FAILED, f"its handler took no notice of {what}")
+        reason = StopReason(StopCause.FAILED, f"its handler ignored {what}")
         self._begin_stop(self._stop_reason or reason)
 
 
@@ -1324,7 +1307,7 @@ def _with_sibling(cause: StopCause, path: str, error: BaseException) -> StopReas
 
 
 def _as_exception(error: BaseException) -> Exception:
-    """For `pre_restart`, whose authors expect an `Exception`."""
+    """Wrap a `BaseException` for `pre_restart`, which takes an `Exception`."""
     if isinstance(error, Exception):
         return error
     wrapped = RuntimeError(describe(error))

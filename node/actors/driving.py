@@ -1,9 +1,4 @@
-"""How a coroutine of user code is awaited, so that it can also be given up.
-
-Decides: when such a coroutine is resumed, and that it never is again once its owner has let go of
-it. Does not decide when to let go: that is `node.actors.cell`, for handlers and hooks, and
-`node.actors.pipe`.
-"""
+"""Await a user coroutine in a way that lets its owner abandon it."""
 
 from __future__ import annotations
 
@@ -15,7 +10,7 @@ CANCELS_MAX = 3  # a coroutine that survives this many cancellations is abandone
 
 
 class Failed:
-    """What a coroutine of user code raised; a result could be any object, also an exception."""
+    """Wraps the exception that a coroutine raised, since a result can be an exception too."""
 
     __slots__ = ("error",)
 
@@ -24,14 +19,14 @@ class Failed:
 
 
 class Abandoned(BaseException):
-    """Ends the task of a coroutine that its owner has given up."""
+    """Ends the task of an abandoned coroutine."""
 
 
 class Owner(Protocol):
-    """Whoever has a coroutine driven."""
+    """The `HandlerTask` or `Pipe` that runs a coroutine."""
 
     driven: Coroutine[Any, Any, object] | None
-    """The coroutine; anything else than it, and it is not resumed any more."""
+    """The coroutine. Replacing it abandons it."""
 
 
 @types.coroutine
@@ -41,11 +36,10 @@ def drive(
     begin_step: Callable[[], None],
     end_step: Callable[[], object],
 ) -> Generator[Any, Any, object]:
-    """Await a coroutine of user code, and return its result or what it raised as `Failed`.
+    """Await a user coroutine, and return its result or a `Failed`.
 
-    Here and nowhere else such a coroutine is resumed, so here it can be left for good: raises
-    `Abandoned` instead of resuming one that its owner has given up. Before each step but the first
-    `begin_step` is called.
+    Raises `Abandoned` instead of resuming a coroutine that is no longer `owner.driven`.
+    `begin_step` is called before each step except the first, and `end_step` after each step.
     """
     step: Callable[[Any], Any] = coroutine.send
     value: object = None
@@ -62,7 +56,7 @@ def drive(
         try:
             value = yield awaited
             step = coroutine.send
-        except GeneratorExit:  # the loop is gone, and this task with it
+        except GeneratorExit:  # the task is being destroyed with its loop
             coroutine.close()
             raise
         except BaseException as thrown:  # noqa: BLE001 - mostly a cancellation
@@ -73,5 +67,5 @@ def drive(
 
 
 def cancelled_by_others() -> RuntimeError:
-    """What a cancellation is that the owner has not asked for: a failure like any other."""
-    return RuntimeError("cancelled while it awaited")
+    """Return the failure that stands for a cancellation that the runtime did not request."""
+    return RuntimeError("cancelled unexpectedly while awaiting")

@@ -38,7 +38,7 @@ class HandOver:
         if not self.is_shared:
             state = actor.serialize_for_hand_over()
             if state is not None and not isinstance(state, bytes):
-                raise TypeError(f"it returned {type(state).__name__}, not bytes")
+                raise TypeError(f"expected bytes or None, got {type(state).__name__}")
             self.state = state
 
     def return_messages(self, items: list[object], path: str) -> list[object]:

@@ -1,12 +1,8 @@
-"""What lies in a mailbox.
+"""The items that a mailbox can hold, and the senders that wait for capacity.
 
-A mailbox is a `deque` the cell makes at the first message. A told message lies there as it is;
-only what carries more is wrapped: a `Delivery` (sender, asker), a `StopMark`, a `TimerTick`, a
-`ChildFailed`, a `SiblingFailed`, a `node.actors.pipe.Pipe`.
-
-Budget: an idle actor has no mailbox, no task, no timer. A told message costs one deque slot, no
-object, no log; the runtime is asked for a turn once per idle → busy edge, and a turn handles at
-most `BATCH` messages before other actors have theirs.
+A mailbox is a `deque`, created for the first message. A message sent with `tell` and no sender is
+stored bare, without allocation. Other messages are wrapped in a `Delivery`. A turn handles at most
+`BATCH` messages before other actors run.
 """
 
 from __future__ import annotations
@@ -25,20 +21,19 @@ if TYPE_CHECKING:
 BATCH = 64
 
 WhenFull = Literal["drop", "fail", "wait"]
-"""What becomes of a message to a full mailbox. In each case a told one becomes a dead letter.
+"""The overflow policy of a bounded mailbox. A `tell` that does not fit is always a dead letter.
 
-drop: that is all, and its ask fails with `MailboxFullError`. fail: besides, `tell` raises that
-error when the sender is in the same process. wait: `await ref.send(…)` and asks of the same process
-wait for room, in order; asks from other nodes fail.
+- drop: an ask fails with `MailboxFullError`.
+- fail: in addition, a local `tell` raises that error.
+- wait: a local `send` or `ask` waits for capacity, in order. Remote asks fail.
 """
 
 
 class Delivery:
-    """A message with what belongs to it, on its way to `path`.
+    """A message with its routing data. It can be buffered, enqueued or forwarded unchanged.
 
-    `uid` 0 means whoever is there. `asker` is whoever waits for an answer, or None. `hops` counts
-    the nodes that forwarded it. It can be held, answered (`answer`, `fail`), put into a mailbox or
-    forwarded to another node unchanged.
+    `uid` 0 addresses any actor at `path`. `asker` receives the reply, if one is expected. `hops`
+    counts the nodes that forwarded the message.
 
     `original` is set if the message was converted from another version of its class. It holds the
     writer's shape and packed fields, which are forwarded instead so that no field is lost.
@@ -100,8 +95,7 @@ class Signal:
 
 
 class StopMark(Signal):
-    """The stop order in its place: what lies before it is still handled. `is_first`: no message
-    may get before it."""
+    """Stops the actor when it is dequeued. With `is_first`, nothing may be unstashed before it."""
 
     __slots__ = ("is_first", "reason")
 
@@ -121,7 +115,7 @@ class ChildFailed(Signal):
 
 
 class SiblingFailed(Signal):
-    """A sibling of `instance` failed, and all of their group restart."""
+    """An `AllForOne` sibling of `instance` failed, so `instance` must restart too."""
 
     __slots__ = ("delay_s", "error", "instance", "reason")
 
@@ -135,10 +129,7 @@ class SiblingFailed(Signal):
 
 
 class TimerTick(Signal):
-    """One timer of an actor, and what lies in the mailbox when it is due.
-
-    `waiting`: it lies there already, so a slow actor gets one tick and not many.
-    """
+    """A timer, which is enqueued when due. `waiting` keeps it from being queued twice."""
 
     __slots__ = ("due", "handle", "interval_s", "key", "message", "waiting")
 

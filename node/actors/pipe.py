@@ -1,9 +1,4 @@
-"""Something that an actor awaits without waiting: its outcome comes back as a message.
-
-Decides: how the awaitable of `Context.pipe_to_self` is run, cancelled and abandoned. Does not
-decide what its outcome leads to: that is `node.actors.cell`, which makes pipes and ends them with
-the instance of the actor.
-"""
+"""Run the awaitable of `Context.pipe_to_self` in its own task, and cancel or abandon it."""
 
 from __future__ import annotations
 
@@ -26,9 +21,9 @@ if TYPE_CHECKING:
 
 
 class Pipe(Signal):
-    """One awaitable on its way, later what lies in the mailbox with its outcome.
+    """A piped awaitable. Once it has finished, the same object is enqueued in the mailbox.
 
-    `outcome` is the result, or a `Failed`. `message` is what it was made into, once it is handled.
+    `outcome` is the result or a `Failed`. `message` is set when the pipe is dequeued.
     """
 
     __slots__ = (
@@ -71,7 +66,7 @@ class Pipe(Signal):
         self.is_done = False
         self.driven: Coroutine[Any, Any, object] | None = None
         self._cancels = 0
-        self._opening: asyncio.Future[None] | None = None  # of the gate, which it waits for
+        self._opening: asyncio.Future[None] | None = None  # done when the gate opens
         self._timer: asyncio.TimerHandle | None = None
         self._task: asyncio.Task[None] | None = None
         self._task = start_task(cell.runtime.loop, self._run(), contextvars.copy_context())
@@ -104,18 +99,18 @@ class Pipe(Signal):
             runtime.loop_blocked(self._cell.path, handler, took_s, 1)
 
     def end(self) -> None:
-        """Cancel it: its outcome is not wanted any more. It gets some time to clean up."""
+        """Cancel the awaitable and discard its outcome. It gets some time to clean up."""
         if self.is_done:
             return
-        if self.driven is None:  # not begun; a task cancelled now never runs
+        if self.driven is None:  # not started, and a task cancelled now never runs
             self._cancel_task()
             self._awaited.close()
             self._ended(is_wanted=False)
         elif self._timer is None:
             self._cancel()
 
-    def abandon(self, what: str = "being cancelled") -> None:
-        """End it within this call, for it took no notice of `what`: it is not resumed any more."""
+    def abandon(self, what: str = "cancellation") -> None:
+        """Close the coroutine, which ignored `what`, within this call."""
         if self.is_done:
             return
         if self.driven is None:
@@ -152,7 +147,7 @@ class Pipe(Signal):
             await asyncio.sleep(0)
         coroutine = self._awaited
         if self._authority is not None:
-            await self._may_begin(self._authority)
+            await self._wait_for_authority(self._authority)
             coroutine = self._guard()
         self.driven = coroutine
         runtime = self._cell.runtime
@@ -181,8 +176,7 @@ class Pipe(Signal):
         self.outcome = outcome
         self._ended(is_wanted=is_wanted)
 
-    async def _may_begin(self, authority: Authority) -> None:
-        """Wait until the gate is open."""
+    async def _wait_for_authority(self, authority: Authority) -> None:
         while not authority.is_open:
             self._opening = self._cell.runtime.loop.create_future()
             authority.hold(self._opened)

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 PARKED_SHARE = 0.6
 STALL_S = 0.25
 """A timer that fires this late shows that the process was paused or its loop was blocked."""
-LOST_AUTHORITY = "having lost its authority"
+LOST_AUTHORITY = "the loss of its authority"
 
 
 class TaskScope:
@@ -256,7 +256,7 @@ class TaskScope:
         """Close all claimed tasks within this call, and complete a pending `end`."""
         for guard in reversed(list(self._guards)):
             if guard.abandon is None:
-                self._close(guard, "being cancelled")
+                self._close(guard, "cancellation")
         self._ended()
 
     def _ended(self) -> None:
@@ -306,7 +306,7 @@ class TaskScope:
             if not must_end:
                 guard.is_doomed = False
             elif guard.is_doomed:
-                self._close(guard, LOST_AUTHORITY if guard.is_lost else "being cancelled")
+                self._close(guard, LOST_AUTHORITY if guard.is_lost else "cancellation")
 
     @property
     def _must_end(self) -> bool:

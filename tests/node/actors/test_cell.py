@@ -93,7 +93,7 @@ def test_whatever_a_handler_raises_is_a_failure_of_its_actor(
     with pytest.raises(ActorFailedError) as failed:
         stage.run(ref.ask(Add(1)))
     if what == "cancelled" and is_async:
-        assert failed.value.text == "cancelled while it awaited"
+        assert failed.value.text == "cancelled unexpectedly while awaiting"
     else:
         assert failed.value.type_name == type(RAISED[what]()).__name__
     if isinstance(policy, Stop):
@@ -322,7 +322,7 @@ def test_handler_that_swallows_cancellation_is_abandoned_and_never_acts_again(
     assert (len(acts), len(ended)) == seen
     errors = [record for record in caplog.records if record.levelno == logging.ERROR]
     assert [record.__dict__["path"] for record in errors] == ["/user/s"]
-    assert "took no notice of being cancelled" in errors[0].message
+    assert "cancellation and" in errors[0].message
 
 
 @pytest.mark.parametrize("how", WAYS)

@@ -320,7 +320,7 @@ def test_sibling_in_a_handler_has_the_stop_timeout_for_it(how: str) -> None:
         assert log.count("b built") == 1
     else:
         assert log.count("b cancelled") >= 3
-        assert "b failed: its handler took no notice of being cancelled" in log
+        assert "b failed: its handler ignored cancellation" in log
         assert stage.runtime.not_ended() == ("/user/f", "/user/f/a", "/user/f/x")
     assert stage.run(refs["a"].ask(Add(1))) == 1
 

@@ -86,7 +86,7 @@ def test_fail_raises_at_the_sender_in_this_process() -> None:
     ref = slow(stage, "fail", seen)
     for item in items(2):
         ref.tell(item)
-    with pytest.raises(MailboxFullError, match=r"2 messages wait; send less, or spawn it with"):
+    with pytest.raises(MailboxFullError, match=r"\(2 messages\).*mailbox_max"):
         ref.tell(Item("b", 1))
     with pytest.raises(MailboxFullError):
         ref.tell(Item("b", 2), sender=ref)
@@ -267,7 +267,7 @@ def test_actor_cannot_wait_for_room_in_its_own_mailbox() -> None:
     stage.runtime.spawn(Selfish, mailbox_max=1, when_full="wait", name="s").tell(Greet("a"))
     stage.settle()
     assert len(seen) == 1
-    assert "only this handler's end makes room" in seen[0]
+    assert "would deadlock" in seen[0]
 
 
 @pytest.mark.parametrize(

@@ -134,7 +134,7 @@ def test_cancellation_from_within_is_a_failure_and_wedges_nothing() -> None:
     ref, log = busy(stage, Resume())
     ref.tell(Do("cancels"))
     stage.settle()
-    assert [failure.text for failure in stage.failures] == ["cancelled while it awaited"]
+    assert [failure.text for failure in stage.failures] == ["cancelled unexpectedly while awaiting"]
     ref.tell(Greet("on"))
     stage.settle()
     assert log == ["built", "on"]
@@ -254,7 +254,7 @@ def test_instance_that_ends_begins_nothing_and_leaves_no_warning() -> None:
     stage.runtime.stop(ref)
     stage.settle()
     gc.collect()
-    assert "is stopping and cannot begin anything" in stage.failures[0].text
+    assert "is stopping and cannot start a pipe" in stage.failures[0].text
     assert stage.runtime.actor_count == 0
 
 
@@ -266,7 +266,7 @@ def test_pipes_are_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
         ref.tell(Do("later"))
     stage.run_for(3.0)
     assert log.count("done later") == 3
-    assert "has 3 pipes under way" in stage.failures[0].text
+    assert "has 3 pipes" in stage.failures[0].text
     ref.tell(Do("later"))
     stage.run_for(3.0)
     assert log.count("done later") == 4

@@ -519,8 +519,8 @@ def test_one_that_takes_no_notice_hears_it_again_and_is_abandoned(
     stage.run_for(100.0)
     assert stage.take() == ["lost"] * CANCELS_MAX + ["post_stop, held: False"]
     assert letters(stage) == ["AUTHORITY_LOST"]
-    assert "took no notice of having lost its authority" in caplog.text
-    assert "took no notice of having lost its authority" in str(stage.ends[0])
+    assert "the loss of its authority" in caplog.text
+    assert "ignored the loss of its authority" in str(stage.ends[0])
     assert stage.runtime.gate.held_count == 0
 
 
@@ -906,7 +906,7 @@ def test_a_start_without_authority_is_begun_anew(where: str) -> None:
     stage.run_for(0.5)
     stage.shut()
     stage.run_for(60.0)
-    end = "RESTARTED: its authority was lost while it started"
+    end = "RESTARTED: authority was lost during startup"
     child_end = "post_stop, held: False"
     assert (
         own
