@@ -18,7 +18,7 @@ MOVED = {
     "arbiter": "leases.arbiter",
     "ask": "actors.ask",
     "authority": "actors.authority",
-    "cell": "actors.cell",
+    "cell": "actors.cell actors.handler_task",
     "cli": "cli.entry",
     "client": "cli.admin",
     "cluster": "cluster.api",
@@ -83,6 +83,7 @@ MOVED = {
 }
 # Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
 RENAMED = {
+    "authority.LOSSES_MAX": "actors.driving.CANCELS_MAX",
     "codec.name_to_travel": "serialization.payloads.require_wire_name",
 }
 
