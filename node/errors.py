@@ -1,34 +1,34 @@
-"""Errors users meet. Each text says what happened, why, and what to do."""
+"""The exceptions that tenure raises."""
 
 from __future__ import annotations
 
 
 class TenureError(Exception):
-    """Root of every error this project raises on purpose."""
+    """Base class of tenure's errors."""
 
 
 class SettingsError(TenureError, ValueError):
-    """A setting is wrong; the start is refused. Names key, value and mend."""
+    """A setting is invalid. The message gives the setting, its value and how to fix it."""
 
 
 class AddressInUseError(TenureError):
-    """A port is taken by another process."""
+    """Another process is using the port."""
 
 
 class JoinRefusedError(TenureError):
-    """A member answered our join with a refusal; `reason` has both values."""
+    """The cluster refused the join. The message gives both values of a setting that differs."""
 
 
 class MessageError(TenureError, TypeError):
-    """A message class or a message's field is not what the wire can carry."""
+    """A message class or field value cannot be serialized."""
 
 
 class AskTimeoutError(TenureError, TimeoutError):
-    """No answer came within `timeout_s`."""
+    """No reply arrived within `timeout_s`."""
 
 
 class ActorFailedError(TenureError):
-    """The actor raised while it handled the ask; `type_name` and `text` tell what."""
+    """The actor raised while handling the ask. `type_name` and `text` describe the exception."""
 
     def __init__(self, type_name: str, text: str) -> None:
         super().__init__(f"{type_name}: {text}")
@@ -41,7 +41,7 @@ class UnhandledMessageError(TenureError):
 
 
 class DeadActorError(TenureError):
-    """The actor is stopped, or there never was one at this path."""
+    """The actor has stopped, or none exists at this path."""
 
 
 RETRY_ADVICE = "retry only if the operation is idempotent or fenced"
@@ -65,28 +65,29 @@ class AuthorityLost(BaseException):
 
 
 class AuthorityTooShortError(TenureError):
-    """The work was not begun: authority does not last as long as it needs, or nobody can prove it
-    now. Try again, or do it in shorter parts."""
+    """The work did not start: authority would expire too soon, or cannot be confirmed now. Retry,
+    or split the work into shorter parts.
+    """
 
 
 class MailboxFullError(TenureError):
-    """A bounded mailbox has no room: an ask, or a tell to an actor that wants it to fail."""
+    """A bounded mailbox is full. An ask raises it; a tell does so if the mailbox is set to fail."""
 
 
 class LinkFullError(TenureError):
-    """Too much waits for the other node, or for its answers: this message was not sent."""
+    """Too many bytes or asks are pending for the peer. The message was not sent."""
 
 
 class SendTimeoutError(TenureError, TimeoutError):
-    """`send` found no room within `timeout_s`; the message was not sent."""
+    """`send` found no capacity within `timeout_s`. The message was not sent."""
 
 
 class WrongProcessError(TenureError, RuntimeError):
-    """A system was used in a process that was forked from its own after it had started."""
+    """A system was used in a child process that was forked after the system started."""
 
 
 class WrongThreadError(TenureError, RuntimeError):
-    """A ref was used on another thread than that of its system's event loop."""
+    """A reference was used outside the thread of its system's event loop."""
 
 
 class BootstrapRefusedError(TenureError):
@@ -98,10 +99,12 @@ class NoSeedError(TenureError):
 
 
 class EntityStoreUnavailableError(TenureError):
-    """Nobody can say which entities are remembered: the store is down, too slow, or its answer was
-    lost. An update that ends so may have happened, and may happen later still: repeat it."""
+    """The entity store is down or too slow, or its reply was lost. A failed update may have been
+    applied, or may be applied later: retry it.
+    """
 
 
 class EntityStoreFullError(TenureError):
-    """The shard remembers as many entities as one may; nothing of the update was done. Spread the
-    entities over more shards, or remember fewer."""
+    """The shard is at its limit of remembered entities, and the update was not applied. Use more
+    shards or remember fewer entities.
+    """

@@ -9,8 +9,7 @@ from collections.abc import Callable
 def linux_function(name: str) -> Callable[..., int] | None:
     """Return a function of the C library, or None if it is unavailable.
 
-    It is unavailable on other systems than Linux, in a C library that lacks it, in a Python built
-    without ctypes, and in a statically linked Python.
+    It requires Linux, a dynamically linked Python with ctypes, and a C library that has it.
     """
     if sys.platform != "linux":
         return None

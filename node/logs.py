@@ -1,8 +1,4 @@
-"""How log records look: text for people, one JSON object per line for machines.
-
-Decides form and destination (stderr) only. Called once by the command line; an embedded system
-leaves logging to its application.
-"""
+"""Text and JSON log formats. The command line installs one; an embedding application may."""
 
 from __future__ import annotations
 
@@ -32,13 +28,13 @@ def configure_logging(form: str, level: str, stream: TextIO | None = None) -> No
 
 
 def wall_time(seconds_since_epoch: float) -> str:
-    """ISO 8601 UTC with milliseconds, for people only: no decision ever reads it."""
+    """Format a time as ISO 8601 UTC with milliseconds, for display only."""
     whole = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(seconds_since_epoch))
     return f"{whole}.{int(seconds_since_epoch % 1 * 1000):03d}Z"
 
 
 def extra_fields(record: logging.LogRecord) -> dict[str, object]:
-    """What the caller put into `extra`, in that order."""
+    """Return the record's `extra` fields in order, with store credentials redacted."""
     return {
         key: redact_store_urls(value) if isinstance(value, str) else value
         for key, value in vars(record).items()
@@ -47,10 +43,10 @@ def extra_fields(record: logging.LogRecord) -> dict[str, object]:
 
 
 class TextFormatter(logging.Formatter):
-    """`time LEVEL logger: event key=value …`, a traceback below it."""
+    """Formats a record as `time LEVEL logger: event key=value …`."""
 
     def format(self, record: logging.LogRecord) -> str:
-        """One record, one line, unless there is a traceback."""
+        """Return one line, followed by the traceback if there is one."""
         fields = "".join(f" {key}={_shown(value)}" for key, value in extra_fields(record).items())
         line = (
             f"{wall_time(record.created)} {record.levelname:<7} {record.name}: "
@@ -60,10 +56,10 @@ class TextFormatter(logging.Formatter):
 
 
 class JsonFormatter(logging.Formatter):
-    """`{"at", "level", "logger", "event", …extra fields…, "traceback"}`, one object per line."""
+    """Formats a record as `{"at", "level", "logger", "event", …extra fields…, "traceback"}`."""
 
     def format(self, record: logging.LogRecord) -> str:
-        """Values JSON does not know are written as their text."""
+        """Return one line of JSON. Values of other types are converted with `str`."""
         line: dict[str, object] = {
             "at": wall_time(record.created),
             "level": record.levelname.lower(),

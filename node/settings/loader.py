@@ -1,9 +1,7 @@
-"""Where settings come from: flags over environment over TOML file over defaults.
+"""Load settings from flags, the environment and a TOML file, in that order of precedence.
 
-Decides the names (`--ack-timeout-s`, `TENURE_ACK_TIMEOUT_S`, `[ack] timeout_s` are one setting)
-and turns text into the type of the field. Does not decide which values make sense:
-`node.settings.model.Settings` does. Called by the command line; an application that embeds a system
-and wants the same sources calls `load_settings` itself.
+`--ack-timeout-s`, `TENURE_ACK_TIMEOUT_S` and `[ack] timeout_s` name the same setting. This module
+converts types; `Settings` validates the values.
 """
 
 from __future__ import annotations
@@ -24,18 +22,18 @@ from node.settings.model import (
 
 ENVIRONMENT_PREFIX = "TENURE_"
 
-# Read by the command line before there are settings, so they are none.
+# The command line reads these itself.
 NOT_SETTINGS = frozenset({"TENURE_LOOP", "TENURE_CONFIG"})
 
-# What Kubernetes gives every container of a namespace in which a Service is called `tenure`, or
-# `tenure-` and more: TENURE_SERVICE_HOST, TENURE_PORT_25520_TCP_ADDR, TENURE_PORT=tcp://….
+# Kubernetes sets these in every container of a namespace that has a Service named `tenure` or
+# `tenure-*`: TENURE_SERVICE_HOST, TENURE_PORT_25520_TCP_ADDR, TENURE_PORT=tcp://….
 _SERVICE_NAME = re.compile(
     r"TENURE_(\w+_)?(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)"
 )
 _SERVICE_PORT_NAME = re.compile(r"TENURE_(\w+_)?PORT")
 _SERVICE_PORT_VALUE = re.compile(r"(tcp|udp|sctp)://.*")
 
-# A key of TOML is a text or a section, not both: inside its section the text has a name.
+# A TOML key cannot be both a string and a table, so these settings have a name in their table.
 SECTIONS = {"lease.url": "lease", "downing.strategy": "downing"}
 
 NO_DEFAULTS: Mapping[str, object] = types.MappingProxyType({})
@@ -50,13 +48,11 @@ def load_settings(
     *,
     defaults: Mapping[str, object] = NO_DEFAULTS,
 ) -> Settings:
-    """Settings out of all sources; each gives only what those before it left open.
+    """Merge all sources into `Settings`.
 
-    `flags` maps field names to values, None where a flag was not given. An empty environment
-    variable counts as not set, and so do those of `service_variables`. `defaults` stand below all
-    sources, above those of `Settings`. Raises `SettingsError` for an unknown key (naming the
-    nearest real one), a value of the wrong type, a file that cannot be read, and what `Settings`
-    refuses.
+    `flags` maps field names to values, or to None if a flag is absent. Empty environment variables
+    and those in `service_variables` are ignored. `defaults` override only the defaults of
+    `Settings`. Raises `SettingsError` for an unknown key, an invalid value or an unreadable file.
     """
     kinds = setting_types()
     values = dict(defaults)
@@ -68,8 +64,7 @@ def load_settings(
 
 
 def service_variables(environ: Mapping[str, str]) -> list[str]:
-    """The variables that Kubernetes sets for a Service whose name begins with `tenure`, sorted:
-    they are spelled as settings are, and are none."""
+    """List the `TENURE_*` variables that Kubernetes set for a Service; they are not settings."""
     return sorted(
         variable
         for variable, text in environ.items()
@@ -94,10 +89,10 @@ def _from_flags(flags: Mapping[str, object], kinds: Mapping[str, type]) -> dict[
 
 def _from_environment(environ: Mapping[str, str], kinds: Mapping[str, type]) -> dict[str, object]:
     known = {environment_name(name): name for name in kinds}
-    none = NOT_SETTINGS.union(service_variables(environ))
+    ignored = NOT_SETTINGS.union(service_variables(environ))
     values = {}
     for variable, text in sorted(environ.items()):
-        if not variable.startswith(ENVIRONMENT_PREFIX) or variable in none or text == "":
+        if not variable.startswith(ENVIRONMENT_PREFIX) or variable in ignored or text == "":
             continue
         if variable not in known:
             word = variable.removeprefix(ENVIRONMENT_PREFIX).lower()
@@ -108,18 +103,18 @@ def _from_environment(environ: Mapping[str, str], kinds: Mapping[str, type]) -> 
 
 
 def _from_toml(path: str, kinds: Mapping[str, type]) -> dict[str, object]:
-    import tomllib  # only those who name a file pay for it
+    import tomllib  # lazy: most members have no file
 
     try:
         with open(path, "rb") as file:
             document = tomllib.load(file)
     except OSError as error:
         raise SettingsError(
-            f"config={path!r} cannot be read ({error.strerror}): name a TOML file that exists"
+            f"config={path!r} cannot be read ({error.strerror}): pass a readable TOML file"
         ) from error
-    except (ValueError, RecursionError) as error:  # of tomllib, of text that is none, of numbers
+    except (ValueError, RecursionError) as error:  # bad syntax, encoding, number or nesting
         raise SettingsError(
-            f"config={path!r} is no TOML ({error}): mend it there, `key = value` per line"
+            f"config={path!r} is not valid TOML ({error}): write one `key = value` per line"
         ) from error
     values: dict[str, object] = {}
     for key, value in _flattened(document, ""):
@@ -128,13 +123,13 @@ def _from_toml(path: str, kinds: Mapping[str, type]) -> dict[str, object]:
         if name not in kinds:
             raise unknown_setting(where, name, str)
         if name in values:
-            raise SettingsError(f"{where} is given twice, plainly and in a section: keep one")
+            raise SettingsError(f"{where} is set twice, at top level and in a table: remove one")
         values[name] = check_type(where, value, kinds[name])
     return values
 
 
 def flag_name(setting: str) -> str:
-    """`ack_timeout_s` → `--ack-timeout-s`; lists are given one by one: `seeds` → `--seed`."""
+    """`ack_timeout_s` → `--ack-timeout-s`. List flags are singular: `seeds` → `--seed`."""
     singular = {"seeds": "seed", "roles": "role"}.get(setting, setting)
     return "--" + singular.replace("_", "-")
 
@@ -145,7 +140,7 @@ def environment_name(setting: str) -> str:
 
 
 def _flattened(table: Mapping[str, object], prefix: str) -> Iterable[tuple[str, object]]:
-    """(`section.key`, value) for each leaf."""
+    """Yield (`table.key`, value) for each leaf."""
     for key, value in table.items():
         if isinstance(value, dict):
             yield from _flattened(value, f"{prefix}{key}.")
@@ -154,7 +149,7 @@ def _flattened(table: Mapping[str, object], prefix: str) -> Iterable[tuple[str, 
 
 
 def _from_text(where: str, text: str, kind: type) -> object:
-    """`text` as `kind`; a list is separated by commas."""
+    """Convert `text` to `kind`. Lists are comma-separated."""
     if kind is tuple:
         return tuple(part.strip() for part in text.split(",") if part.strip())
     if kind is str:

@@ -1,7 +1,7 @@
-"""Every setting of a node: name, default, bounds. A wrong one stops the start, naming the mend.
+"""A member's settings, with their defaults and validation.
 
-Decides what is valid alone and together. Does not decide where a value comes from: that is
-`node.settings.loader`. Built by users, the command line and the testkit.
+To add a setting, add a field here, its help text to `node.cli.parser.HELP` and a row to
+docs/configuration.md.
 """
 
 from __future__ import annotations
@@ -25,31 +25,31 @@ from singleton.settings import SingletonSettings
 
 DEFAULT_PORT = 25520
 
-SECONDS_MAX = 1e8  # about three years: what is longer was meant otherwise
+SECONDS_MAX = 1e8  # about three years; a larger value is a mistake
 LEASE_TTL_MAX_S = 3600.0
 LEVELS = ("none", "downing", "downing+lease")
 LEASED_LEVEL = LEVELS[-1]
 DOWNING_BY_LEVEL = "keep-majority"
-"""Where a level wants a strategy and none is named."""
+"""The strategy used when the protection level needs one and none is set."""
 FRAME_BYTES_MIN = 64 * 1024  # a full view of the cluster has to fit
 COUNT_MAX = 500_000_000
 TEXT_MAX = 255
 _SHOWN_MAX = 80
 
-_WANTED: dict[type, str] = {
-    int: "a whole number",
+_EXPECTED: dict[type, str] = {
+    int: "an integer",
     float: "a number of seconds",
     bool: "true or false",
-    str: "text",
+    str: "a string",
 }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """Settings of one node; times are seconds. Raises `SettingsError` naming key, value, mend.
+    """The settings of one member. Times are in seconds. Invalid values raise `SettingsError`.
 
-    Without `port` the system is purely local: no sockets, no cluster. `host` is both bound and
-    told to the others.
+    Without `port` the system is local: it has no sockets and no cluster. `host` is both bound and
+    advertised.
     """
 
     cluster_name: str = "tenure"
@@ -93,7 +93,7 @@ class Settings:
     blocked_after_s: float = 0.1
 
     def __post_init__(self) -> None:
-        # Lists and paths are what people write; inside they are tuples and text.
+        # Normalize lists to tuples and paths to strings.
         for name, (kind, optional) in _field_types().items():
             value = getattr(self, name)
             if value is not None or not optional:
@@ -120,33 +120,19 @@ class Settings:
     def _check_texts(self) -> None:
         named = [("cluster_name", self.cluster_name), *(("roles", role) for role in self.roles)]
         for key, text in [*named, ("name", self.name or "-")]:
-            # Printable: it stands in tables and lines of text, where others must not be forged.
+            # Control characters could forge lines in logs and tables.
             if not 0 < len(text) <= TEXT_MAX or not is_unicode(text) or not text.isprintable():
-                raise SettingsError(
-                    f"{key}={shown(text)} must have 1 to {TEXT_MAX} printable characters: "
-                    "choose another"
-                )
-        for key in (
-            "state_dir",
-            "keys",
-            "http_token_file",
-            "history",
-            "app",
-            "http",
-            "lease",
-            "protection",
-        ):
+                raise invalid(key, text, f"1 to {TEXT_MAX} printable characters")
+        paths = ("state_dir", "keys", "http_token_file", "history")
+        for key in (*paths, "app", "http", "lease", "protection"):
             if getattr(self, key) == "":
-                raise SettingsError(f"{key}='' names nothing: give a value, or leave {key} out")
+                raise SettingsError(f"{key}='' is empty: set a value, or omit {key}")
 
     def _check_numbers(self) -> None:
         for key, (kind, _) in _field_types().items():
             value = getattr(self, key)
             if kind is float and value is not None and not 0 < value <= SECONDS_MAX:
-                raise SettingsError(
-                    f"{key}={shown(value)} must be greater than 0 and at most {SECONDS_MAX:.0f} "
-                    "seconds: give a number in between"
-                )
+                raise invalid(key, value, f"seconds above 0 and at most {SECONDS_MAX:.0f}")
         for key, least, most in (
             ("port", 0, 65_535),
             ("data_port", 0, 65_535),
@@ -156,11 +142,8 @@ class Settings:
         ):
             value = getattr(self, key)
             if value is not None and not least <= value <= most:
-                lowest = "0 (chosen)" if least == 0 else str(least)
-                raise SettingsError(
-                    f"{key}={shown(value)} must lie between {lowest} and {most}: "
-                    "give a whole number in between"
-                )
+                lowest = "0 (any free port)" if least == 0 else least
+                raise invalid(key, value, f"an integer from {lowest} to {most}")
 
     def _check_choices(self) -> None:
         for key, value, choices in (
@@ -170,55 +153,48 @@ class Settings:
             ("crash_evidence", self.crash_evidence, ("same-host", "never")),
         ):
             if value not in choices:
-                raise SettingsError(
-                    f"{key}={shown(value)} is none of {', '.join(choices)}: take one"
-                )
+                raise invalid(key, value, f"one of {', '.join(choices)}")
 
     def _check_protection(self) -> None:
         if self.keys is not None and self.insecure:
             raise SettingsError(
-                f"keys={shown(self.keys)} together with insecure: with keys only trusted nodes "
-                "can connect, insecure lets in anybody; leave out one of the two (--keys or "
-                "--insecure)"
+                f"keys={shown(self.keys)} conflicts with insecure: keys admit only trusted "
+                "members, while insecure admits any; remove --keys or --insecure"
             )
 
     def _check_level(self) -> None:
         if self.protection is None:
             return
         if self.protection not in LEVELS:
-            raise SettingsError(
-                f"protection={shown(self.protection)} is none of {', '.join(LEVELS)}: take one"
-            )
+            raise invalid("protection", self.protection, f"one of {', '.join(LEVELS)}")
         if self.protection == "none" and self.downing != "none":
             raise SettingsError(
-                f"protection='none' and downing={shown(self.downing)} contradict each other: "
-                "leave one of them out (--protection or --downing)"
+                f"protection='none' conflicts with downing={shown(self.downing)}: "
+                "remove --protection or --downing"
             )
         if self.protection == LEASED_LEVEL and self.lease is None:
             raise SettingsError(
-                f"protection={LEASED_LEVEL!r} needs a store of leases, and lease is not set: give "
-                "all members the same one, for example --lease sqlite:///var/lib/tenure/leases.db"
+                f"protection={LEASED_LEVEL!r} needs a lease store: set the same one on all "
+                "members, for example --lease sqlite:///var/lib/tenure/leases.db"
             )
 
     @property
     def leases_singletons(self) -> bool:
-        """True where a singleton runs under a lease unless its start says otherwise."""
+        """Whether singletons run under a lease by default."""
         return self.protection == LEASED_LEVEL
 
     def _check_lease(self) -> None:
         if self.lease_ttl_s > LEASE_TTL_MAX_S:
-            raise SettingsError(
-                f"lease_ttl_s={shown(self.lease_ttl_s)} must be at most {LEASE_TTL_MAX_S:.0f}: "
-                "others respect no lease for longer"
-            )
+            longest = f"at most {LEASE_TTL_MAX_S:.0f}, the longest that other members honour"
+            raise invalid("lease_ttl_s", self.lease_ttl_s, longest)
         if self.lease is None:
             return
-        from lease.urls import from_url  # most nodes need none
+        from lease.urls import from_url  # lazy: most members have no store
 
         if self.lease.startswith("memory:"):
             raise SettingsError(
-                f"lease={shown(self.lease)} is another store in each process, so every side of a "
-                "split would get the lease: give all members one, for example "
+                f"lease={shown(self.lease)} is private to each process, so every side of a "
+                "partition would get the lease: use a shared store, for example "
                 "sqlite:///var/lib/tenure/leases.db"
             )
         try:
@@ -227,13 +203,10 @@ class Settings:
             raise refused_store(self.lease, error) from error
 
     def _check_addresses(self) -> None:
-        # A wildcard gets its own words where it would be bound, from
-        # `node.transport.zeromq.transport`.
+        # The transport rejects a wildcard with a more specific error.
         if not is_wildcard(self.host) and not is_host(without_brackets(self.host)):
-            raise SettingsError(
-                f"host={shown(self.host)} is no address and cannot be a name: give for example "
-                "127.0.0.1, ::1 or node-1.example"
-            )
+            examples = "127.0.0.1, ::1 or node-1.example"
+            raise invalid("host", self.host, f"an IP address or host name, such as {examples}")
         if self.http is not None:
             parse_address("http", self.http)
         for seed in self.seeds:
@@ -241,19 +214,18 @@ class Settings:
         if self.port is None:
             if self.seeds:
                 raise SettingsError(
-                    f"seeds={shown(list(self.seeds))} without port: a member needs a port of its "
-                    f"own; give port={DEFAULT_PORT}, or leave out the seeds for a local system"
+                    f"seeds={shown(list(self.seeds))} needs a port: set port={DEFAULT_PORT}, "
+                    "or omit the seeds for a local system"
                 )
         elif not self.seeds and not self.found and self.state_dir is None:
             raise SettingsError(
-                f"seeds=[] with port={self.port}: nobody to ask for the cluster; give the "
-                "addresses of its members, your own too (--seed HOST:PORT), or begin a new one "
+                f"seeds=[] with port={self.port} leaves no cluster to join: list its members, "
+                "including this one (--seed HOST:PORT), or bootstrap a new cluster "
                 "with found=True (--found)"
             )
 
     def given_ports(self) -> dict[str, tuple[str, int]]:
-        """Host and port of each port that was given, not chosen, by setting; hosts are equal where
-        one port cannot be had twice."""
+        """Return (host, port) by setting for each fixed port. Overlapping hosts compare equal."""
         ports = {"port": (self.host, self.port or 0), "data_port": (self.host, self.data_port)}
         if self.http is not None:
             host, port = parse_address("http", self.http)
@@ -268,11 +240,11 @@ class Settings:
             if other != key:
                 raise SettingsError(
                     f"{other}={shown(getattr(self, other))} and {key}={shown(getattr(self, key))} "
-                    f"are the same port: give each its own"
+                    "are the same port: use different ports"
                 )
 
     def gossip(self) -> GossipSettings:
-        """The settings of membership: the preset with what was set by hand."""
+        """Return the gossip settings: the preset with explicit overrides."""
         base = preset(self.preset)
         interval_s, timeout_s = self.probe_interval_s, self.ack_timeout_s
         try:
@@ -291,7 +263,7 @@ class Settings:
             raise SettingsError(str(error)) from error
 
     def strategy(self) -> Strategy | None:
-        """The downing strategy; None at level none."""
+        """Return the downing strategy, or None if downing is off."""
         try:
             by_level = self.protection not in (None, "none") and self.downing == "none"
             return parse(DOWNING_BY_LEVEL if by_level else self.downing)
@@ -299,11 +271,11 @@ class Settings:
             raise SettingsError(f"downing={shown(self.downing)}: {error}") from error
 
     def downing_settings(self) -> DowningSettings:
-        """The timings of downing and contact: the preset's with what was set by hand."""
+        """Return the downing and contact timings: the preset with explicit overrides."""
         gossip = self.gossip()
-        by_hand = {"down_after_s": self.down_after_s, "contact_s": self.contact_s}
+        overrides = {"down_after_s": self.down_after_s, "contact_s": self.contact_s}
         timings: dict[str, Any] = dict(DOWNING_PRESETS[self.preset])
-        timings |= {key: value for key, value in by_hand.items() if value is not None}
+        timings |= {key: value for key, value in overrides.items() if value is not None}
         try:
             return DowningSettings(
                 **timings,
@@ -317,12 +289,12 @@ class Settings:
 
     @property
     def vote_timeout_s(self) -> float:
-        """So long a leaver stays for a decision about an unreachable member."""
+        """How long a leaving member stays to vote on an unreachable one."""
         down_after_s = self.down_after_s or DOWNING_PRESETS[self.preset].get("down_after_s", 5.0)
         return down_after_s + 5.0
 
     def singleton(self, role: str | None = None) -> SingletonSettings:
-        """The settings of a singleton under these of the node."""
+        """Return the settings for a singleton on this member."""
         try:
             return SingletonSettings(
                 role=role,
@@ -335,15 +307,15 @@ class Settings:
             raise SettingsError(str(error)) from error
 
     def _store(self) -> str:
-        """Which lease store it is, without what only this member needs to reach it."""
+        """Identify the lease store, without member-specific connection details."""
         if self.lease is None:
             return "-"
-        from lease.urls import from_url  # most nodes need none
+        from lease.urls import from_url
 
         return from_url(self.lease).identity
 
     def agreement(self) -> tuple[tuple[str, str], ...]:
-        """What all members must share to be admitted, as text for the refusal's reason."""
+        """Return the (key, value) pairs that a joiner must share with the cluster."""
         strategy = self.strategy()
         timings = self.downing_settings()
         none = strategy is None
@@ -354,19 +326,24 @@ class Settings:
             ("down_after_s", "-" if none else f"{timings.down_after_s:g}"),
             ("contact_s", "-" if none else f"{timings.contact_s:g}"),
             ("down_all_when_unstable_s", "-" if none or unstable_s is None else f"{unstable_s:g}"),
-            # Each side of a split would get the lease of a store of its own.
+            # With different stores, each side of a partition would get the lease.
             ("lease", self._store()),
-            # A host without the lease and one with it would both act.
+            # Otherwise a host without the lease could run beside its holder.
             ("leases_singletons", "yes" if self.leases_singletons else "no"),
             ("hand_over_timeout_s", f"{self.hand_over_timeout_s:g}"),
             ("crash_evidence", self.crash_evidence),
-            # A receiver ends the connection of whoever sends more.
+            # A receiver closes the connection on a larger frame.
             ("frame_bytes_max", str(self.frame_bytes_max)),
         )
 
 
+def invalid(key: str, value: object, expected: str) -> SettingsError:
+    """Build the error for a setting's invalid value."""
+    return SettingsError(f"invalid {key}={shown(value)}: expected {expected}")
+
+
 def refused_store(url: str, error: ValueError, key: str = "lease") -> SettingsError:
-    """The URL of a store can not work, and why; without the password in it."""
+    """Build the error for an invalid store URL, with its password redacted."""
     from lease.urls import shown as shown_url
 
     redact_error(error, url)
@@ -375,45 +352,33 @@ def refused_store(url: str, error: ValueError, key: str = "lease") -> SettingsEr
 
 
 def settings_from(settings: Settings | None = None, /, **values: Any) -> Settings:
-    """`settings` as they are, or those made of `values`; what `ActorSystem(…)` is given.
-
-    Raises `SettingsError` when both are given, for what is no `Settings`, for an unknown key
-    (naming the nearest real one), and for what `Settings` refuses.
-    """
+    """Return `settings`, or build them from `values`. Passing both raises `SettingsError`."""
     if settings is None:
         for name in values:
             if name not in setting_types():
                 raise unknown_setting(name, name, str)
         return Settings(**values)
     if not isinstance(settings, Settings):
-        raise SettingsError(
-            f"settings={shown(settings)} is no Settings: give Settings(port=…), or the fields "
-            "themselves by name"
-        )
+        raise invalid("settings", settings, "Settings(port=…), or its fields as keyword arguments")
     if values:
         raise SettingsError(
-            f"both settings and {', '.join(sorted(values))} were given: put all into one"
+            f"both settings and {', '.join(sorted(values))} were passed: use only one form"
         )
     return settings
 
 
 def split_seed(seed: str) -> tuple[str, int]:
-    """`host:port`, `host` (port 25520) or `[v6]:port`, without brackets.
-
-    Raises `SettingsError` for anything else; whether the name stands for an address is not asked.
-    """
+    """Parse `host:port`, `host` (port 25520) or `[v6]:port`, without resolving the host."""
     host, port = parse_address("seed", seed, port=DEFAULT_PORT, example=DEFAULT_PORT)
     if port == 0 or is_wildcard(host):
         what = "port 0" if port == 0 else f"{host} (every interface)"
-        raise SettingsError(
-            f"seed={seed!r}: {what} is nobody's address: name one at which a member is reached"
-        )
+        raise invalid("seed", seed, f"a member's address, not {what}")
     return host, port
 
 
 class _FieldType(NamedTuple):
-    kind: type  # int, float, bool, str, or tuple for a list of text
-    optional: bool  # None is a value too
+    kind: type  # int, float, bool, str, or tuple for a list of strings
+    optional: bool
 
 
 @functools.cache
@@ -428,20 +393,19 @@ def _field_type(hint: object) -> _FieldType:
         (arm,) = (arm for arm in typing.get_args(hint) if arm is not types.NoneType)
         return _FieldType(_field_type(arm).kind, optional=True)
     plain = str if origin is Literal else origin or hint
-    assert isinstance(plain, type), f"a setting of the type {hint} cannot be checked"
+    assert isinstance(plain, type), f"unsupported setting type {hint}"
     return _FieldType(plain, optional=False)
 
 
 def setting_types() -> dict[str, type]:
-    """Each setting's plain type, in the order of the fields: int, float, bool, str, or tuple for a
-    list of text. `X | None` counts as X: absent is what nobody sets."""
+    """Return each setting's type in field order: int, float, bool, str or tuple, never None."""
     return {name: kind for name, (kind, _) in _field_types().items()}
 
 
 def check_type(where: str, value: object, kind: type) -> object:
-    """`value` as a field of `kind` holds it: lists of text as tuples, paths as text.
+    """Check and normalize `value`: lists become tuples and paths become strings.
 
-    A whole number will do for seconds. Raises `SettingsError`, naming `where` it was given.
+    An int is accepted for a float. `where` names the value's source in the `SettingsError`.
     """
     if isinstance(value, os.PathLike) and kind is str:
         value = os.fspath(value)
@@ -449,8 +413,8 @@ def check_type(where: str, value: object, kind: type) -> object:
         return _checked_list(where, value)
     if kind is str and isinstance(value, str):
         if "\0" in value:
-            raise SettingsError(f"{where}={shown(value)} has a zero byte in it: leave it out")
-        return str.__str__(value)  # of an enum's text: the text
+            raise invalid(where, value, "a string without NUL characters")
+        return str.__str__(value)  # the value of a string enum
     wanted: type | tuple[type, ...] = (int, float) if kind is float else kind
     if isinstance(value, wanted) and isinstance(value, bool) is (kind is bool):
         return value
@@ -459,51 +423,45 @@ def check_type(where: str, value: object, kind: type) -> object:
 
 def _checked_list(where: str, value: object) -> tuple[object, ...]:
     if isinstance(value, str):
-        raise SettingsError(
-            f"{where}={shown(value)} is one text, not a list of text: write [{shown(value)}]"
-        )
+        raise invalid(where, value, f"a list of strings, such as [{shown(value)}]")
     if not isinstance(value, list | tuple | set | frozenset) or not all(
         isinstance(part, str) for part in value
     ):
-        raise SettingsError(
-            f'{where}={shown(value)} is no list of text: give for example ["one", "two"]'
-        )
-    in_order = sorted(value) if isinstance(value, set | frozenset) else value
-    return tuple(check_type(where, part, str) for part in in_order)
+        raise invalid(where, value, 'a list of strings, such as ["one", "two"]')
+    ordered = sorted(value) if isinstance(value, set | frozenset) else value
+    return tuple(check_type(where, part, str) for part in ordered)
 
 
 def wrong_type(where: str, value: object, kind: type) -> SettingsError:
-    """The error for a value that is not of `kind`."""
-    wanted = _WANTED[kind]
-    return SettingsError(f"{where}={shown(value)} is not {wanted}: give {wanted}")
+    """Build the error for a value that is not of type `kind`."""
+    return invalid(where, value, _EXPECTED[kind])
 
 
 def unknown_setting(where: str, word: str, spell: Callable[[str], str]) -> SettingsError:
-    """The error for a key that is none. `word` is what was written, as a setting's name; `spell`
-    writes a setting as its source does."""
+    """Build the error for the unknown key `word`; `spell` formats a suggestion for its source."""
     guess = nearest(word, setting_types())
-    mend = f"did you mean {spell(guess)}?" if guess else "`python -m node --help` lists all"
-    return SettingsError(f"{where} is no setting: {mend}")
+    hint = f"did you mean {spell(guess)}?" if guess else "see `python -m node --help`"
+    return SettingsError(f"{where} is not a setting: {hint}")
 
 
 def nearest(word: str, known: Iterable[str]) -> str | None:
-    """The known word most like `word`, None when none is."""
-    import difflib  # only a mistake pays for it
+    """Return the known word most similar to `word`, or None."""
+    import difflib  # lazy: only errors need it
 
     return next(iter(difflib.get_close_matches(word, list(known), n=1, cutoff=0.5)), None)
 
 
 def shown(value: object) -> str:
-    """`value` as an error shows it: never longer than a line."""
+    """Format a value for an error message, redacted and truncated."""
     try:
         text = redact_text(repr(value))
-    except ValueError:  # a whole number of thousands of digits
+    except ValueError:  # an integer too long for repr
         text = type(value).__name__
     return text if len(text) <= _SHOWN_MAX else f"{text[:_SHOWN_MAX]}…"
 
 
 def is_unicode(text: str) -> bool:
-    """False for what was no text at its source: others could not read it."""
+    """Return whether `text` can be encoded as UTF-8."""
     try:
         text.encode()
     except UnicodeEncodeError:

@@ -1,4 +1,4 @@
-"""Log records in both forms keep event, fields and traceback apart."""
+"""The text and JSON log formats."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from node.logs import configure_logging
 
 @pytest.fixture(autouse=True)
 def root_logger() -> Iterator[None]:
-    """The root logger, put back as it was."""
+    """Restore the root logger afterwards."""
     root = logging.getLogger()
     handlers, level = root.handlers[:], root.level
     yield
@@ -23,7 +23,7 @@ def root_logger() -> Iterator[None]:
 
 
 def logged(form: str, level: str = "info") -> str:
-    """What three records look like in this form."""
+    """Log three records in the given format and return the output."""
     stream = io.StringIO()
     configure_logging(form, level, stream)
     logger = logging.getLogger("node.control.driver")
@@ -37,17 +37,16 @@ def logged(form: str, level: str = "info") -> str:
 
 
 def test_text_is_one_line_per_event() -> None:
-    """Values with blanks are quoted, so that a line splits into fields."""
+    """Values with spaces are quoted, so that a line splits into fields."""
     first, second, *trace = logged("text").splitlines()
-    assert first.endswith('WARNING node.daemon: downing decided reachable=2 why="a b" empty=""')
+    assert first.endswith('WARNING node.control.driver: downing decided reachable=2 why="a b" empty=""')
     assert first[:4].isdecimal()
     assert first.split()[0].endswith("Z")
-    assert second.endswith("ERROR   node.daemon: handler failed path=/user/a")
+    assert second.endswith("ERROR   node.control.driver: handler failed path=/user/a")
     assert trace[-1] == "ValueError: odd"
 
 
 def test_json_is_one_object_per_line() -> None:
-    """The traceback is a field, not further lines."""
     first, second = (json.loads(line) for line in logged("json").splitlines())
     at = first.pop("at")
     assert at.endswith("Z")
@@ -63,8 +62,7 @@ def test_json_is_one_object_per_line() -> None:
     assert second["traceback"].endswith("ValueError: odd")
 
 
-def test_a_field_cannot_pose_as_the_event() -> None:
-    """An extra field named like one of ours gets another name."""
+def test_extra_field_cannot_overwrite_the_event() -> None:
     stream = io.StringIO()
     configure_logging("json", "info", stream)
     logging.getLogger("x").info("real", extra={"event": "posed", "odd": object})
@@ -73,6 +71,5 @@ def test_a_field_cannot_pose_as_the_event() -> None:
 
 
 def test_the_level_is_a_threshold() -> None:
-    """Debug records come only when they are asked for."""
     assert "too much" not in logged("text")
     assert "too much" in logged("text", "debug")

@@ -1,4 +1,4 @@
-"""Settings come from flags, environment, TOML and defaults, in this order."""
+"""Loading settings from flags, the environment, TOML and defaults."""
 
 from __future__ import annotations
 
@@ -45,8 +45,7 @@ def toml(tmp_path: Path) -> Path:
     return path
 
 
-def test_each_source_goes_before_the_next(toml: Path) -> None:
-    """Flags over environment over TOML over defaults, value by value."""
+def test_flags_override_environment_toml_and_defaults(toml: Path) -> None:
     assert load().name == ""
     assert load(toml=toml).name == "from toml"
     environ = {"TENURE_NAME": "from environment"}
@@ -58,7 +57,6 @@ def test_each_source_goes_before_the_next(toml: Path) -> None:
 
 
 def test_downing_can_be_set_from_each_source(tmp_path: Path) -> None:
-    """Strategy with its parameters, timings and the lease mean the same wherever they stand."""
     values = {
         "downing": "lease-majority:role=core",
         "down_after_s": "8",
@@ -74,7 +72,7 @@ def test_downing_can_be_set_from_each_source(tmp_path: Path) -> None:
     flags = load(dict(values))
     assert flags == load(environ={environment_name(key): text for key, text in values.items()})
     assert flags == load(toml=path)
-    # A key is a text or a section: where others of its section are set, it has a name there.
+    # Inside their own tables, `downing` and `lease` are called `strategy` and `url`.
     path.write_text(
         f'[downing]\nstrategy = "{values["downing"]}"\n'
         f'[lease]\nurl = "{values["lease"]}"\nttl_s = 9\n'
@@ -87,13 +85,11 @@ def test_downing_can_be_set_from_each_source(tmp_path: Path) -> None:
     assert timings.down_all_when_unstable_s == 30.0
 
 
-def test_a_flag_that_was_not_given_hides_nothing() -> None:
-    """argparse gives None for those."""
+def test_absent_flag_does_not_override() -> None:
     assert load({"name": None}, {"TENURE_NAME": "x"}).name == "x"
 
 
-def test_text_becomes_the_type_of_the_setting() -> None:
-    """Each kind of setting from the environment; an empty variable is none."""
+def test_strings_are_converted_to_the_setting_type() -> None:
     environ = {
         "TENURE_PORT": "4000",
         "TENURE_ACK_TIMEOUT_S": "0.2",
@@ -111,23 +107,20 @@ def test_text_becomes_the_type_of_the_setting() -> None:
     assert settings.state_dir is None
 
 
-def test_sections_group_by_prefix(toml: Path) -> None:
-    """`[hand_over] timeout_s` is `hand_over_timeout_s`; a whole number will do for seconds."""
+def test_toml_tables_group_settings_by_prefix(toml: Path) -> None:
     settings = load(toml=toml)
     assert settings.hand_over_timeout_s == 3.0
     assert settings.roles == ("web", "jobs")
 
 
-def test_names_of_one_setting() -> None:
-    """One name, three spellings; lists are given one by one."""
+def test_flag_and_variable_names() -> None:
     assert flag_name("ack_timeout_s") == "--ack-timeout-s"
     assert flag_name("seeds") == "--seed"
     assert flag_name("roles") == "--role"
     assert environment_name("ack_timeout_s") == "TENURE_ACK_TIMEOUT_S"
 
 
-def test_every_setting_has_a_text_form() -> None:
-    """A new field of `Settings` is read from all sources at once."""
+def test_every_setting_has_a_loadable_type() -> None:
     assert list(setting_types()) == [field.name for field in dataclasses.fields(Settings)]
     assert set(setting_types().values()) <= {str, int, float, bool, tuple}
 
@@ -135,16 +128,16 @@ def test_every_setting_has_a_text_form() -> None:
 @pytest.mark.parametrize(
     ("environ", "text"),
     [
-        ({"TENURE_PROT": "1"}, "TENURE_PROT is no setting: did you mean TENURE_PORT?"),
-        ({"TENURE_QQQQ": "1"}, "TENURE_QQQQ is no setting: `python -m node --help` lists all"),
-        ({"TENURE_PORT": "x"}, "TENURE_PORT='x' is not a whole number: give a whole number"),
-        ({"TENURE_ACK_TIMEOUT_S": "soon"}, "='soon' is not a number of seconds"),
-        ({"TENURE_FOUND": "perhaps"}, "='perhaps' is not true or false"),
-        ({"TENURE_PORT": "70000"}, "port=70000 must lie between"),
+        ({"TENURE_PROT": "1"}, "TENURE_PROT is not a setting: did you mean TENURE_PORT?"),
+        ({"TENURE_QQQQ": "1"}, "TENURE_QQQQ is not a setting: see `python -m node --help`"),
+        ({"TENURE_PORT": "x"}, "TENURE_PORT='x': expected an integer"),
+        ({"TENURE_ACK_TIMEOUT_S": "soon"}, "='soon': expected a number of seconds"),
+        ({"TENURE_FOUND": "perhaps"}, "='perhaps': expected true or false"),
+        ({"TENURE_PORT": "70000"}, "port=70000: expected an integer from"),
     ],
 )
-def test_wrong_variables_name_key_value_and_mend(environ: dict[str, str], text: str) -> None:
-    """I-148: nothing is read past in silence."""
+def test_invalid_variable_error_gives_key_value_and_fix(environ: dict[str, str], text: str) -> None:
+    """I-148."""
     with pytest.raises(SettingsError) as error:
         load(environ=environ)
     assert text in str(error.value)
@@ -153,23 +146,22 @@ def test_wrong_variables_name_key_value_and_mend(environ: dict[str, str], text: 
 @pytest.mark.parametrize(
     ("content", "text"),
     [
-        ("prot = 1", "prot is no setting: did you mean port?"),
-        ("[hand_ovr]\ntimeout_s = 1", "hand_ovr.timeout_s is no setting: did you mean hand_over_"),
-        ('port = "25520"', "port='25520' is not a whole number"),
-        ("port = true", "port=True is not a whole number"),
-        ("name = 5", "name=5 is not text"),
-        ('roles = "web"', "roles='web' is one text, not a list of text: write ['web']"),
-        ("roles = [1]", "roles=[1] is no list of text"),
-        ('name = ["x"]', "name=['x'] is not text"),
-        ("ack_timeout_s = 1\n[ack]\ntimeout_s = 2", "is given twice"),
-        ("port =", "is no TOML"),
-        ("port = " + "9" * 5_000, "is no TOML"),
-        ("roles = " + "[" * 50_000, "is no TOML"),
-        ('state_dir = "a\\u0000b"', "zero byte"),
+        ("prot = 1", "prot is not a setting: did you mean port?"),
+        ("[hand_ovr]\ntimeout_s = 1", "hand_ovr.timeout_s is not a setting: did you mean hand_over_"),
+        ('port = "25520"', "port='25520': expected an integer"),
+        ("port = true", "port=True: expected an integer"),
+        ("name = 5", "name=5: expected a string"),
+        ('roles = "web"', "roles='web': expected a list of strings, such as ['web']"),
+        ("roles = [1]", "roles=[1]: expected a list of strings"),
+        ('name = ["x"]', "name=['x']: expected a string"),
+        ("ack_timeout_s = 1\n[ack]\ntimeout_s = 2", "is set twice"),
+        ("port =", "is not valid TOML"),
+        ("port = " + "9" * 5_000, "is not valid TOML"),
+        ("roles = " + "[" * 50_000, "is not valid TOML"),
+        ('state_dir = "a\\u0000b"', "NUL"),
     ],
 )
-def test_wrong_files_name_key_value_and_mend(tmp_path: Path, content: str, text: str) -> None:
-    """The same for the configuration file, with its path."""
+def test_invalid_file_error_gives_path_key_value_and_fix(tmp_path: Path, content: str, text: str) -> None:
     path = tmp_path / "wrong.toml"
     path.write_text(content)
     with pytest.raises(SettingsError) as error:
@@ -195,30 +187,26 @@ def test_wrong_files_name_key_value_and_mend(tmp_path: Path, content: str, text:
         {"TENURE_HTTP_PORT": "tcp://[fd00::1]:80", "TENURE_HTTP_PORT_80_TCP_ADDR": "fd00::1"},
     ],
 )
-def test_variables_of_a_kubernetes_service_are_no_settings(service: dict[str, str]) -> None:
-    """A Service called `tenure`, `tenure-data`, `tenure-http` in the namespace stops no start."""
+def test_kubernetes_service_variables_are_ignored(service: dict[str, str]) -> None:
     environ = {**service, "TENURE_NAME": "x", "KUBERNETES_PORT": "tcp://10.0.0.1:443"}
     assert load(environ=environ) == load(environ={"TENURE_NAME": "x"})
     assert service_variables(environ) == sorted(service)
 
 
-def test_no_setting_is_taken_for_a_service() -> None:
-    """Ports that are ports stay settings, and a wrong one still stops the start."""
+def test_settings_are_not_mistaken_for_service_variables() -> None:
     plain = {environment_name(name): "1" for name in setting_types()}
     assert service_variables(plain) == []
-    with pytest.raises(SettingsError, match="TENURE_PORT='http://x' is not a whole number"):
+    with pytest.raises(SettingsError, match="TENURE_PORT='http://x': expected an integer"):
         load(environ={"TENURE_PORT": "http://x"})
 
 
-def test_wrong_flags_name_key_value_and_mend() -> None:
-    """The same for what is handed in as flags."""
-    with pytest.raises(SettingsError, match=r"--prot is no setting: did you mean --port\?"):
+def test_invalid_flag_error_gives_key_value_and_fix() -> None:
+    with pytest.raises(SettingsError, match=r"--prot is not a setting: did you mean --port\?"):
         load({"prot": "1"})
-    with pytest.raises(SettingsError, match="--port='x' is not a whole number"):
+    with pytest.raises(SettingsError, match="--port='x': expected an integer"):
         load({"port": "x"})
 
 
-def test_a_missing_file_is_named(tmp_path: Path) -> None:
-    """A configuration that is not there is not the same as an empty one."""
+def test_missing_config_file_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(SettingsError, match="cannot be read"):
         load(toml=tmp_path / "none.toml")

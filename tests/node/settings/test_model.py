@@ -1,4 +1,4 @@
-"""`Settings` refuses what cannot work, naming key, value and mend: types, bounds, addresses."""
+"""Validation of `Settings`: types, bounds and addresses."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ WRONG_VALUES: dict[type, list[object]] = {
 
 
 @pytest.mark.parametrize("name", list(setting_types()))
-def test_every_field_refuses_what_is_not_of_its_type(name: str) -> None:
-    """I-148: also for those who pass by mypy; one line with the key, however long the value."""
+def test_every_field_rejects_other_types(name: str) -> None:
+    """I-148: the error names the key and stays short, however long the value is."""
     for value in [*WRONG_VALUES[setting_types()[name]], None]:
         if value is None and getattr(Settings(), name) is None:
             continue
@@ -39,40 +39,38 @@ def test_every_field_refuses_what_is_not_of_its_type(name: str) -> None:
 @pytest.mark.parametrize(
     ("values", "text"),
     [
-        ({"port": "25520"}, "port='25520' is not a whole number: give a whole number"),
-        ({"stop_timeout_s": "5"}, "stop_timeout_s='5' is not a number of seconds: give"),
+        ({"port": "25520"}, "port='25520': expected an integer"),
+        ({"stop_timeout_s": "5"}, "stop_timeout_s='5': expected a number of seconds"),
         (
             {"port": 1, "seeds": "127.0.0.1:26900"},
-            "seeds='127.0.0.1:26900' is one text, not a list of text: write ['127.0.0.1:26900']",
+            "seeds='127.0.0.1:26900': expected a list of strings, such as ['127.0.0.1:26900']",
         ),
-        ({"roles": "db"}, "roles='db' is one text, not a list of text: write ['db']"),
-        ({"prot": 1}, "prot is no setting: did you mean port?"),
-        ({"colour": "red"}, "colour is no setting: `python -m node --help` lists all"),
-        ({"stop_timeout_s": math.inf}, "=inf must be greater than 0 and at most 100000000 sec"),
-        ({"probe_interval_s": 0}, "probe_interval_s=0 must be greater than 0"),
-        ({"ack_timeout_s": 0.0}, "ack_timeout_s=0.0 must be greater than 0"),
-        ({"ack_timeout_s": 0.5, "probe_interval_s": 0.5}, "ack_timeout_s=0.5 must be less than"),
-        ({"buffer_size": 0}, "buffer_size=0 must lie between 1 and"),
-        ({"frame_bytes_max": 1000}, "frame_bytes_max=1000 must lie between 65536 and"),
-        ({"state_dir": ""}, "state_dir='' names nothing"),
-        ({"cluster_name": ""}, "cluster_name='' must have 1 to 255 printable characters"),
-        ({"name": "x" * 256}, "must have 1 to 255 printable characters"),
+        ({"roles": "db"}, "roles='db': expected a list of strings, such as ['db']"),
+        ({"prot": 1}, "prot is not a setting: did you mean port?"),
+        ({"colour": "red"}, "colour is not a setting: see `python -m node --help`"),
+        ({"stop_timeout_s": math.inf}, "=inf: expected seconds above 0 and at most 100000000"),
+        ({"probe_interval_s": 0}, "probe_interval_s=0: expected seconds above 0"),
+        ({"ack_timeout_s": 0.0}, "ack_timeout_s=0.0: expected seconds above 0"),
+        ({"ack_timeout_s": 0.5, "probe_interval_s": 0.5}, "ack_timeout_s=0.5"),
+        ({"buffer_size": 0}, "buffer_size=0: expected an integer from 1 to"),
+        ({"frame_bytes_max": 1000}, "frame_bytes_max=1000: expected an integer from 65536 to"),
+        ({"state_dir": ""}, "state_dir='' is empty"),
+        ({"cluster_name": ""}, "cluster_name='': expected 1 to 255 printable characters"),
+        ({"name": "x" * 256}, "expected 1 to 255 printable characters"),
         ({"roles": ["\udcff"]}, "printable characters"),
-        ({"host": "a..b"}, "host='a..b' is no address and cannot be a name"),
-        ({"host": "[::1"}, "host='[::1' is no address"),
-        ({"http": "8550"}, "http='8550' is no HOST:PORT"),
-        ({"http": "[::1:8550"}, "http='[::1:8550' is no HOST:PORT"),
+        ({"host": "a..b"}, "host='a..b': expected an IP address or host name"),
+        ({"host": "[::1"}, "host='[::1': expected an IP address"),
+        ({"http": "8550"}, "http='8550'"),
+        ({"http": "[::1:8550"}, "http='[::1:8550'"),
     ],
 )
-def test_what_cannot_work_is_refused(values: dict[str, Any], text: str) -> None:
-    """Key, value and what to do."""
+def test_invalid_values_are_rejected(values: dict[str, Any], text: str) -> None:
     with pytest.raises(SettingsError) as error:
         settings_from(**values)
     assert text in str(error.value)
 
 
-def test_what_is_meant_is_taken() -> None:
-    """Whole seconds, lists of any kind, paths, the text of an enum."""
+def test_equivalent_values_are_normalized() -> None:
 
     class Preset(enum.StrEnum):
         WAN = "wan"
@@ -87,15 +85,14 @@ def test_what_is_meant_is_taken() -> None:
     assert dataclasses.replace(settings) == settings
 
 
-def test_settings_come_whole_or_by_field() -> None:
-    """What `ActorSystem(…)` is given: the one or the other."""
+def test_settings_are_passed_as_an_object_or_as_fields() -> None:
     settings = Settings(name="one")
     assert settings_from(settings) is settings
     assert settings_from() == Settings()
-    with pytest.raises(SettingsError, match="both settings and name, port were given"):
+    with pytest.raises(SettingsError, match="both settings and name, port were passed"):
         settings_from(settings, port=1, name="two")
     wrong: Any = {"port": 25520}
-    with pytest.raises(SettingsError, match=r"is no Settings: give Settings\(port=…\)"):
+    with pytest.raises(SettingsError, match=r"expected Settings\(port=…\)"):
         settings_from(wrong)
 
 
@@ -112,8 +109,7 @@ def test_settings_come_whole_or_by_field() -> None:
         ("bücher.example:5", ("bücher.example", 5)),
     ],
 )
-def test_seeds(seed: str, address: tuple[str, int]) -> None:
-    """With and without a port, of either family, names of every alphabet."""
+def test_valid_seeds_are_parsed(seed: str, address: tuple[str, int]) -> None:
     assert split_seed(seed) == address
     assert Settings(port=1, seeds=(seed,)).seeds == (seed,)
 
@@ -128,22 +124,21 @@ def test_seeds(seed: str, address: tuple[str, int]) -> None:
     ],
 )
 def test_a_malformed_seed_is_refused_at_construction(seed: str) -> None:
-    """I-148: before anything is bound; what a resolver would choke on as well."""
+    """I-148."""
     with pytest.raises(SettingsError, match="seed="):
         Settings(port=1, seeds=(seed,))
 
 
-def test_addresses_without_a_default_need_their_port() -> None:
-    """What `--http` takes."""
+def test_http_address_needs_a_port() -> None:
     assert parse_address("http", "0.0.0.0:8550") == ("0.0.0.0", 8550)
     assert parse_address("http", "[::1]:0") == ("::1", 0)
     for text in ("127.0.0.1", "[::1]", ":8550"):
-        with pytest.raises(SettingsError, match=r"http=.* write for example 127\.0"):
+        with pytest.raises(SettingsError, match=r"http=.* 127\.0"):
             parse_address("http", text)
 
 
-def test_no_address_that_passes_makes_the_resolver_choke() -> None:
-    """Python encodes names as IDNA before it asks; `is_host` must refuse what that refuses."""
+def test_is_host_agrees_with_idna_encoding() -> None:
+    """Python encodes a name as IDNA before resolving it."""
     for text in ("a", "a.b.", "_x", "-", "ß.de", "x" * 63, "a..b", ".", "", "x" * 64, "\udc80"):
         if is_host(text):
             text.encode("idna")
