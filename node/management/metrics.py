@@ -1,8 +1,6 @@
-"""The node's numbers in Prometheus' text form.
+"""Render a member's counters and gauges in the Prometheus text format.
 
-Decides names: a counter `x` is `tenure_x_total`, what may fall is a gauge without that ending.
-Does not count anything itself. Called by `node.management.server`, which nobody loads without
-`--http`: prometheus_client is imported inside the functions.
+A counter `x` becomes `tenure_x_total`. prometheus_client is imported on first use.
 """
 
 from __future__ import annotations
@@ -22,10 +20,7 @@ CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
 
 
 def exposition(system: ActorSystem) -> bytes:
-    """All counters and gauges of `system` at this instant, and those of the process.
-
-    Uses a registry of its own: what the application registers globally stays its own business.
-    """
+    """Render the current metrics of `system` and its process, without the global registry."""
     from prometheus_client import CollectorRegistry, ProcessCollector, generate_latest
     from prometheus_client.registry import Collector
 
@@ -41,7 +36,7 @@ def exposition(system: ActorSystem) -> bytes:
 
 
 def metric_name(counter: str) -> str:
-    """`dead_letters` → `tenure_dead_letters`; what Prometheus does not allow becomes `_`."""
+    """Prefix a counter's name with `tenure_` and replace invalid characters with `_`."""
     return "tenure_" + re.sub(r"\W+", "_", counter.strip(), flags=re.ASCII).lower()
 
 
@@ -67,34 +62,32 @@ def _gauges(system: ActorSystem) -> Iterable[Metric]:
     yield by_status
     unreachable = sum(not member["reachable"] for member in members)
     suspects = sum(member["suspect"] for member in members)
-    yield gauge("members_suspect", "members that this one suspects", suspects)
+    yield gauge("members_suspect", "members that this member suspects", suspects)
     silent = sum(member["unresponsive"] for member in members)
-    yield gauge("members_unresponsive", "suspects whose process still greets", silent)
-    yield gauge("local_health_score", "0: this member seems well to itself", state["local_health"])
-    yield gauge("members_unreachable", "members somebody holds unreachable", unreachable)
-    yield gauge(
-        "converged", "1 when all members that count hold one view", bool(state["converged"])
-    )
+    yield gauge("members_unresponsive", "suspects that still complete handshakes", silent)
+    yield gauge("local_health_score", "local health; 0 is healthy", state["local_health"])
+    yield gauge("members_unreachable", "members that any member cannot reach", unreachable)
+    yield gauge("converged", "1 while the membership view is converged", bool(state["converged"]))
     links = sum(
         lane["lane"] == "control" and lane["state"] == "up" for lane in state.get("lanes", ())
     )
-    yield gauge("control_links_open", "outgoing control links that are established", links)
-    yield gauge("ready", "1 when /health/ready answers 200", system.ready()[0])
+    yield gauge("control_links_open", "established outgoing control connections", links)
+    yield gauge("ready", "1 while /health/ready returns 200", system.ready()[0])
     downing = state["downing"]
     if downing is not None:
-        yield gauge("downing_doomed", "members that will be down", len(downing["doomed"]))
+        yield gauge("downing_doomed", "members about to be downed", len(downing["doomed"]))
         contact = downing["contact"]
         if contact is not None:
-            yield gauge("contact_wanted", "1 while something unique runs here", contact["asked"])
-            yield gauge("contact_held", "1 while what is unique here may act", contact["held"])
+            yield gauge("contact_wanted", "1 while this member needs contact", contact["asked"])
+            yield gauge("contact_held", "1 while this member has contact", contact["held"])
             for_s = math.inf if contact["for_s"] is None else contact["for_s"]
-            yield gauge("contact_remaining_s", "for so long without new grants", for_s)
+            yield gauge("contact_remaining_s", "seconds until contact expires", for_s)
     running = GaugeMetricFamily(
-        "tenure_singleton_running", "1 where the instance runs on this node", labels=["singleton"]
+        "tenure_singleton_running", "1 while the instance runs on this member", labels=["singleton"]
     )
     unproven = GaugeMetricFamily(
         "tenure_singleton_unproven",
-        "members that may be running an instance beside the one of this node",
+        "other members that may still be running an instance",
         labels=["singleton"],
     )
     for row in system.cluster.singletons_state():
@@ -109,10 +102,10 @@ def _gauges(system: ActorSystem) -> Iterable[Metric]:
 def _sharding(system: ActorSystem) -> Iterable[Metric]:
     from prometheus_client.core import GaugeMetricFamily
 
-    shards = GaugeMetricFamily("tenure_shards", "shards that live on this node", labels=["type"])
-    entities = GaugeMetricFamily("tenure_entities", "entities on this node", labels=["type"])
+    shards = GaugeMetricFamily("tenure_shards", "shards on this member", labels=["type"])
+    entities = GaugeMetricFamily("tenure_entities", "entities on this member", labels=["type"])
     held = GaugeMetricFamily(
-        "tenure_shard_messages_held", "messages that wait here for a home", labels=["type"]
+        "tenure_shard_messages_held", "messages buffered for a shard", labels=["type"]
     )
     for row in system.cluster.sharding.state():
         shards.add_metric([row["type"]], len(row["here"]))
@@ -126,12 +119,12 @@ def _sharding(system: ActorSystem) -> Iterable[Metric]:
 def _leases(system: ActorSystem) -> Iterable[Metric]:
     from prometheus_client.core import GaugeMetricFamily, SummaryMetricFamily
 
-    held = GaugeMetricFamily("tenure_lease_held", "1 while it is held here", labels=["lease"])
+    held = GaugeMetricFamily("tenure_lease_held", "1 while this member holds it", labels=["lease"])
     remaining = GaugeMetricFamily(
-        "tenure_lease_remaining_s", "until its deadline, unless it is renewed", labels=["lease"]
+        "tenure_lease_remaining_s", "seconds until the lease expires", labels=["lease"]
     )
     took = SummaryMetricFamily(
-        "tenure_lease_acquire_s", "from wanted to held, in seconds", labels=["lease"]
+        "tenure_lease_acquire_s", "seconds taken to acquire the lease", labels=["lease"]
     )
     for name, leases in sorted(system.leases.by_name().items()):
         held.add_metric([name], any(lease.check_alive() for lease in leases))

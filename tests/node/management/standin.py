@@ -1,4 +1,4 @@
-"""What `node.management.server` and `node.cli.admin` read of a system, with fixed answers."""
+"""A stand-in for the parts of an actor system that the HTTP API uses, with fixed values."""
 
 from __future__ import annotations
 
@@ -84,17 +84,14 @@ LEASES: list[dict[str, Any]] = [
 
 
 class StandInLease:
-    """What metrics read of a lease."""
 
     counts: ClassVar[dict[str, int]] = {"grants": 2}
     acquire_s_sum = 0.5
 
     def check_alive(self) -> bool:
-        """It is held."""
         return True
 
     def remaining_s(self) -> float:
-        """For so long."""
         return 12.5
 
 
@@ -102,11 +99,9 @@ class StandInLeases:
     """`system.leases`."""
 
     def by_name(self) -> dict[str, list[StandInLease]]:
-        """One of each."""
         return {"jobs": [StandInLease()]}
 
     def state(self) -> list[dict[str, Any]]:
-        """The fixed rows."""
         return LEASES
 
 
@@ -129,63 +124,56 @@ SHARDS: list[dict[str, Any]] = [
 
 
 class StandInSharding:
-    """`system.cluster.sharding`. `rebalance` notes its orders."""
+    """`system.cluster.sharding`; records calls to `rebalance`."""
 
     def __init__(self) -> None:
-        self.orders: list[str] = []
+        self.calls: list[str] = []
 
     def state(self) -> list[dict[str, Any]]:
-        """The answer of /shards."""
         return SHARDS
 
     def rebalance(self, *, type_name: str) -> str:
-        """Note the order."""
         if type_name != "cart":
             raise LookupError(f"this node knows no sharded type {type_name!r}")
-        self.orders.append(type_name)
+        self.calls.append(type_name)
         return "2 at 127.0.0.1:25520"
 
 
 class StandInCluster:
-    """`system.cluster`. `down` notes its orders, and raises `fault` if there is one."""
+    """`system.cluster`; records calls to `down` and `move`, and raises `fault` if set."""
 
     self_id = NodeId("127.0.0.1", 25520, 17283946550123456789)
 
     def __init__(self) -> None:
-        self.orders: list[tuple[str, float]] = []
+        self.calls: list[tuple[str, float]] = []
         self.moves: list[tuple[str, str | None, float]] = []
         self.fault: Exception | None = None
         self.sharding = StandInSharding()
 
     @property
     def singleton(self) -> StandInCluster:
-        """Takes orders to move."""
         return self
 
     async def move(self, *, type_name: str, to: str | None, timeout_s: float) -> str:
-        """Note the order."""
         if self.fault is not None:
             raise self.fault
         self.moves.append((type_name, to, timeout_s))
         return to or "127.0.0.1:25520"
 
     async def down(self, address: str, *, timeout_s: float) -> None:
-        """Note the order."""
-        self.orders.append((address, timeout_s))
+        self.calls.append((address, timeout_s))
         if self.fault is not None:
             raise self.fault
 
     def state(self) -> dict[str, Any]:
-        """The answer of /cluster."""
         return STATE
 
     def singletons_state(self) -> list[dict[str, Any]]:
-        """The answer of /singletons."""
         return SINGLETONS
 
 
 class StandInSystem:
-    """`ActorSystem`, as far as HTTP goes."""
+    """`ActorSystem`."""
 
     def __init__(self) -> None:
         self.leases = StandInLeases()
@@ -194,13 +182,11 @@ class StandInSystem:
         self.leaves = 0
 
     def ready(self) -> tuple[bool, str]:
-        """The answer of /health/ready."""
         return self.is_ready
 
     def counters(self) -> dict[str, float]:
-        """Two counters, one with a name that Prometheus would refuse."""
+        """Include a name that is not valid in Prometheus."""
         return {"dead_letters": 3, "frames refused: bad-head": 2}
 
     async def leave(self) -> None:
-        """Count the orders."""
         self.leaves += 1

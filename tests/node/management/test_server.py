@@ -1,4 +1,4 @@
-"""The HTTP door: what each path answers, and who may give orders."""
+"""The HTTP API: responses, limits and authorization."""
 
 from __future__ import annotations
 
@@ -13,22 +13,18 @@ import pytest
 
 from node.errors import AddressInUseError, SettingsError
 from node.management.metrics import exposition, metric_name
-from node.management.server import (
-    Request,
-    Routes,
-    is_loopback,
-    read_token,
-    reserve,
-    start_management,
-)
+from node.management.auth import is_loopback, read_token
+from node.management.messages import Request
+from node.management.routes import ROUTES, Routes
+from node.management.server import reserve, start_management
 from node.system.actor_system import ActorSystem
 from tests.node.management.standin import LEASES, SHARDS, SINGLETONS, STATE, StandInSystem
 
-ORDER = b'{"address": "127.0.0.1:25521"}'
+DOWN_BODY = b'{"address": "127.0.0.1:25521"}'
 
 
 class Reply(NamedTuple):
-    """An answer as it came over the wire."""
+    """A parsed HTTP response."""
 
     status: int
     headers: Mapping[str, str]
@@ -36,18 +32,17 @@ class Reply(NamedTuple):
 
     @property
     def value(self) -> Any:
-        """The JSON in the body."""
         return json.loads(self.body)
 
 
-class Door(NamedTuple):
-    """A served stand-in."""
+class Api(NamedTuple):
+    """A stand-in system behind a real server."""
 
     system: StandInSystem
     address: str
 
     async def ask(self, method: str, path: str, sent: bytes = b"", **headers: str) -> Reply:
-        """One request on a connection of its own."""
+        """Send one request on a new connection."""
         host, port = self.address.split(":")
         reader, writer = await asyncio.open_connection(host, int(port))
         lines = [f"{method} {path} HTTP/1.1", f"Host: {self.address}", "Connection: close"]
@@ -65,59 +60,53 @@ class Door(NamedTuple):
 
 
 @pytest.fixture
-async def door() -> AsyncIterator[Door]:
-    """HTTP on an ephemeral port."""
+async def api() -> AsyncIterator[Api]:
     system = StandInSystem()
     management = await start_management(as_system(system), reserve("127.0.0.1", 0))
-    yield Door(system, management.address)
+    yield Api(system, management.address)
     await management.close()
 
 
 def as_system(system: StandInSystem) -> ActorSystem:
-    """The stand-in has what HTTP reads of a system."""
     return cast(ActorSystem, system)
 
 
-async def test_live_depends_on_nothing(door: Door) -> None:
-    """I-147: a node that is not ready is alive."""
-    reply = await door.ask("GET", "/health/live")
+async def test_member_is_live_while_not_ready(api: Api) -> None:
+    """I-147."""
+    reply = await api.ask("GET", "/health/live")
     assert (reply.status, reply.value) == (200, {"live": True})
 
 
-async def test_ready_says_why_not(door: Door) -> None:
-    """503 with the reason until ready, then 200."""
-    reply = await door.ask("GET", "/health/ready")
+async def test_ready_returns_503_with_a_reason_until_ready(api: Api) -> None:
+    reply = await api.ask("GET", "/health/ready")
     assert (reply.status, reply.value["reason"]) == (503, "waiting for 127.0.0.1:25521")
-    door.system.is_ready = (True, "")
-    reply = await door.ask("GET", "/health/ready")
+    api.system.is_ready = (True, "")
+    reply = await api.ask("GET", "/health/ready")
     assert (reply.status, reply.value["ready"]) == (200, True)
 
 
-async def test_state_is_what_the_system_says(door: Door) -> None:
-    """/cluster, /singletons and /leases, as JSON, uids and tokens as text."""
-    reply = await door.ask("GET", "/cluster")
+async def test_state_routes_return_the_system_state(api: Api) -> None:
+    reply = await api.ask("GET", "/cluster")
     assert (reply.status, reply.value) == (200, STATE)
     assert reply.headers["content-type"] == "application/json"
-    assert (await door.ask("GET", "/singletons")).value == SINGLETONS
-    assert (await door.ask("GET", "/leases")).value == LEASES
+    assert (await api.ask("GET", "/singletons")).value == SINGLETONS
+    assert (await api.ask("GET", "/leases")).value == LEASES
 
 
-async def test_shards_are_shown_and_rebalanced_by_order(door: Door) -> None:
-    """An order for what is no type is refused in words."""
-    assert (await door.ask("GET", "/shards")).value == SHARDS
-    reply = await door.ask("POST", "/shards/rebalance", b'{"type": "cart"}')
+async def test_shards_can_be_listed_and_rebalanced(api: Api) -> None:
+    assert (await api.ask("GET", "/shards")).value == SHARDS
+    reply = await api.ask("POST", "/shards/rebalance", b'{"type": "cart"}')
     assert reply.status == 202
     assert reply.value == {"type": "cart", "asked": True, "explain": "2 at 127.0.0.1:25520"}
-    assert door.system.cluster.sharding.orders == ["cart"]
-    reply = await door.ask("POST", "/shards/rebalance", b'{"type": "boots"}')
+    assert api.system.cluster.sharding.calls == ["cart"]
+    reply = await api.ask("POST", "/shards/rebalance", b'{"type": "boots"}')
     assert reply.status == 404
     assert "boots" in str(reply.value)
-    assert (await door.ask("POST", "/shards/rebalance", b"{}")).status == 400
+    assert (await api.ask("POST", "/shards/rebalance", b"{}")).status == 400
 
 
-async def test_metrics_are_prometheus_text(door: Door) -> None:
-    """Counters end in _total, what may fall does not."""
-    reply = await door.ask("GET", "/metrics")
+async def test_metrics_are_prometheus_text(api: Api) -> None:
+    reply = await api.ask("GET", "/metrics")
     assert reply.status == 200
     assert reply.headers["content-type"].startswith("text/plain; version=0.0.4")
     lines = reply.body.splitlines()
@@ -148,8 +137,7 @@ async def test_metrics_are_prometheus_text(door: Door) -> None:
         assert line in lines
 
 
-def test_metrics_leave_the_global_registry_alone() -> None:
-    """What the application registers there is neither read nor touched."""
+def test_metrics_do_not_use_the_global_registry() -> None:
     from prometheus_client import REGISTRY
 
     before = set(REGISTRY._names_to_collectors)
@@ -167,51 +155,67 @@ def test_metrics_leave_the_global_registry_alone() -> None:
         ("Data.Bytes", "tenure_data_bytes"),
     ],
 )
-def test_metric_names(counter: str, metric: str) -> None:
-    """Any counter has a name Prometheus takes."""
+def test_counter_names_become_valid_metric_names(counter: str, metric: str) -> None:
     assert metric_name(counter) == metric
 
 
-async def test_unknown_paths_and_methods_answer_in_json(door: Door) -> None:
-    """404 lists the paths, 405 names the method."""
-    reply = await door.ask("GET", "/nowhere")
+async def test_unknown_paths_and_methods_return_json_errors(api: Api) -> None:
+    reply = await api.ask("GET", "/nowhere")
     assert reply.status == 404
     assert "/cluster" in reply.value["do"]
-    reply = await door.ask("POST", "/cluster")
+    reply = await api.ask("POST", "/cluster")
     assert (reply.status, reply.value["do"]) == (405, "send GET")
-    assert (await door.ask("GET", "/cluster/leave")).status == 405
-    assert (await door.ask("HEAD", "/health/live")).status == 200
-    assert door.system.leaves == 0
+    assert (await api.ask("GET", "/cluster/leave")).status == 405
+    assert (await api.ask("HEAD", "/health/live")).status == 200
+    assert api.system.leaves == 0
 
 
-async def test_leave_from_this_host(door: Door) -> None:
-    """A caller on loopback may ask the node to leave; the answer comes at once."""
-    reply = await door.ask("POST", "/cluster/leave")
+async def test_every_response_hides_versions_and_forbids_caching(api):
+    for method, path in (("GET", "/cluster"), ("GET", "/nowhere"), ("POST", "/cluster/down")):
+        headers = (await api.ask(method, path)).headers
+        assert (headers["server"], headers["cache-control"]) == ("tenure", "no-store")
+        assert headers["content-type"] == "application/json"
+
+
+@pytest.mark.parametrize("path", [path for path, (method, _) in ROUTES.items() if method == "POST"])
+async def test_every_post_route_is_authorized(api, path):
+    assert (await api.ask("POST", path, Origin="http://example.org")).status == 403
+
+
+async def test_missing_body_times_out(api, monkeypatch):
+    monkeypatch.setattr("node.management.app.BODY_TIMEOUT_S", 0.01)
+    host, port = api.address.split(":")
+    reader, writer = await asyncio.open_connection(host, int(port))
+    writer.write(b"POST /cluster/down HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\n")
+    assert (await asyncio.wait_for(reader.readline(), 10)).split()[1] == b"408"
+    writer.close()
+
+
+async def test_leave_is_accepted_from_loopback(api: Api) -> None:
+    reply = await api.ask("POST", "/cluster/leave")
     assert (reply.status, reply.value) == (202, {"leaving": True})
-    assert door.system.leaves == 1
+    assert api.system.leaves == 1
 
 
-async def test_leave_from_a_web_page_is_refused(door: Door) -> None:
-    """A page in a browser on this host comes from loopback too; its Origin tells."""
-    reply = await door.ask("POST", "/cluster/leave", Origin="http://example.org")
+async def test_leave_from_a_web_page_is_refused(api: Api) -> None:
+    """A page in a local browser connects from loopback, but sends an Origin header."""
+    reply = await api.ask("POST", "/cluster/leave", Origin="http://example.org")
     assert reply.status == 403
-    assert door.system.leaves == 0
+    assert api.system.leaves == 0
 
 
-async def test_leave_from_elsewhere_is_refused_without_a_token_file() -> None:
-    """Only callers on this host give orders by default."""
+async def test_remote_posts_are_refused_without_a_token_file() -> None:
     system = StandInSystem()
     routes = Routes(as_system(system), None)
     for remote in ("10.0.0.7", "::ffff:10.0.0.7", "2001:db8::1", ""):
         for path in ("/cluster/leave", "/cluster/down", "/singletons/move"):
-            answer = await routes.answer(Request("POST", path, remote, {}, ORDER))
+            answer = await routes.answer(Request("POST", path, remote, {}, DOWN_BODY))
             assert answer.status == 403
     assert system.leaves == 0
-    assert system.cluster.orders == []
+    assert system.cluster.calls == []
 
 
-async def test_leave_with_a_token_file(tmp_path: Path) -> None:
-    """With a token file the token decides, wherever the caller is; the file is read each time."""
+async def test_token_authorizes_any_host_and_can_be_rotated(tmp_path: Path) -> None:
     token_file = tmp_path / "token"
     system = StandInSystem()
     routes = Routes(as_system(system), str(token_file))
@@ -221,9 +225,9 @@ async def test_leave_with_a_token_file(tmp_path: Path) -> None:
         answer = await routes.answer(Request("POST", "/cluster/leave", "10.0.0.7", headers))
         return answer.status
 
-    assert await leave("Bearer ") == 401, "a missing file opens nothing"
+    assert await leave("Bearer ") == 401, "a missing file authorizes no request"
     token_file.write_text("")
-    assert await leave("Bearer ") == 401, "an empty file opens nothing"
+    assert await leave("Bearer ") == 401, "an empty file authorizes no request"
     token_file.write_text("first\n")
     assert await leave(None) == 401
     assert await leave("Bearer second") == 401
@@ -231,48 +235,46 @@ async def test_leave_with_a_token_file(tmp_path: Path) -> None:
     token_file.write_text("second\n")
     assert await leave("Bearer first") == 401
     assert await leave("Bearer second") == 202
-    assert await leave("Bearer \udcff") == 401, "bytes that are no text"
+    assert await leave("Bearer \udcff") == 401, "invalid UTF-8"
     await asyncio.sleep(0)
     assert system.leaves == 2
 
 
-async def test_down_waits_for_the_end_of_a_member(door: Door) -> None:
-    """200 once it is down; of the node itself 202, for it ends after it has answered."""
-    reply = await door.ask("POST", "/cluster/down", ORDER)
+async def test_down_returns_200_or_202_for_the_member_itself(api: Api) -> None:
+    reply = await api.ask("POST", "/cluster/down", DOWN_BODY)
     assert (reply.status, reply.value) == (200, {"address": "127.0.0.1:25521", "down": True})
     own = json.dumps({"address": "127.0.0.1:25520", "timeout_s": 1}).encode()
-    reply = await door.ask("POST", "/cluster/down", own)
+    reply = await api.ask("POST", "/cluster/down", own)
     assert (reply.status, reply.value) == (202, {"address": "127.0.0.1:25520", "ending": True})
-    assert door.system.cluster.orders == [("127.0.0.1:25521", 30.0), ("127.0.0.1:25520", 1.0)]
+    assert api.system.cluster.calls == [("127.0.0.1:25521", 30.0), ("127.0.0.1:25520", 1.0)]
 
 
 @pytest.mark.parametrize(
     ("fault", "status"),
     [
-        (LookupError("x:1 is no member that this node knows (those are: y:2)"), 404),
+        (LookupError("unknown member x:1"), 404),
         (TimeoutError("x:1 is not down after 1 s: waiting for the promise of y:2"), 504),
     ],
 )
-async def test_down_that_does_not_come_about_says_why(
-    door: Door, fault: Exception, status: int
+async def test_failed_down_returns_the_cluster_error(
+    api: Api, fault: Exception, status: int
 ) -> None:
-    """The words are those of the cluster."""
-    door.system.cluster.fault = fault
-    reply = await door.ask("POST", "/cluster/down", ORDER)
+    api.system.cluster.fault = fault
+    reply = await api.ask("POST", "/cluster/down", DOWN_BODY)
     assert (reply.status, reply.value["error"]) == (status, str(fault.args[0]))
     assert reply.value["do"]
 
 
-async def test_move_waits_until_it_is_there(door: Door) -> None:
+async def test_move_waits_for_the_new_host(api: Api) -> None:
     body = json.dumps({"name": "jobs", "to": "127.0.0.1:25521", "timeout_s": 3}).encode()
-    reply = await door.ask("POST", "/singletons/move", body)
+    reply = await api.ask("POST", "/singletons/move", body)
     assert (reply.status, reply.value) == (200, {"name": "jobs", "host": "127.0.0.1:25521"})
-    reply = await door.ask("POST", "/singletons/move", b'{"name": "jobs"}')
+    reply = await api.ask("POST", "/singletons/move", b'{"name": "jobs"}')
     assert (reply.status, reply.value) == (200, {"name": "jobs", "host": "127.0.0.1:25520"})
-    assert door.system.cluster.moves == [("jobs", "127.0.0.1:25521", 3.0), ("jobs", None, 30.0)]
+    assert api.system.cluster.moves == [("jobs", "127.0.0.1:25521", 3.0), ("jobs", None, 30.0)]
     for fault, status in ((LookupError("no such"), 404), (TimeoutError("not yet"), 504)):
-        door.system.cluster.fault = fault
-        reply = await door.ask("POST", "/singletons/move", body)
+        api.system.cluster.fault = fault
+        reply = await api.ask("POST", "/singletons/move", body)
         assert (reply.status, reply.value["error"]) == (status, str(fault.args[0]))
     for wrong in (
         b"{}",
@@ -280,39 +282,37 @@ async def test_move_waits_until_it_is_there(door: Door) -> None:
         b'{"name": "x", "to": 5}',
         b'{"name": "x", "address": "y"}',
     ):
-        assert (await door.ask("POST", "/singletons/move", wrong)).status == 400
+        assert (await api.ask("POST", "/singletons/move", wrong)).status == 400
 
 
 @pytest.mark.parametrize(
     ("body", "status", "text"),
     [
-        (b"", 400, "no JSON"),
-        (b"\xff", 400, "no JSON"),
-        (b"[" * 4000, 400, "no JSON"),
-        (b'"127.0.0.1:25521"', 400, "no text under `address`"),
-        (b"{}", 400, "no text under `address`"),
-        (b'{"address": 5}', 400, "no text under `address`"),
-        (b'{"address": "a:1", "timeout": 5}', 400, "'timeout', which is no field"),
-        (b'{"address": "a:1", "timeout_s": 0}', 400, "timeout_s is no number of seconds"),
-        (b'{"address": "a:1", "timeout_s": true}', 400, "timeout_s is no number of seconds"),
-        (b'{"address": "a:1", "timeout_s": NaN}', 400, "timeout_s is no number of seconds"),
-        (b'{"address": "a:1", "timeout_s": "5"}', 400, "timeout_s is no number of seconds"),
+        (b"", 400, "not valid JSON"),
+        (b"\xff", 400, "not valid JSON"),
+        (b"[" * 4000, 400, "not valid JSON"),
+        (b'"127.0.0.1:25521"', 400, "`address` must be a string"),
+        (b"{}", 400, "`address` must be a string"),
+        (b'{"address": 5}', 400, "`address` must be a string"),
+        (b'{"address": "a:1", "timeout": 5}', 400, "unknown field 'timeout'"),
+        (b'{"address": "a:1", "timeout_s": 0}', 400, "`timeout_s` must be a number"),
+        (b'{"address": "a:1", "timeout_s": true}', 400, "`timeout_s` must be a number"),
+        (b'{"address": "a:1", "timeout_s": NaN}', 400, "`timeout_s` must be a number"),
+        (b'{"address": "a:1", "timeout_s": "5"}', 400, "`timeout_s` must be a number"),
         (b" " * 4097, 413, "longer than 4096 bytes"),
     ],
 )
-async def test_a_wrong_order_is_refused(door: Door, body: bytes, status: int, text: str) -> None:
-    """What is wrong, and how an order looks; nobody is downed."""
-    reply = await door.ask("POST", "/cluster/down", body)
+async def test_invalid_body_is_refused(api: Api, body: bytes, status: int, text: str) -> None:
+    reply = await api.ask("POST", "/cluster/down", body)
     assert reply.status == status
     assert text in reply.value["error"]
-    assert door.system.cluster.orders == []
+    assert api.system.cluster.calls == []
 
 
-async def test_a_body_without_an_end_is_read_to_its_bound_only(door: Door) -> None:
-    """It is answered while the sender is still sending."""
-    host, port = door.address.split(":")
+async def test_oversized_body_is_refused_before_it_ends(api: Api) -> None:
+    host, port = api.address.split(":")
     reader, writer = await asyncio.open_connection(host, int(port))
-    head = f"POST /cluster/down HTTP/1.1\r\nHost: {door.address}\r\nContent-Length: 1000000000\r\n"
+    head = f"POST /cluster/down HTTP/1.1\r\nHost: {api.address}\r\nContent-Length: 1000000000\r\n"
     writer.write(f"{head}\r\n".encode() + b"x" * 5000)
     line = await asyncio.wait_for(reader.readline(), 10)
     assert line.split()[1] == b"413"
@@ -322,7 +322,7 @@ async def test_a_body_without_an_end_is_read_to_its_bound_only(door: Door) -> No
 @pytest.mark.parametrize(
     ("content", "text"),
     [
-        (None, "cannot be read (No such file or directory): name a text file"),
+        (None, "cannot be read (No such file or directory): pass a readable"),
         (b"", "holds no token: write one line of 1 to 4096 ASCII"),
         (b" \n", "holds no token"),
         (b"one\ntwo\n", "holds no token"),
@@ -331,10 +331,9 @@ async def test_a_body_without_an_end_is_read_to_its_bound_only(door: Door) -> No
         (b"x" * 4097, "holds no token"),
     ],
 )
-def test_a_token_that_opens_nothing_is_named(
+def test_invalid_token_file_is_named_in_the_error(
     tmp_path: Path, content: bytes | None, text: str
 ) -> None:
-    """At the start it stops the start (tests/processes), later it only opens nothing."""
     file = tmp_path / "token"
     if content is not None:
         file.write_bytes(content)
@@ -355,31 +354,27 @@ def test_a_token_that_opens_nothing_is_named(
         ("", False),
     ],
 )
-def test_what_loopback_is(address: str, expected: bool) -> None:
-    """Addresses of this host, in all their spellings."""
+def test_loopback_addresses_are_recognized(address: str, expected: bool) -> None:
     assert is_loopback(address) is expected
 
 
-async def test_nonsense_on_the_port_is_survived(door: Door) -> None:
-    """Bytes that are no HTTP cost their connection only."""
-    host, port = door.address.split(":")
+async def test_server_survives_bytes_that_are_not_http(api: Api) -> None:
+    host, port = api.address.split(":")
     reader, writer = await asyncio.open_connection(host, int(port))
     writer.write(b"\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f" * 100 + b"\r\n\r\n")
     await asyncio.wait_for(reader.read(), 10)
     writer.close()
-    assert (await door.ask("GET", "/health/live")).status == 200
+    assert (await api.ask("GET", "/health/live")).status == 200
 
 
-def test_a_port_in_use_is_named() -> None:
-    """What, why, what to do, before the node joins anything."""
+def test_port_in_use_is_named_in_the_error() -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         with pytest.raises(AddressInUseError, match=rf"http=127\.0\.0\.1:{port}.*choose another"):
             reserve("127.0.0.1", port)
 
 
-def test_a_host_that_is_not_ours_is_named() -> None:
-    """The same for a host nobody knows, and for what can be no host."""
+def test_unbindable_host_is_named_in_the_error() -> None:
     for host in ("no-such-host.invalid", "a..b"):
-        with pytest.raises(SettingsError, match=r"cannot be bound.*name an address"):
+        with pytest.raises(SettingsError, match=r"cannot be bound.*use an address"):
             reserve(host, 8550)

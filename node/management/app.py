@@ -1,0 +1,69 @@
+"""The aiohttp application that serves `ROUTES`."""
+
+from __future__ import annotations
+
+import asyncio
+from functools import partial
+from typing import TYPE_CHECKING
+
+from aiohttp import typedefs, web
+
+from node.management.messages import BODY_BYTES_MAX, BODY_TIMEOUT_S, Answer, Request, RequestError
+from node.management.routes import ROUTES, Handler, Routes, no_route
+
+if TYPE_CHECKING:
+    from node.system.actor_system import ActorSystem
+
+
+def make_app(system: ActorSystem, token_file: str | None) -> web.Application:
+    """Build the application. GET routes also accept HEAD."""
+    routes = Routes(system, token_file)
+
+    async def handle(handler: Handler, request: web.Request) -> web.Response:
+        return _response(await routes.call(handler, await _read(request)))
+
+    app = web.Application(middlewares=[_json_errors])
+    app.add_routes(
+        web.route(method, path, partial(handle, handler))
+        for path, (method, handler) in ROUTES.items()
+    )
+    app.on_response_prepare.append(_set_headers)
+    return app
+
+
+@web.middleware
+async def _json_errors(request: web.Request, handler: typedefs.Handler) -> web.StreamResponse:
+    try:
+        try:
+            return await handler(request)
+        except (web.HTTPNotFound, web.HTTPMethodNotAllowed) as error:
+            allowed = min(getattr(error, "allowed_methods", ()), default=None)  # GET before HEAD
+            return _response(no_route(await _read(request), allowed))
+    except RequestError as error:
+        return _response(error.answer)
+
+
+async def _set_headers(request: web.Request, response: web.StreamResponse) -> None:
+    response.headers.update({"Cache-Control": "no-store", "Server": "tenure"})  # hides versions
+
+
+def _response(answer: Answer) -> web.Response:
+    headers = {"Content-Type": answer.content_type}
+    return web.Response(status=answer.status, body=answer.body, headers=headers)
+
+
+async def _read(request: web.Request) -> Request:
+    body = b""
+    try:
+        async with asyncio.timeout(BODY_TIMEOUT_S):
+            while request.method == "POST" and (
+                chunk := await request.content.read(BODY_BYTES_MAX)
+            ):
+                body += chunk
+                if len(body) > BODY_BYTES_MAX:
+                    what = f"the body is longer than {BODY_BYTES_MAX} bytes"
+                    raise RequestError(413, what, "send only the documented fields")
+    except TimeoutError:
+        what = f"the body did not arrive within {BODY_TIMEOUT_S:g} s"
+        raise RequestError(408, what, "send it with the headers") from None
+    return Request(request.method, request.path, request.remote or "", request.headers, body)

@@ -1,0 +1,59 @@
+"""Authorization of POST requests: by bearer token if configured, otherwise by loopback address."""
+
+from __future__ import annotations
+
+import hmac
+import logging
+
+from node.errors import SettingsError
+from node.management.messages import Request, RequestError
+
+logger = logging.getLogger(__name__)
+
+TOKEN_CHARACTERS_MAX = 4096
+
+
+def authorize(request: Request, token_file: str | None) -> None:
+    """Raise `RequestError` unless the caller may change state."""
+    hint = "use `python -m node` on the member's host, or start the member with --http-token-file"
+    if token_file is not None:
+        if not _has_token(request, token_file):
+            hint = "send `Authorization: Bearer <token>`"
+            raise RequestError(401, "the token is missing or wrong", hint)
+    elif "Origin" in request.headers:  # any page in a local browser connects from loopback
+        raise RequestError(403, "requests from web pages need a token", hint)
+    elif not is_loopback(request.remote):
+        raise RequestError(403, f"{request.remote or 'the caller'} is not on this host", hint)
+
+
+def _has_token(request: Request, token_file: str) -> bool:
+    try:
+        token = read_token("http_token_file", token_file)  # read each time, to allow rotation
+    except SettingsError as error:
+        logger.warning("cannot read the http token", extra={"error": str(error)})
+        return False
+    given = request.headers.get("Authorization", "").removeprefix("Bearer ").strip()
+    return hmac.compare_digest(given.encode(errors="surrogateescape"), token.encode())
+
+
+def read_token(setting: str, path: str) -> str:
+    """Return the token in a file, stripped. Raises a `SettingsError` that names `setting`."""
+    try:
+        with open(path, encoding="utf-8") as file:
+            token = file.read(TOKEN_CHARACTERS_MAX + 1).strip()
+    except (OSError, ValueError) as error:
+        what = getattr(error, "strerror", None) or error
+        raise SettingsError(
+            f"{setting}={path!r} cannot be read ({what}): pass a readable text file"
+        ) from error
+    if not (0 < len(token) <= TOKEN_CHARACTERS_MAX and token.isascii() and token.isprintable()):
+        raise SettingsError(
+            f"{setting}={path!r} holds no token: write one line of 1 to {TOKEN_CHARACTERS_MAX} "
+            "ASCII characters into it"
+        )
+    return token
+
+
+def is_loopback(address: str) -> bool:
+    """Return whether `address` is ::1 or in 127.0.0.0/8, which may be IPv4-mapped."""
+    return address == "::1" or address.removeprefix("::ffff:").startswith("127.")

@@ -1,0 +1,65 @@
+"""The requests, responses and errors that route handlers work with."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Mapping
+from typing import Any, NamedTuple
+
+BODY_BYTES_MAX = 4096
+BODY_TIMEOUT_S = 5.0
+DOWN_TIMEOUT_S = 30.0  # longer than a graceful shutdown
+DOWN_TIMEOUT_MAX_S = 3600.0
+
+
+class Request(NamedTuple):
+    """A request whose body has been read."""
+
+    method: str
+    path: str
+    remote: str  # the caller's IP address, or "" if unknown
+    headers: Mapping[str, str]
+    body: bytes = b""
+
+
+class Answer(NamedTuple):
+    """A response."""
+
+    status: int
+    body: bytes
+    content_type: str = "application/json"
+
+
+class RequestError(Exception):
+    """Ends a request with `{"error": what went wrong, "do": how to fix it}`."""
+
+    def __init__(self, status: int, what: str, do: str) -> None:
+        super().__init__(what)
+        self.answer = json_answer({"error": what, "do": do}, status)
+
+
+def json_answer(value: object, status: int = 200) -> Answer:
+    """Encode `value` as a JSON response."""
+    return Answer(status, json.dumps(value, separators=(",", ":")).encode() + b"\n")
+
+
+def parse_body(
+    request: Request, usage: str, required: str, optional: Collection[str] = ()
+) -> dict[str, Any]:
+    """Parse a JSON object of string fields and `timeout_s`. Errors suggest sending `usage`."""
+    hint = f"send {usage}"
+    try:
+        body = json.loads(request.body)
+    except (ValueError, RecursionError):
+        raise RequestError(400, "the body is not valid JSON", hint) from None
+    fields = body if isinstance(body, dict) else {}
+    for name in (required, *(name for name in optional if fields.get(name) is not None)):
+        if not isinstance(fields.get(name), str):
+            raise RequestError(400, f"`{name}` must be a string", hint)
+    if unknown := sorted(fields.keys() - {required, *optional, "timeout_s"}):
+        raise RequestError(400, f"unknown field {unknown[0][:80]!r}", hint)
+    timeout_s = fields.get("timeout_s", DOWN_TIMEOUT_S)
+    if type(timeout_s) not in (int, float) or not 0 < timeout_s <= DOWN_TIMEOUT_MAX_S:
+        what = f"`timeout_s` must be a number above 0 and at most {DOWN_TIMEOUT_MAX_S:g}"
+        raise RequestError(400, what, hint)
+    return {**fields, "timeout_s": float(timeout_s)}

@@ -1,0 +1,154 @@
+"""The routes of the HTTP API.
+
+To add one, write a handler in `Routes` and list it in `ROUTES` and docs/http-api.md. Every POST
+request is authorized before its handler runs. A handler reports an error with `RequestError`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING
+
+from node.errors import BootstrapRefusedError
+from node.management.auth import authorize
+from node.management.messages import Answer, Request, RequestError, json_answer, parse_body
+from node.management.metrics import CONTENT_TYPE, exposition
+
+if TYPE_CHECKING:
+    from node.system.actor_system import ActorSystem
+
+logger = logging.getLogger(__name__)
+
+Handler = Callable[["Routes", Request], Answer | Awaitable[Answer]]
+
+
+class Routes:
+    """The handlers for one member."""
+
+    def __init__(self, system: ActorSystem, token_file: str | None) -> None:
+        self._system = system
+        self._token_file = token_file
+        self._tasks: set[asyncio.Task[None]] = set()
+
+    async def call(self, handler: Handler, request: Request) -> Answer:
+        """Authorize the request if necessary, and run its handler."""
+        try:
+            if request.method == "POST":
+                authorize(request, self._token_file)
+            answer = handler(self, request)
+            return answer if isinstance(answer, Answer) else await answer
+        except RequestError as error:
+            return error.answer
+
+    async def answer(self, request: Request) -> Answer:
+        """Handle a request in process, without a server."""
+        method, handler = ROUTES.get(request.path, (None, None))
+        if handler is None or method != {"HEAD": "GET"}.get(request.method, request.method):
+            return no_route(request, method)
+        return await self.call(handler, request)
+
+    def _live(self, request: Request) -> Answer:
+        return json_answer({"live": True})
+
+    def _ready(self, request: Request) -> Answer:
+        ready, reason = self._system.ready()
+        return json_answer({"ready": ready, "reason": reason}, 200 if ready else 503)
+
+    def _metrics(self, request: Request) -> Answer:
+        return Answer(200, exposition(self._system), CONTENT_TYPE)
+
+    def _cluster(self, request: Request) -> Answer:
+        return json_answer(self._system.cluster.state())
+
+    def _singletons(self, request: Request) -> Answer:
+        return json_answer(self._system.cluster.singletons_state())
+
+    def _shards(self, request: Request) -> Answer:
+        return json_answer(self._system.cluster.sharding.state())
+
+    def _leases(self, request: Request) -> Answer:
+        return json_answer(self._system.leases.state())
+
+    def _leave(self, request: Request) -> Answer:
+        logger.info("asked to leave over http", extra={"by": request.remote})
+        task = asyncio.create_task(self._system.leave())
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return json_answer({"leaving": True}, 202)
+
+    def _bootstrap(self, request: Request) -> Answer:
+        cluster = self._system.cluster
+        try:
+            cluster.bootstrap()
+        except BootstrapRefusedError as error:
+            raise RequestError(409, str(error), "check /cluster") from error
+        logger.warning("bootstrapped on request over http", extra={"by": request.remote})
+        return json_answer({"cluster_id": cluster.state()["cluster_id"]})
+
+    async def _down(self, request: Request) -> Answer:
+        body = parse_body(request, '{"address": "HOST:PORT", "timeout_s": 30}', "address")
+        cluster, address = self._system.cluster, body["address"]
+        extra = {"by": request.remote, "member": address}
+        logger.warning("asked to down a member over http", extra=extra)
+        try:
+            await cluster.down(address, timeout_s=body["timeout_s"])
+        except LookupError as error:
+            raise RequestError(404, str(error.args[0]), "use an address from /cluster") from error
+        except TimeoutError as error:
+            hint = "the request stays in effect for a minute; check /cluster and retry"
+            raise RequestError(504, str(error), hint) from error
+        if address == cluster.self_id.address:
+            return json_answer({"address": address, "ending": True}, 202)
+        return json_answer({"address": address, "down": True})
+
+    async def _move(self, request: Request) -> Answer:
+        usage = '{"name": "TYPE", "to": "HOST:PORT", "timeout_s": 30}; `to` is optional'
+        body = parse_body(request, usage, "name", {"to"})
+        name, to = body["name"], body.get("to")
+        extra = {"by": request.remote, "singleton": name, "to": to}
+        logger.info("asked to move a singleton over http", extra=extra)
+        singleton = self._system.cluster.singleton
+        try:
+            host = await singleton.move(type_name=name, to=to, timeout_s=body["timeout_s"])
+        except LookupError as error:
+            raise RequestError(404, str(error.args[0]), "check /singletons and /cluster") from error
+        except TimeoutError as error:
+            raise RequestError(504, str(error), "check /singletons there and retry") from error
+        return json_answer({"name": name, "host": host})
+
+    def _rebalance(self, request: Request) -> Answer:
+        name = parse_body(request, '{"type": "TYPE"}', "type")["type"]
+        extra = {"by": request.remote, "sharded_type": name}
+        logger.info("asked to rebalance over http", extra=extra)
+        try:
+            explain = self._system.cluster.sharding.rebalance(type_name=name)
+        except LookupError as error:
+            raise RequestError(404, str(error.args[0]), "check /shards") from error
+        return json_answer({"type": name, "asked": True, "explain": explain}, 202)
+
+
+ROUTES: dict[str, tuple[str, Handler]] = {
+    "/health/live": ("GET", Routes._live),
+    "/health/ready": ("GET", Routes._ready),
+    "/metrics": ("GET", Routes._metrics),
+    "/cluster": ("GET", Routes._cluster),
+    "/singletons": ("GET", Routes._singletons),
+    "/shards": ("GET", Routes._shards),
+    "/leases": ("GET", Routes._leases),
+    "/cluster/leave": ("POST", Routes._leave),
+    "/cluster/bootstrap": ("POST", Routes._bootstrap),
+    "/cluster/down": ("POST", Routes._down),
+    "/singletons/move": ("POST", Routes._move),
+    "/shards/rebalance": ("POST", Routes._rebalance),
+}
+
+
+def no_route(request: Request, allowed: str | None) -> Answer:
+    """Return 405 if the path accepts the method `allowed` instead, otherwise 404."""
+    if allowed:
+        what = f"{request.path} does not accept {request.method}"
+        return RequestError(405, what, f"send {allowed}").answer
+    hint = f"use one of: {', '.join(ROUTES)}"
+    return RequestError(404, f"unknown path {request.path}", hint).answer
