@@ -1,4 +1,4 @@
-"""`python -m node`: starts a member, or talks to one (status, members, leave)."""
+"""`python -m node`: run a member, or send a command to one."""
 
 from __future__ import annotations
 

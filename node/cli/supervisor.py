@@ -1,13 +1,8 @@
-"""`python -m node --processes N`: N members of one machine, watched over by their parent.
+"""`python -m node --processes N`: run and supervise N member processes on one host.
 
-Decides how the members differ (ports, name, files), which of them is started again and when, and
-that one has ended for good: it was reaped, and nobody is left of its process group. Then the crash
-guard (`node.leases.crash_guard`) gives its leases back. Decides nothing about the cluster: each
-member is a process of its own, and finds the others like any. Called by `node.cli.entry`.
-
-A member that left in order, was downed by an operator or was started wrongly is not started again;
-one that crashed or was downed by a strategy is, after `BACKOFF_S`, doubled each time up to
-`BACKOFF_MAX_S`. The supervisor ends when no member is left, with the greatest exit code.
+A member that crashed, was removed or was downed by a strategy is restarted with exponential
+backoff. Once a failed member's whole process group is gone, the crash guard releases its leases.
+The supervisor itself is not part of the cluster.
 """
 
 from __future__ import annotations
@@ -21,27 +16,34 @@ import sys
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from node.cli.parser import without_own_flags
+from node.errors import SettingsError
+from node.exit_codes import BUG, DOWNED_BY_STRATEGY, REMOVED
 from node.leases.crash_guard import Guard, Reported, parse
 from node.libc import linux_function
+from node.settings.loader import flag_name
 from node.settings.model import Settings
 
 logger = logging.getLogger(__name__)
 
 BACKOFF_S, BACKOFF_MAX_S = 0.5, 30.0
-WELL_AFTER_S = 60.0
-"""A member that ran for so long begins with the first backoff again."""
+BACKOFF_RESET_S = 60.0
+"""The backoff resets after a member has run this long."""
 EMPTY_TIMEOUT_S = 5.0
-"""So long a killed process group may take to be gone; then nothing is given back for it."""
+"""If a killed process group outlives this timeout, its leases are left to expire."""
 PR_SET_CHILD_SUBREAPER = 36
-START_AGAIN = frozenset({10, 12, 70})
+RESTART_CODES = frozenset({DOWNED_BY_STRATEGY, REMOVED, BUG})
 PROCESSES_MAX = 1000
 SEEDS_MAX = 3
+PORT_MAX = 65_535
+UNNAMED_SEEDS = ("127.0.0.1:1",)
+"""Placeholder for missing `--seed` flags; the supervisor then uses its first members as seeds."""
 MEMBER_COMMAND = (sys.executable, "-m", "node")
 
 
 @dataclass
 class Member:
-    """One member: its flags, and the process that runs now. `leases`: what it told of."""
+    """A supervised member, its current process and the leases that the process reported."""
 
     number: int
     flags: list[str]
@@ -51,9 +53,52 @@ class Member:
     failures: int = 0
 
 
+def check_processes(count: int, settings: Settings) -> None:
+    """Raise `SettingsError` unless `count` members can start and find each other."""
+    if not 1 <= count <= PROCESSES_MAX:
+        raise SettingsError(f"--processes {count} must be from 1 to {PROCESSES_MAX}")
+    if not settings.port and settings.seeds == UNNAMED_SEEDS:
+        raise SettingsError(
+            f"--processes {count} needs --port or --seed so that the members can find each other"
+        )
+    # Member n adds n to each configured port.
+    owners: dict[tuple[str, int], tuple[str, int]] = {}
+    for key, (host, first) in settings.given_ports().items():
+        flag = flag_name(key)
+        if first + count - 1 > PORT_MAX:
+            raise SettingsError(
+                f"--processes {count} with {flag} {getattr(settings, key)} needs ports above "
+                f"{PORT_MAX}: choose a lower port"
+            )
+        for number in range(count):
+            other, member = owners.setdefault((host, first + number), (flag, number))
+            if other != flag:
+                raise SettingsError(
+                    f"--processes {count}: port {first + number} would be {other} of member "
+                    f"{member} and {flag} of member {number}: set {other} and {flag} at least "
+                    f"{count} apart"
+                )
+
+
+def supervise_members(
+    arguments: Sequence[str], settings: Settings, processes: int, *, restarts: bool
+) -> int:
+    """Run the supervisor and return its exit code."""
+
+    async def supervise() -> int:
+        given = without_own_flags(arguments)
+        has_seeds = settings.seeds != UNNAMED_SEEDS
+        supervisor = Supervisor(given, settings, processes, has_seeds=has_seeds, restarts=restarts)
+        return await supervisor.run()
+
+    return asyncio.run(supervise())
+
+
 def flags_of(number: int, count: int, settings: Settings, *, has_seeds: bool) -> list[str]:
-    """The flags by which member `number` of `count` differs from what was given; without seeds all
-    ask the first `SEEDS_MAX` of them, so that one that is started again finds the others."""
+    """Return the flags specific to member `number` of `count`.
+
+    The default seeds are the first `SEEDS_MAX` members, so a restarted one finds the others.
+    """
     flags = []
     if settings.port:
         flags += ["--port", str(settings.port + number)]
@@ -76,7 +121,7 @@ def flags_of(number: int, count: int, settings: Settings, *, has_seeds: bool) ->
 
 
 class Supervisor:
-    """`given`: the flags of all members, without those of the supervisor itself."""
+    """Runs `count` members. `given` holds the flags that they share."""
 
     def __init__(
         self,
@@ -96,64 +141,62 @@ class Supervisor:
             if settings.state_dir is not None and count > 1:
                 os.makedirs(os.path.join(settings.state_dir, str(number)), exist_ok=True)
         self._guard = Guard()
-        self._signals = 0
-        self._ends = asyncio.Event()
+        self._stopping = asyncio.Event()
 
     async def run(self) -> int:
-        """Until no member is left; their greatest exit code."""
+        """Run until no member is left, and return the highest exit code."""
         _become_subreaper()
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self._on_signal, number)
-        giving_back: list[asyncio.Task[None]] = []
+        releases: list[asyncio.Task[None]] = []
         try:
             codes = await asyncio.gather(
-                *(self._keep(member, giving_back) for member in self._members)
+                *(self._supervise(member, releases) for member in self._members)
             )
-            if giving_back:
-                # Whoever is started anew by somebody else must not wait for us.
-                await asyncio.wait(giving_back, timeout=2.0)
+            if releases:
+                # Bounded, so that an external restart is not delayed.
+                await asyncio.wait(releases, timeout=2.0)
             return max(codes)
         finally:
-            for task in giving_back:
+            for task in releases:
                 task.cancel()
             for member in self._members:
                 _kill_group(member)
             await self._guard.close()
 
     def _on_signal(self, number: signal.Signals) -> None:
-        """Passed on: the first lets the members leave in order, the second ends them at once."""
-        self._signals += 1
-        self._ends.set()
+        """Forward the signal to every member."""
+        self._stopping.set()
         for member in self._members:
             if member.process is not None and member.process.returncode is None:
                 with contextlib.suppress(ProcessLookupError):
                     member.process.send_signal(number)
 
-    async def _keep(self, member: Member, giving_back: list[asyncio.Task[None]]) -> int:
-        """Run it, and again where that is due; its last exit code."""
+    async def _supervise(self, member: Member, releases: list[asyncio.Task[None]]) -> int:
+        """Run a member, restarting it as needed, and return its last exit code."""
         loop = asyncio.get_running_loop()
         while True:
-            code = await self._live(member, giving_back)
-            again = self._restarts and (code < 0 or code in START_AGAIN)
+            code = await self._run_once(member, releases)
+            again = self._restarts and (code < 0 or code in RESTART_CODES)
             logger.log(
                 logging.INFO if code == 0 else logging.WARNING,
-                "a member ended",
+                "member exited",
                 extra={"member": member.number, "exit_code": code, "starts_again": again},
             )
-            if not again or self._ends.is_set():
+            if not again or self._stopping.is_set():
                 return 128 - code if code < 0 else code
             ran_s = loop.time() - member.started_at
-            member.failures = 0 if ran_s >= WELL_AFTER_S else member.failures + 1
+            member.failures = 0 if ran_s >= BACKOFF_RESET_S else member.failures + 1
             backoff_s = min(BACKOFF_S * 2 ** min(member.failures, 16) / 2, BACKOFF_MAX_S)
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(backoff_s):
-                    await self._ends.wait()
-            if self._ends.is_set():
+                    await self._stopping.wait()
+            if self._stopping.is_set():
                 return 0
 
-    async def _live(self, member: Member, giving_back: list[asyncio.Task[None]]) -> int:
-        """One process of it, from start to end; what it held is given back then."""
+    async def _run_once(self, member: Member, releases: list[asyncio.Task[None]]) -> int:
+        """Run one process of a member, then release its leases if it failed."""
         reads, writes = os.pipe()
         member.leases = []
         try:
@@ -166,32 +209,32 @@ class Supervisor:
         finally:
             os.close(writes)
         member.started_at = asyncio.get_running_loop().time()
-        listening = asyncio.get_running_loop().create_task(_listen(reads, member.leases))
+        listening = asyncio.get_running_loop().create_task(_read_reports(reads, member.leases))
         try:
             code = await member.process.wait()
         finally:
-            # What it told of before its end is in the pipe; whoever inherited it may be alive.
+            # Drain the pipe, but not until EOF: a surviving child may have inherited it.
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(0.2):
                     await asyncio.shield(listening)
             listening.cancel()
         if code == 0:
-            return code  # it has given back what it held by itself
-        if await _group_ends(member.process.pid):
+            return code  # it released its own leases
+        if await _end_group(member.process.pid):
             for lease in member.leases:
                 task = asyncio.get_running_loop().create_task(self._guard.give_back(lease))
-                giving_back.append(task)
-                task.add_done_callback(giving_back.remove)
+                releases.append(task)
+                task.add_done_callback(releases.remove)
         elif member.leases:
             logger.error(
-                "processes of a member that ended live on, so its leases are left to their ttl",
+                "processes of an exited member are still running; its leases are left to expire",
                 extra={"member": member.number, "group": member.process.pid},
             )
         return code
 
 
-async def _listen(descriptor: int, leases: list[Reported]) -> None:
-    """Take in what a member tells, until it is at its end."""
+async def _read_reports(descriptor: int, leases: list[Reported]) -> None:
+    """Collect a member's lease reports until EOF."""
     reader = asyncio.StreamReader()
     loop = asyncio.get_running_loop()
     transport, _ = await loop.connect_read_pipe(
@@ -201,8 +244,8 @@ async def _listen(descriptor: int, leases: list[Reported]) -> None:
         while True:
             try:
                 line = await reader.readline()
-            except ValueError:  # to close the pipe would tell the member that nobody guards it
-                logger.error("a member told of a lease in a line that is too long")
+            except ValueError:  # keep reading: a closed pipe tells the member it is unguarded
+                logger.error("a member's lease report is too long")
                 continue
             if not line:
                 return
@@ -213,8 +256,8 @@ async def _listen(descriptor: int, leases: list[Reported]) -> None:
         transport.close()
 
 
-async def _group_ends(group: int) -> bool:
-    """Kill whoever is left of a process group; True once nobody is."""
+async def _end_group(group: int) -> bool:
+    """Kill a process group and return whether it is gone."""
     loop = asyncio.get_running_loop()
     until = loop.time() + EMPTY_TIMEOUT_S
     wait_s = 0.001
@@ -224,7 +267,7 @@ async def _group_ends(group: int) -> bool:
         except ProcessLookupError:
             return True
         except PermissionError:
-            return False  # of another user, or, on macOS, only zombies of others
+            return False  # another user's processes or, on macOS, only zombies
         _reap(group)
         await asyncio.sleep(wait_s)
         wait_s = min(2 * wait_s, 0.1)
@@ -232,7 +275,7 @@ async def _group_ends(group: int) -> bool:
 
 
 def _reap(group: int) -> None:
-    """Orphans of a member that became ours."""
+    """Reap the member's orphans that this process adopted."""
     with contextlib.suppress(ChildProcessError):
         while os.waitpid(-group, os.WNOHANG)[0]:
             pass
@@ -245,7 +288,7 @@ def _kill_group(member: Member) -> None:
 
 
 def _become_subreaper() -> None:
-    """Orphans of members come to us, so that their end is seen (Linux)."""
+    """Adopt the members' orphans, so that their exit can be observed (Linux only)."""
     prctl = linux_function("prctl")
     if prctl is not None:
         prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)

@@ -1,0 +1,146 @@
+"""Load and set up the application named by `--app`."""
+
+from __future__ import annotations
+
+import asyncio
+import importlib
+import inspect
+import logging
+import os
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from types import FunctionType
+from typing import TYPE_CHECKING
+
+from node.cli.signals import InterruptedBySignalError, Signals
+from node.errors import SettingsError, TenureError
+from node.settings.model import nearest
+
+if TYPE_CHECKING:
+    from node.system.actor_system import ActorSystem
+
+logger = logging.getLogger(__name__)
+
+
+# Tracebacks are searched for a line outside these paths: tenure and the standard library.
+_ROOT = Path(__file__).parents[2]
+NOT_APPLICATION = (
+    *(f"{_ROOT / name}{os.sep}" for name in ("node", "downing", "gossip", "lease", "singleton")),
+    f"{Path(os.__file__).parent}{os.sep}",
+    "<frozen ",
+)
+
+
+class ApplicationError(TenureError):
+    """The application given with --app could not be imported, or its setup raised."""
+
+
+def load_application(spec: str) -> Callable[[ActorSystem], object]:
+    """Import `module:function`, searching the working directory first.
+
+    Raises `SettingsError` if `spec` is malformed and `ApplicationError` if loading fails.
+    """
+    module_name, colon, function_name = spec.partition(":")
+    if not (module_name and colon and function_name):
+        raise SettingsError(f"invalid app={spec!r}: expected MODULE:FUNCTION, e.g. jobs.app:setup")
+    if "" not in sys.path and os.getcwd() not in sys.path:
+        sys.path.insert(0, os.getcwd())
+    try:
+        module = importlib.import_module(module_name)
+    except ModuleNotFoundError as error:
+        if error.name is None or not f"{module_name}.".startswith(f"{error.name}."):
+            raise _application_error(spec, "cannot be imported", error) from error
+        raise ApplicationError(
+            f"app={spec!r}: there is no module {error.name!r} in {os.getcwd()} or among the "
+            "installed packages: start in the directory that contains it, or install it"
+        ) from error
+    except InterruptedBySignalError:
+        raise
+    except BaseException as error:
+        raise _application_error(spec, "cannot be imported", error) from error
+    function = getattr(module, function_name, None)
+    if callable(function):
+        found: Callable[[ActorSystem], object] = function
+        return found
+    guess = nearest(function_name, _functions_of(module))
+    raise ApplicationError(
+        f"app={spec!r}: {module_name} has no function {function_name!r}: "
+        + (f"did you mean {module_name}:{guess}?" if guess else "define `def setup(system)` there")
+    )
+
+
+def _functions_of(module: object) -> list[str]:
+    """List the public functions that a module defines, without those it imports."""
+    name = getattr(module, "__name__", "")
+    return [
+        key
+        for key, value in vars(module).items()
+        if key[0] != "_" and isinstance(value, FunctionType) and value.__module__ == name
+    ]
+
+
+async def set_up(
+    application: Callable[[ActorSystem], object],
+    spec: str,
+    system: ActorSystem,
+    signals: Signals,
+) -> None:
+    """Call the application's setup function, plain or async.
+
+    Any exception becomes an `ApplicationError`, except a cancellation that a signal caused.
+    """
+    try:
+        with signals.interrupting():
+            result = application(system)
+        if inspect.isawaitable(result):
+            await result
+    except InterruptedBySignalError:
+        raise
+    except BaseException as error:
+        if isinstance(error, asyncio.CancelledError) and signals.first is not None:
+            raise
+        raise _application_error(spec, "raised in its setup", error, application) from error
+    if inspect.isgenerator(result) or inspect.isasyncgen(result):
+        raise ApplicationError(
+            f"app={spec!r} is a generator, so its setup did not run"
+            f"{_defined_at(application)}: remove the yield"
+        )
+
+
+def _application_error(
+    spec: str, what: str, error: BaseException, application: object = None
+) -> ApplicationError:
+    """Build an error that points to the application's failing line."""
+    from node.actors.supervision import failure_text
+
+    logger.debug("the application failed", exc_info=error)
+    text = f"{type(error).__name__}: {failure_text(error)}".removesuffix(": ")
+    where = _raised_at(error) or _defined_at(application)
+    return ApplicationError(
+        f"app={spec!r} {what}: {text}{where}; --log-level debug shows the traceback"
+    )
+
+
+def _raised_at(error: BaseException) -> str:
+    """Return `, file:line` of the innermost application frame, or else of an installed package."""
+    if isinstance(error, SyntaxError) and error.filename is not None:
+        return f", {error.filename}:{error.lineno}"
+    places, trace = [], error.__traceback__
+    while trace is not None:
+        places.append((trace.tb_frame.f_code.co_filename, trace.tb_lineno))
+        trace = trace.tb_next
+    installed = [place for place in places if "site-packages" in place[0]]
+    others = [place for place in places if not place[0].startswith(NOT_APPLICATION)]
+    own = [place for place in others if place not in installed]
+    for file, line in (own or installed)[-1:]:
+        return f", {file}:{line}"
+    return ""
+
+
+def _defined_at(application: object) -> str:
+    """Return `, file:line` of a function's definition, or "" for other objects."""
+    if not isinstance(application, FunctionType):
+        return ""
+    code = application.__code__
+    return f", {code.co_filename}:{code.co_firstlineno}"

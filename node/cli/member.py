@@ -1,0 +1,225 @@
+"""Run one member: the event loop, startup, shutdown and the exit code."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import gc
+import importlib
+import logging
+import os
+import resource
+import sys
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from node.addresses import parse_address
+from node.cli.application import ApplicationError, load_application, set_up
+from node.cli.signals import InterruptedBySignalError, Signals
+from node.cli.usage import fail
+from node.errors import AddressInUseError, NoSeedError, SettingsError
+from node.exit_codes import (
+    ADDRESS_IN_USE,
+    APPLICATION_FAILED,
+    BUG,
+    NO_SEED,
+    OK,
+    USAGE,
+)
+from node.management.auth import read_token
+from node.management.server import Management, reserve, start_management
+from node.settings.loader import service_variables
+from node.settings.model import Settings
+from node.tuning import tune_process
+
+if TYPE_CHECKING:
+    from node.system.actor_system import ActorSystem
+
+logger = logging.getLogger(__name__)
+
+
+DESCRIPTORS_WANTED = 65_536
+LEFT_OVER_TIMEOUT_S = 1.0
+LOOPS = ("auto", "uvloop", "asyncio")
+
+
+def run_process(
+    settings: Settings, new_loop: Callable[[], asyncio.AbstractEventLoop], guard_fd: int | None
+) -> int:
+    """Run a member as the owner of this process and return its exit code."""
+    ignored = service_variables(os.environ)
+    if ignored:
+        logger.info(
+            "ignoring environment variables that Kubernetes set for a Service",
+            extra={"variables": " ".join(ignored)},
+        )
+    _raise_descriptor_limit()
+    with Signals() as signals:
+        try:
+            with asyncio.Runner(loop_factory=new_loop) as runner:
+                code = runner.run(run_member(settings, signals, guard_fd))
+                end_left_over_tasks(runner.get_loop(), code)
+                return code
+        except (Exception, asyncio.CancelledError, KeyboardInterrupt):  # no signal raises the last
+            logger.exception("internal error; please report this traceback")
+            return BUG
+
+
+def end_left_over_tasks(loop: asyncio.AbstractEventLoop, code: int) -> None:
+    """Cancel the application's remaining tasks, and exit with `code` if one does not stop.
+
+    The member has announced that it no longer runs anything, so the process must not linger.
+    """
+    tasks = asyncio.all_tasks(loop)
+    for task in tasks:
+        task.cancel()
+    if not tasks:
+        return
+    _, running = loop.run_until_complete(asyncio.wait(tasks, timeout=LEFT_OVER_TIMEOUT_S))
+    if running:
+        names = ", ".join(sorted(repr(task.get_coro()) for task in running))
+        logger.error("application tasks ignore cancellation", extra={"tasks": names})
+        logging.shutdown()
+        sys.stderr.flush()
+        os._exit(code)
+
+
+async def run_member(settings: Settings, signals: Signals, guard_fd: int | None = None) -> int:
+    """Run a member until it terminates and return its exit code. Unexpected errors propagate.
+
+    `guard_fd` is the pipe on which the member reports its leases to the supervisor.
+    """
+    try:
+        return await _run_member(settings, signals, guard_fd)
+    except SettingsError as error:
+        return fail(error, USAGE)
+    except NoSeedError as error:
+        return fail(error, NO_SEED)
+    except AddressInUseError as error:
+        return fail(error, ADDRESS_IN_USE)
+    except ApplicationError as error:
+        return fail(error, APPLICATION_FAILED)
+
+
+async def _run_member(settings: Settings, signals: Signals, guard_fd: int | None) -> int:
+    try:
+        system = await _start(settings, signals, guard_fd)
+    except (asyncio.CancelledError, InterruptedBySignalError):
+        if signals.first is None:
+            raise
+        logger.info("stopped before joining", extra={"signal": signals.first.name})
+        return OK
+    _settle_memory()
+    ended = await system.terminated
+    if ended.exit_code == OK:
+        logger.info("stopped gracefully", extra={"reason": ended.reason})
+        return OK
+    return fail(ended.reason, ended.exit_code)
+
+
+async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> ActorSystem:
+    """Bind the sockets, set up the application and start joining."""
+    from node.system.actor_system import ActorSystem  # slow; admin commands do not need it
+
+    report = None
+    if guard_fd is not None:
+        from node.leases.crash_guard import Report
+
+        report = Report(guard_fd)
+    application = None
+    if settings.app is not None:
+        with signals.interrupting():
+            application = load_application(settings.app)
+    if settings.http_token_file is not None:
+        read_token("http_token_file", settings.http_token_file)
+    http = None if settings.http is None else HttpServer(settings)
+    if report is not None:
+        report.watch(asyncio.get_running_loop())
+    system = ActorSystem(settings, report=report)
+
+    async def before_join() -> None:
+        if http is not None:
+            http.open(system)
+        if application is not None:
+            await set_up(application, settings.app or "", system, signals)
+        tune_process()
+
+    loop = asyncio.get_running_loop()
+    opening = loop.create_task(
+        system.open(before_join=before_join, before_close=http.close if http is not None else None)
+    )
+    leaving: list[asyncio.Task[None]] = []
+
+    def leave() -> None:
+        """Start a graceful shutdown, or cancel a start that is still in progress."""
+        logger.info(
+            "leaving; a second signal exits immediately",
+            extra={"signal": signals.first.name if signals.first else None},
+        )
+        if not opening.done():
+            opening.cancel()
+        elif not leaving:
+            leaving.append(loop.create_task(system.leave()))
+
+    signals.then(loop, leave)
+    await opening
+    if signals.first is not None and not leaving:
+        leave()  # the setup swallowed the cancellation
+    return system
+
+
+class HttpServer:
+    """A member's HTTP server. The constructor binds its port, before any other socket."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._token_file = settings.http_token_file
+        self._listener = reserve(*parse_address("http", settings.http or ""))
+        self._serving: asyncio.Task[Management] | None = None
+
+    def open(self, system: ActorSystem) -> None:
+        """Start serving in the background, so that importing aiohttp does not delay the join."""
+        self._serving = asyncio.get_running_loop().create_task(
+            start_management(system, self._listener, token_file=self._token_file)
+        )
+
+    async def close(self) -> None:
+        """Stop serving and close the socket. Idempotent; re-raises a failure to start."""
+        serving, self._serving = self._serving, None
+        try:
+            if serving is not None:
+                await (await serving).close()
+        finally:
+            self._listener.close()
+
+
+def loop_factory(name: str) -> Callable[[], asyncio.AbstractEventLoop]:
+    """Return the factory of the named event loop; `auto` prefers uvloop if it is installed."""
+    if name not in LOOPS:
+        raise SettingsError(f"invalid loop={name!r}: expected one of {', '.join(LOOPS)}")
+    if name == "asyncio":
+        return asyncio.SelectorEventLoop
+    try:
+        uvloop = importlib.import_module("uvloop")
+    except ImportError as error:
+        if name == "auto":
+            return asyncio.SelectorEventLoop
+        raise SettingsError(
+            f"loop=uvloop cannot be imported ({error}): install uvloop, or use --loop asyncio"
+        ) from error
+    factory: Callable[[], asyncio.AbstractEventLoop] = uvloop.new_event_loop
+    return factory
+
+
+def _raise_descriptor_limit() -> None:
+    """Raise the soft limit, usually 1,024: each peer needs about ten file descriptors."""
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    wanted = DESCRIPTORS_WANTED if hard == resource.RLIM_INFINITY else min(hard, DESCRIPTORS_WANTED)
+    if soft != resource.RLIM_INFINITY and soft < wanted:
+        with contextlib.suppress(OSError, ValueError):  # macOS has a lower bound of its own
+            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
+
+
+def _settle_memory() -> None:
+    """Exclude the objects created during startup from garbage collection."""
+    gc.collect()
+    gc.freeze()

@@ -1,0 +1,171 @@
+"""The flags and help text of `python -m node`."""
+
+from __future__ import annotations
+
+import argparse
+import os
+from collections.abc import Sequence
+
+from node.cli.admin import COMMANDS
+from node.cli.keygen import KEYGEN, KEYGEN_TEXT
+from node.cli.member import LOOPS
+from node.cli.usage import Parser, fail
+from node.exit_codes import (
+    USAGE,
+)
+from node.settings.loader import flag_name
+from node.settings.model import DEFAULT_PORT, nearest, setting_types
+
+PROCESSES_FLAG, NO_RESTART_FLAG = "--processes", "--no-restart"
+SIMULATE = "simulate"
+SIMULATE_TEXT = "inject random faults into a simulated cluster and check its guarantees"
+
+# Setting -> (metavar, help text). The default is in parentheses.
+HELP: dict[str, tuple[str, str]] = {
+    "cluster_name": ("NAME", "cluster name; must be the same on all members (tenure)"),
+    "name": ("NAME", "display name of this member; its address identifies it"),
+    "roles": ("ROLE", "a role of this member; repeatable"),
+    "host": ("HOST", "address to bind and advertise (127.0.0.1)"),
+    "port": ("PORT", f"control port, part of the member's address; 0 = any ({DEFAULT_PORT})"),
+    "data_port": ("PORT", "port for actor messages, advertised automatically; 0 = any (0)"),
+    "seeds": ("HOST:PORT", "a member to join through; repeatable, include this member"),
+    "state_dir": ("DIR", "directory that stores the known members across restarts"),
+    "found": ("", "bootstrap a new cluster without checking for a running one"),
+    "seed_stable_s": ("S", "seed names must resolve unchanged this long to bootstrap (3; wan 6)"),
+    "keys": ("DIR", "key directory from `keygen`; only its trusted keys can connect"),
+    "insecure": ("", "allow a non-loopback address without keys; any host can then join"),
+    "app": ("MODULE:FUNCTION", "setup(system), plain or async, called before joining"),
+    "http": ("HOST:PORT", "serve the HTTP API and metrics here (off)"),
+    "http_token_file": ("FILE", "file with the bearer token that POST requests must send"),
+    "history": ("FILE", "append events to this file as JSON lines"),
+    "log": ("text|json", "format of the log on stderr (text)"),
+    "log_level": ("LEVEL", "debug, info, warning or error (info)"),
+    "preset": ("local|lan|wan", "failure detector timings (lan)"),
+    "probe_interval_s": ("S", "interval between failure detector probes (by preset)"),
+    "ack_timeout_s": ("S", "timeout of a probe (by preset)"),
+    "weakly_up_after_s": ("S", "admit a joiner as weakly up after this long unconverged (7)"),
+    "crash_evidence": ("same-host|never", "accept this host's kernel as proof of a crash, or not"),
+    "protection": (
+        "LEVEL",
+        "protection against duplicate singletons: none, downing (keep-majority unless --downing "
+        "is set) or downing+lease (needs --lease)",
+    ),
+    "downing": (
+        "STRATEGY",
+        "split brain resolution: none, keep-majority, static-quorum:quorum_size=N, keep-oldest, "
+        "keep-referee:referee=HOST:PORT, lease-majority or down-all; each accepts a role, as in "
+        "keep-majority:role=core (none)",
+    ),
+    "down_after_s": ("S", "decide once the view has been stable this long (5; wan 10)"),
+    "contact_s": ("S", "singletons and entities run this long without a quorum (2.5; wan 6)"),
+    "down_all_when_unstable_s": ("S", "down all members if the view stays unstable (off)"),
+    "lease": (
+        "URL",
+        "lease store: sqlite:///var/lib/x.db, postgresql://user@host/database, "
+        "etcd://host:port or kubernetes://namespace",
+    ),
+    "lease_ttl_s": ("S", "a lease expires this long after its last renewal (15)"),
+    "acquire_retry_interval_s": ("S", "interval between attempts to acquire a held lease (5)"),
+    "hand_over_timeout_s": ("S", "wait this long for a singleton's previous host (10)"),
+    "stop_timeout_s": ("S", "time limit for stopping an actor (5)"),
+    "leave_timeout_s": ("S", "wait this long for all members to see a leave (5)"),
+    "shutdown_timeout_s": ("S", "time limit for the whole graceful shutdown (20)"),
+    "buffer_size": ("N", "messages a singleton proxy buffers while there is no host (1000)"),
+    "frame_bytes_max": ("N", "largest message sent or accepted, in bytes (8388608)"),
+    "pending_bytes_max": ("N", "bytes queued per peer; the excess is dead-lettered (67108864)"),
+    "blocked_after_s": ("S", "report a handler that blocks the event loop this long (0.1)"),
+}
+
+EXIT_CODES = """\
+exit codes of a member: 0 graceful shutdown, 2 invalid usage or setting, 3 join refused,
+4 no seed resolves, 5 address in use, 6 application failed, 10 downed by a strategy,
+11 downed by an operator, 12 removed, 70 a bug or a singleton that did not stop
+exit codes of a command: 0 success, 1 request failed, 2 invalid usage, 69 member unreachable
+"""
+
+
+def member_parser() -> argparse.ArgumentParser:
+    """Build the parser, with one flag per setting."""
+    texts = {
+        **{name: text for name, (_, text) in COMMANDS.items()},
+        KEYGEN: KEYGEN_TEXT,
+        SIMULATE: SIMULATE_TEXT,
+    }
+    commands = "\n".join(f"  {name:<9} {text}" for name, text in texts.items())
+    parser = Parser(
+        prog="python -m node",
+        usage="python -m node [flags]  |  python -m node COMMAND [--help]",
+        description="Run a member of an actor cluster, or send a command to one.",
+        epilog=f"commands:\n{commands}\n\n{EXIT_CODES}",
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+        allow_abbrev=False,
+    )
+    for name, kind in setting_types().items():
+        metavar, text = HELP[name]
+        if kind is bool:
+            parser.add_argument(
+                flag_name(name), dest=name, help=text, action="store_const", const=True
+            )
+        else:
+            parser.add_argument(
+                flag_name(name),
+                dest=name,
+                help=text,
+                metavar=metavar,
+                action="append" if kind is tuple else "store",
+            )
+    parser.add_argument(
+        "--config",
+        metavar="FILE",
+        default=os.environ.get("TENURE_CONFIG") or None,
+        help="TOML file with settings; flags and TENURE_* variables override it",
+    )
+    parser.add_argument(
+        PROCESSES_FLAG,
+        type=int,
+        metavar="N",
+        help="supervise N members on consecutive ports; release a crashed one's leases at once",
+    )
+    parser.add_argument(
+        NO_RESTART_FLAG,
+        action="store_true",
+        help="with --processes: do not restart members that exit",
+    )
+    parser.add_argument("--guard-fd", type=int, help=argparse.SUPPRESS)
+    parser.add_argument(
+        "--loop",
+        metavar="|".join(LOOPS),
+        default=os.environ.get("TENURE_LOOP") or "auto",
+        help="event loop; auto is uvloop where it is installed (auto)",
+    )
+    return parser
+
+
+def without_own_flags(arguments: Sequence[str]) -> list[str]:
+    """Return `arguments` without the flags that only the supervisor uses."""
+    kept, values = [], 0
+    for argument in arguments:
+        if values:
+            values = 0
+        elif argument == PROCESSES_FLAG:
+            values = 1
+        elif argument != NO_RESTART_FLAG and not argument.startswith(f"{PROCESSES_FLAG}="):
+            kept.append(argument)
+    return kept
+
+
+def unknown_command(word: str) -> int:
+    """Report the error and return the exit code."""
+    known = [*COMMANDS, KEYGEN, SIMULATE]
+    guess = nearest(word, known)
+    hint = f"did you mean {guess}?" if guess else f"expected one of {', '.join(known)}"
+    return fail(f"unknown command {word!r}: {hint}", USAGE)
+
+
+def unknown_flag(word: str) -> int:
+    """Report the error and return the exit code."""
+    flags = [*(flag_name(name) for name in setting_types()), "--config", "--loop", "--help"]
+    bare = {flag.removeprefix("--"): flag for flag in flags}
+    guess = nearest(word.partition("=")[0].lstrip("-"), bare)
+    hint = f"did you mean {bare[guess]}?" if guess else "see `python -m node --help`"
+    return fail(f"unknown flag {word}: {hint}", USAGE)

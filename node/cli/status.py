@@ -1,0 +1,144 @@
+"""The tables that `python -m node status` prints."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from rich.console import Console
+from rich.table import Table
+from rich.text import Text
+
+
+def print_status(
+    cluster: dict[str, Any],
+    singletons: list[dict[str, Any]],
+    shards: list[dict[str, Any]],
+    leases: list[dict[str, Any]],
+) -> None:
+    """Print the output of `status`, in colour on a terminal."""
+    members = [
+        (
+            row["address"],
+            row["name"],
+            Text(row["status"], "green" if row["status"] == "up" else "yellow"),
+            Text(*_reachable(row)),
+            row["up_number"] or "-",
+            " ".join(row["roles"]),
+            Text(", ".join(_marks(cluster, row)), "dim"),
+        )
+        for row in cluster["members"]
+    ]
+    console = Console(width=None if sys.stdout.isatty() else 120)
+    headings = ("address", "name", "status", "reachable", "up order", "roles", "")
+    console.print(_table(_title(cluster), headings, members))
+    for link in cluster["links"]:
+        console.print(Text(f"{link['observer']} cannot reach {link['subject']}", "yellow"))
+    for line, colour in _downing_lines(cluster):
+        console.print(Text(line, colour))
+    for table in _tables(singletons, shards, leases):
+        if table.row_count:
+            console.print(table)
+    if not cluster["converged"]:
+        console.print(Text(cluster["explain"], "yellow"))
+
+
+def _reachable(row: dict[str, Any]) -> tuple[str, str]:
+    """Return a member's reachability and its colour."""
+    if not row["reachable"]:
+        return "no", "bold red"
+    if row.get("unresponsive"):  # older members omit the key
+        return "unresponsive", "yellow"
+    return ("suspect", "yellow") if row.get("suspect") else ("yes", "green")
+
+
+def _tables(
+    singletons: list[dict[str, Any]], shards: list[dict[str, Any]], leases: list[dict[str, Any]]
+) -> Iterator[Table]:
+    yield _table(
+        "singletons",
+        ("name", "host", "local state", "started", "details"),
+        [
+            (
+                row["name"],
+                Text(row["host"] or "none", "" if row["host"] else "bold red"),
+                row["state"],
+                row["started_at"] or "-",
+                row["explain"] or "",
+            )
+            for row in singletons
+        ],
+    )
+    yield _table(
+        "sharded types",
+        ("type", "coordinator", "shards per member", "local entities", "buffered", "details"),
+        [
+            (
+                row["type"],
+                Text(row["coordinator"] or "none", "" if row["coordinator"] else "bold red"),
+                ", ".join(f"{count} at {node}" for node, count in row["counts"].items()) or "-",
+                row["entities_here"],
+                Text(str(row["held"]), "yellow" if row["held"] else ""),
+                row["explain"],
+            )
+            for row in shards
+        ],
+    )
+    yield _table(
+        "leases",
+        ("name", "holder", "fencing token", "valid for", "details"),
+        [
+            (
+                row["name"],
+                row["holder"] or "none known",
+                row["token"] or "-",
+                "-" if row["valid_for_s"] is None else f"{row['valid_for_s']:.1f} s",
+                row["explain"],
+            )
+            for row in leases
+        ],
+    )
+
+
+def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[object]]) -> Table:
+    table = Table(*headings, title=title, title_justify="left", title_style="bold")
+    for row in rows:
+        table.add_row(*(cell if isinstance(cell, Text) else Text(str(cell)) for cell in row))
+    return table
+
+
+def _downing_lines(cluster: dict[str, Any]) -> list[tuple[str, str]]:
+    """Return (line, colour) pairs about downing. Older members report none."""
+    downing = cluster.get("downing")
+    if not isinstance(downing, dict):
+        return []
+    verdict, decides_in_s = downing.get("verdict"), downing.get("decides_in_s")
+    words = [f"downing {downing.get('strategy')}"]
+    if verdict:
+        words.append(str(verdict))
+    if decides_in_s:
+        words.append(f"decides in {decides_in_s:.1f} s")
+    line = f"{', '.join(words)}: {downing.get('explain', '')}"
+    lines = [(line, "yellow" if verdict or downing.get("doomed") else "dim")]
+    contact = downing.get("contact")
+    if contact and contact["asked"]:
+        lost = not contact["held"]
+        line = f"contact {'lost: ' if lost else ''}{contact['explain']}"
+        lines.append((line, "bold red" if lost else "dim"))
+    return lines + [(f"warning: {warning}", "yellow") for warning in downing.get("warnings", ())]
+
+
+def _title(cluster: dict[str, Any]) -> str:
+    converged = "converged" if cluster["converged"] else "not converged"
+    return f"cluster {cluster['cluster']} as seen by {cluster['self']['address']}, {converged}"
+
+
+def _marks(cluster: dict[str, Any], row: dict[str, Any]) -> list[str]:
+    own = cluster["self"]
+    marks = {
+        "self": row["address"] == own["address"] and row["uid"] == own["uid"],
+        "leader": row["address"] == cluster["leader"],
+        "oldest": row["address"] == cluster["oldest"],
+    }
+    return [mark for mark, holds in marks.items() if holds]

@@ -1,0 +1,26 @@
+"""One-line error reports for all commands."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from typing import NoReturn
+
+from lease.redaction import redact_store_urls, redact_text
+from node.exit_codes import (
+    USAGE,
+)
+
+
+class Parser(argparse.ArgumentParser):
+    """An argument parser that reports errors in one line."""
+
+    def error(self, message: str) -> NoReturn:
+        """Print the error and exit with code 2."""
+        sys.exit(fail(f"{redact_text(message)}: see `{self.prog} --help`", USAGE))
+
+
+def fail(what: object, exit_code: int) -> int:
+    """Print an error, with store credentials redacted, and return `exit_code`."""
+    print(f"tenure: {redact_store_urls(str(what))}", file=sys.stderr)
+    return exit_code
