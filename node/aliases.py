@@ -19,7 +19,7 @@ MOVED = {
     "ask": "actors.ask",
     "authority": "actors.authority",
     "cell": "actors.cell actors.handler_task",
-    "cli": "cli.entry",
+    "cli": "cli.entry cli.member cli.parser cli.application cli.signals cli.keygen cli.supervisor",
     "client": "cli.admin",
     "cluster": "cluster.api",
     "codec": "remote.codec serialization.payloads",
@@ -39,7 +39,7 @@ MOVED = {
     "leases": "leases.registry",
     "log_limiter": "actors.log_limiter",
     "mailbox": "actors.mailbox",
-    "management": "management.server",
+    "management": "management.server management.routes management.messages management.auth",
     "messages": "serialization.messages",
     "metrics": "management.metrics",
     "names": "transport.interning",
@@ -84,6 +84,14 @@ MOVED = {
 # Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
 RENAMED = {
     "authority.LOSSES_MAX": "actors.driving.CANCELS_MAX",
+    "cli.Door": "cli.member.HttpServer",
+    "cli.LEFT_IN_ORDER": "exit_codes.OK",
+    "cli.REFUSED_AT_JOIN": "exit_codes.REFUSED_AT_JOIN",
+    "cli.WRONG_USAGE": "exit_codes.USAGE",
+    "client.ORDERS": "cli.admin.POST_COMMANDS",
+    "client.SAYS_NO": "exit_codes.FAILED",
+    "processes.START_AGAIN": "cli.supervisor.RESTART_CODES",
+    "processes.WELL_AFTER_S": "cli.supervisor.BACKOFF_RESET_S",
     "codec.name_to_travel": "serialization.payloads.require_wire_name",
 }
 

@@ -149,7 +149,7 @@ def test_a_local_system_has_no_cluster() -> None:
     ("kwargs", "words"),
     [
         ({"port": 70_000}, "port=70000"),
-        ({"seeds": ["a:1"]}, "without port"),
+        ({"seeds": ["a:1"]}, "needs a port"),
         ({"port": 0}, "found=True"),
         ({"colour": "red"}, "colour"),
         ({"prot": 1}, "port"),

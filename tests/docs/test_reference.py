@@ -14,7 +14,7 @@ import pytest
 
 from node.cli import entry as cli
 from node.cli.admin import COMMANDS
-from node.management.server import ROUTES
+from node.management.routes import ROUTES
 from node.settings.loader import flag_name
 from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World

@@ -59,7 +59,7 @@ def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
     assert "tenure: " not in errors
     assert '"ready":true' in output
     assert '"members":[{' in output
-    assert "the member hands over, leaves and ends" in output
+    assert "the member is leaving gracefully" in output
     assert output.count(" up reachable ") >= 2
 
 

@@ -39,7 +39,9 @@ def logged(form: str, level: str = "info") -> str:
 def test_text_is_one_line_per_event() -> None:
     """Values with spaces are quoted, so that a line splits into fields."""
     first, second, *trace = logged("text").splitlines()
-    assert first.endswith('WARNING node.control.driver: downing decided reachable=2 why="a b" empty=""')
+    assert first.endswith(
+        'WARNING node.control.driver: downing decided reachable=2 why="a b" empty=""'
+    )
     assert first[:4].isdecimal()
     assert first.split()[0].endswith("Z")
     assert second.endswith("ERROR   node.control.driver: handler failed path=/user/a")

@@ -127,13 +127,13 @@ def test_move_from_the_command_line(members: Members) -> None:
     first, second = [member for member in three if member is not host]
     asked = serving(members, first)
     moved = command("move", "counter", second.address, "--http", str(asked.http))
-    assert (moved.returncode, moved.stdout) == (0, f"counter is at {second.address}\n")
+    assert (moved.returncode, moved.stdout) == (0, f"counter runs on {second.address}\n")
     assert members.host_now("counter", but=[host, first]) is second
     unknown = command("move", "counter", "127.0.0.1:1", "--http", str(asked.http))
     assert unknown.returncode == 1
     assert f"it can move to {host.address}, {first.address}" in unknown.stderr
     again = command("move", "counter", "--http", str(asked.http))
-    assert again.stdout == f"counter is at {host.address}\n"
+    assert again.stdout == f"counter runs on {host.address}\n"
     nothing = command("move", "nothing", "--http", str(asked.http))
     assert nothing.returncode == 1
     assert "knows no singleton 'nothing'" in nothing.stderr
@@ -148,12 +148,12 @@ def test_shards_from_the_command_line(members: Members) -> None:
     members.wait("a coordinator", lambda: "nobody" not in status(asked))
     shown = command("shards", "--http", str(asked.http))
     assert shown.returncode == 0, shown.stderr
-    assert shown.stdout.startswith(f"cart  60 shards  {three[0].address}\n")
+    assert shown.stdout.startswith(f"cart: 60 shards, coordinator {three[0].address}\n")
     (row,) = json.loads(command("shards", "--json", "--http", str(asked.http)).stdout)
     assert (row["type"], row["shard_count"]) == ("cart", 60)
     ordered = command("rebalance", "cart", "--http", str(asked.http))
     assert ordered.returncode == 0, ordered.stderr
-    assert ordered.stdout.startswith("cart is rebalanced, a round at a time")
+    assert ordered.stdout.startswith("started rebalancing cart")
     nothing = command("rebalance", "boots", "--http", str(asked.http))
     assert nothing.returncode == 1
     assert "knows no sharded type 'boots'" in nothing.stderr
@@ -191,7 +191,7 @@ def test_down_from_the_command_line(members: Members) -> None:
     shown = command("status", "--http", str(asked.http))
     assert "downing keep-majority: nothing is unreachable" in shown.stdout
     itself = command("down", asked.address, "--http", str(asked.http))
-    assert itself.stdout == f"{asked.address} ends\n"
+    assert itself.stdout == f"{asked.address} is exiting\n"
     assert members.wait_end(asked) == 11
 
 

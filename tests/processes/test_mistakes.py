@@ -114,7 +114,7 @@ def test_a_signal_while_the_application_is_not_ready(
     member = in_its_application(members, where)
     members.end(member, number)
     assert members.wait_end(member) == 0, member.log()
-    assert f"ended before it looked for the cluster signal={number.name}" in member.log()
+    assert f"stopped before joining signal={number.name}" in member.log()
     assert "Traceback" not in member.log()
     assert member.seen("member_up") == []
 
@@ -183,7 +183,7 @@ def test_variables_of_a_kubernetes_service(
     monkeypatch.setattr(processes, "clean_environment", lambda: {**clean_environment(), **service})
     member = members.start("a", port=free_port())
     members.wait_all_up([member])
-    assert member.log().count("variables that Kubernetes sets for a Service") == 1
+    assert member.log().count("variables that Kubernetes set for a Service") == 1
     assert 'variables="TENURE_PORT TENURE_SERVICE_HOST"' in member.log()
 
 

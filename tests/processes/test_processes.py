@@ -245,8 +245,8 @@ def test_members_whose_supervisor_was_killed_serve_on_and_say_so(
     [
         (["--processes", "0"], "must be from 1 to"),
         (["--processes", "many"], "invalid int value"),
-        (["--processes", "2", "--port", "0"], "could not find each other"),
-        (["--processes", "9", "--port", "65530"], "goes beyond 65535"),
+        (["--processes", "2", "--port", "0"], "needs --port or --seed"),
+        (["--processes", "9", "--port", "65530"], "needs ports above 65535"),
         (["--processes", "2", "--lease", "sqlite:"], "names no file"),
     ],
 )

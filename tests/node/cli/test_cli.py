@@ -303,10 +303,7 @@ async def test_setup_errors_point_to_the_application_line(
     ("content", "text"),
     [
         ("def setup(): ...", "takes 0 positional arguments but 1 was given, {file}:1; --log"),
-        (
-            "def setup(system):\n    yield",
-            "setup did not run, {file}:1"
-        ),
+        ("def setup(system):\n    yield", "setup did not run, {file}:1"),
         ("async def setup(system):\n    yield", "setup did not run, {file}:1: remove the yield"),
     ],
 )
@@ -378,7 +375,7 @@ class Served:
         self.address = address
 
     async def run(self, *arguments: str) -> int:
-        """Run a admin command in a thread, as another process would."""
+        """Run a command in a thread, so that the server can respond."""
         command, *rest = arguments
         return await asyncio.to_thread(cli.main, [command, "--http", self.address, *rest])
 

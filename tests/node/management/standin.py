@@ -84,7 +84,6 @@ LEASES: list[dict[str, Any]] = [
 
 
 class StandInLease:
-
     counts: ClassVar[dict[str, int]] = {"grants": 2}
     acquire_s_sum = 0.5
 

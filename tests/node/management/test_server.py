@@ -12,9 +12,9 @@ from typing import Any, NamedTuple, cast
 import pytest
 
 from node.errors import AddressInUseError, SettingsError
-from node.management.metrics import exposition, metric_name
 from node.management.auth import is_loopback, read_token
 from node.management.messages import Request
+from node.management.metrics import exposition, metric_name
 from node.management.routes import ROUTES, Routes
 from node.management.server import reserve, start_management
 from node.system.actor_system import ActorSystem

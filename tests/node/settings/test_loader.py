@@ -147,7 +147,10 @@ def test_invalid_variable_error_gives_key_value_and_fix(environ: dict[str, str],
     ("content", "text"),
     [
         ("prot = 1", "prot is not a setting: did you mean port?"),
-        ("[hand_ovr]\ntimeout_s = 1", "hand_ovr.timeout_s is not a setting: did you mean hand_over_"),
+        (
+            "[hand_ovr]\ntimeout_s = 1",
+            "hand_ovr.timeout_s is not a setting: did you mean hand_over_",
+        ),
         ('port = "25520"', "port='25520': expected an integer"),
         ("port = true", "port=True: expected an integer"),
         ("name = 5", "name=5: expected a string"),
@@ -161,7 +164,9 @@ def test_invalid_variable_error_gives_key_value_and_fix(environ: dict[str, str],
         ('state_dir = "a\\u0000b"', "NUL"),
     ],
 )
-def test_invalid_file_error_gives_path_key_value_and_fix(tmp_path: Path, content: str, text: str) -> None:
+def test_invalid_file_error_gives_path_key_value_and_fix(
+    tmp_path: Path, content: str, text: str
+) -> None:
     path = tmp_path / "wrong.toml"
     path.write_text(content)
     with pytest.raises(SettingsError) as error:
