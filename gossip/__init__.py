@@ -1,4 +1,4 @@
-"""Who is in the cluster and who is reachable: SWIM membership as a pure machine."""
+"""Cluster membership and failure detection: SWIM as a pure state machine."""
 
 from gossip.machine import GossipMachine
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status, Tombstone

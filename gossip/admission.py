@@ -1,10 +1,8 @@
-"""How members let a process in, and what they do about other clusters of the same name.
+"""Admit joiners, and detect other clusters of the same name.
 
-Decides: whether a join request is admitted or refused (with both values in the reason), the round
-trip before admission (a process that cannot hear us never enters the view), what becomes of a
-member whose address a newcomer claims, and which of two clusters stops. Does not decide when the
-newcomer is promoted, nor what members may claim (`gossip.authority`). Used by `gossip.machine`
-while this process is a member.
+A joiner must echo a challenge first, so a process that cannot receive from us never enters the
+view. If a member already has the joiner's address, that member is probed. When two clusters meet,
+the smaller one stops. `gossip.joining` is the joiner's side of the protocol.
 """
 
 from __future__ import annotations
@@ -41,46 +39,46 @@ SURVIVOR_REPEAT_S = 60.0
 
 @dataclass(slots=True)
 class _Pending:
-    """A request that waits for the echo of its nonce, or for the old tenant of its address."""
+    """A join request that waits for its nonce to be echoed, or for its address to be free."""
 
     member: Member
     nonce: int
     at: float
-    tenant: NodeId | None = None  # asked whether it lives; None: free
+    tenant: NodeId | None = None  # the member at that address, while it is being probed
     tenant_seq: int = 0
 
 
 class Admission:
-    """The member's side of joining."""
+    """The member's side of the join protocol."""
 
     def __init__(self, ground: Ground, agreement: Agreement) -> None:
         self._ground = ground
         self._agreement = agreement
         self._pending: dict[NodeId, _Pending] = {}
         self._asked: dict[Address, int] = {}  # nonce of the last WhoAreYou per address
-        self._mutual_strangers: dict[NodeId, float] = {}  # it does not know us either: since when
-        self._asked_back: dict[Address, float] = {}  # who asked us: when we last asked it
-        self._strangers: dict[NodeId, float] = {}  # of our cluster id: since when, or last invited
-        self._newcomers: dict[NodeId, None] = {}  # admitted here, and not told to the others yet
-        self._guests: dict[NodeId, float] = {}  # welcomed a moment ago: until when they are told
+        self._mutual_strangers: dict[NodeId, float] = {}  # unknown to each other since then
+        self._asked_back: dict[Address, float] = {}  # when we last returned an address's question
+        self._strangers: dict[NodeId, float] = {}  # non-members with our cluster id: met or invited
+        self._newcomers: dict[NodeId, None] = {}  # admitted here and not yet announced
+        self._guests: dict[NodeId, float] = {}  # recently welcomed; they get notices until then
         self._notice_at = math.inf
-        self._removed: dict[NodeId, float] = {}  # of late: until when their addresses are asked
+        self._removed: dict[NodeId, float] = {}  # their addresses are probed until then
         self._removed_at = math.inf
         self._survivor_noted_at = -math.inf
-        self._asked_again: dict[NodeId, float] = {}  # members we introduced ourselves to anew
+        self._asked_again: dict[NodeId, float] = {}  # members to which we reintroduced ourselves
         self._island_at = math.inf
         self.deadline = math.inf
 
     # requests
 
     def requested(self, sender: NodeId, request: JoinRequest, now: float) -> None:
-        """Refuse, or challenge, or (a lost welcome) welcome again."""
+        """Refuse or challenge a join request, or repeat a welcome that was lost."""
         ground = self._ground
         member = request.member
         if not ground.is_sure:
             ground.counters["joins-dropped"] += 1
             self._ask_predecessor(sender, request, now)
-            return  # we may have been removed while we did not run
+            return  # we may have been removed while paused
         if member.id != sender:
             ground.counters["join-forged"] += 1
             return
@@ -154,7 +152,7 @@ class Admission:
         return None
 
     def confirmed(self, sender: NodeId, message: JoinConfirm, now: float) -> Member | None:
-        """The echo came: admit. Returns the new member, for the caller to merge and spread."""
+        """Return the new member, for the caller to merge, if it has echoed its challenge."""
         pending = self._pending.get(sender)
         if (
             pending is None
@@ -171,8 +169,7 @@ class Admission:
         )
 
     def admitted(self, sender: NodeId, now: float) -> None:
-        """The newcomer is in the view: tell it the whole of it, and in a moment the others, and
-        those who came just before."""
+        """Send the new member the whole view, and schedule its announcement to the others."""
         self._welcome(sender)
         self._newcomers[sender] = None
         self._guests[sender] = now + GUEST_S
@@ -191,7 +188,7 @@ class Admission:
         ground = self._ground
         ground.send(sender, Welcome(ground.cluster_id, ground.table.everything()))
 
-    # the old tenant of an address
+    # the previous occupant of an address
 
     def _ask_tenant(self, pending: _Pending, tenant: Member | None) -> None:
         ground = self._ground
@@ -202,7 +199,7 @@ class Admission:
         ground.send(tenant.id, Ping(pending.tenant_seq, tenant.id))
 
     def acked(self, sender: NodeId, seq: int) -> bool:
-        """True when this ack answers for an old tenant: it lives, the newcomer is refused."""
+        """Return True if the ack is from an address's occupant, and refuse the joiner if so."""
         if not self._pending:
             return False
         for node, pending in list(self._pending.items()):
@@ -224,8 +221,7 @@ class Admission:
         return False
 
     def tick(self, now: float) -> list[NodeId]:
-        """Tell of newcomers; forget requests that were not confirmed; returns tenants that were
-        silent too long."""
+        """Announce new members and expire requests; return the occupants that did not reply."""
         if now >= self._notice_at:
             self._tell_of_newcomers(now)
         if now >= self._removed_at:
@@ -239,7 +235,7 @@ class Admission:
                 if pending.tenant not in silent:
                     silent.append(pending.tenant)
                 if self._ground.settings.downing or not self._ground.is_sure:
-                    # It may act yet: the newcomer asks again until it is decided.
+                    # It may still be running, so the joiner retries until it is downed.
                     del self._pending[node]
                     self._ground.send(node, _wait_for(pending.tenant))
                     continue
@@ -252,19 +248,19 @@ class Admission:
         return silent
 
     def free_tenant(self, tenant: NodeId) -> None:
-        """The old tenant is known to be gone: its address is free at once."""
+        """Let joiners take the address of a member that is known to be gone."""
         for node, pending in self._pending.items():
             if pending.tenant == tenant:
                 pending.tenant = None
                 self._ground.send(node, JoinChallenge(pending.nonce))
 
-    # processes of our cluster that one of us has not heard of
+    # processes of our cluster that are missing from a view
 
     def met_stranger(self, stranger: NodeId, now: float) -> None:
-        """It has our cluster id and is not in our view.
+        """Handle a process that has our cluster id but is not in our view.
 
-        Mostly it was admitted a moment ago, and the news are on their way. When they do not come
-        (all that knew both of us are gone) it is invited to introduce itself as if it joined.
+        Usually it has just been admitted. If no update about it arrives, because all members that
+        knew us both are gone, it is invited to introduce itself like a joiner.
         """
         ground = self._ground
         since = self._strangers.get(stranger)
@@ -277,7 +273,7 @@ class Admission:
             ground.send(stranger, Invite(ground.cluster_name))
 
     def invited(self, sender: NodeId, message: Invite, now: float) -> None:
-        """A fellow member does not know us: introduce ourselves."""
+        """Introduce ourselves to a peer that does not know us."""
         ground = self._ground
         known = ground.table.members.get(sender)
         if (
@@ -294,30 +290,29 @@ class Admission:
         ground.send(sender, JoinRequest(ground.me, ground.cluster_name, agreement, ()))
 
     def challenged(self, sender: NodeId, message: JoinChallenge, now: float) -> None:
-        """The echo that lets us in, for a member that we asked."""
+        """Echo the challenge of a peer to which we introduced ourselves."""
         asked_at = self._asked_again.pop(sender, -math.inf)
         if now - asked_at > self._ground.settings.answer_valid_s:
             self._ground.counters["join-message-to-member"] += 1
             return
         self._ground.send(sender, JoinConfirm(message.nonce))
 
-    # other clusters of our name
+    # other clusters of the same name
 
     def start_island_probe(self, now: float) -> None:
-        """From now on ask addresses outside the view who they are."""
+        """Start asking the addresses outside our view which cluster they are in."""
         self._island_at = now + self._ground.settings.island_probe_s * self._ground.rng.random()
         self._rearm()
 
     def island_tick(self, addresses: tuple[Address, ...], now: float) -> None:
-        """Ask at seeds, remembered and lost members that we do not reach: another process may be at
-        their address by now."""
+        """Ask the given addresses and one unreachable member, whose address may be reused."""
         if now < self._island_at:
             return
         ground = self._ground
         self._island_at = now + ground.settings.island_probe_s
         self._rearm()
         lost = [node for node in ground.peers() if node in ground.unreachable]
-        asked = ground.sample(lost, 1)  # all members do so
+        asked = ground.sample(lost, 1)  # one is enough, because every member asks
         self.ask_outside([*addresses, *((node.host, node.port) for node in asked)])
 
     def ask_outside(self, addresses: list[Address]) -> None:
@@ -329,8 +324,7 @@ class Admission:
                 self.ask_who(NodeId(*address, 0))
 
     def removed(self, node: NodeId, now: float) -> None:
-        """A member was removed that did not leave. It may live, and with it a part of the cluster
-        that removed us: for a while its address is asked, at a low rate."""
+        """Probe a downed member's address for a while: its side may have removed us in turn."""
         if len(self._removed) >= self._ground.settings.remembered_max:
             del self._removed[next(iter(self._removed))]
         self._removed[node] = now + REMOVED_ASKED_S
@@ -370,10 +364,7 @@ class Admission:
         ground.send(peer, WhoAreYou(ground.cluster_name, ground.cluster_id, size, nonce))
 
     def asked_who(self, sender: NodeId, message: WhoAreYou, now: float) -> None:
-        """Answer; and ask back, for only an answer to our own question is fresh enough to stop.
-
-        Not one of another name: nothing follows from its answer.
-        """
+        """Reply, and ask in return: only a reply to our own question is fresh enough to stop us."""
         ground = self._ground
         if not ground.is_sure:
             return
@@ -394,9 +385,11 @@ class Admission:
             self.ask_who(sender)
 
     def told_who(self, sender: NodeId, message: IAm, now: float) -> bool:
-        """Invite a looking process; of two clusters under one name, or two parts of one that
-        removed each other or never heard of each other, the smaller stops (of equal ones that which
-        was founded later, or whose oldest member is younger). True when it is ours."""
+        """Handle the reply of a process outside our view; return True if our cluster must stop.
+
+        A process without a cluster is invited. Of two clusters, or two disjoint parts of one, the
+        smaller stops. In a tie, the later cluster or the part with the younger oldest member does.
+        """
         ground = self._ground
         if self._asked.pop((sender.host, sender.port), None) != message.nonce:
             ground.counters["island-answer-unasked"] += 1
@@ -418,7 +411,7 @@ class Admission:
             return False
         elif message.you_are is Standing.MEMBER:
             if sender in ground.table.gone:
-                # It does not know yet that it was removed: nothing else follows from what it says.
+                # It has not learned of its removal yet.
                 ground.send(sender, YouAreGone(sender.uid, int(ground.table.gone[sender])))
             return False
         elif sender in ground.table.gone:
@@ -447,7 +440,7 @@ class Admission:
         return oldest > (message.oldest_number, message.oldest)
 
     def _is_stranger_for_long(self, sender: NodeId, now: float) -> bool:
-        """True when no news of it have come since we first met it."""
+        """Return True if no update about the sender has arrived since we first met it."""
         since = self._mutual_strangers.setdefault(sender, now)
         if len(self._mutual_strangers) > self._ground.settings.pending_joins_max:
             self._mutual_strangers.clear()

@@ -1,17 +1,13 @@
-"""Who may say what about whom: every claim of a peer passes here before it is merged.
+"""Validate every claim from a peer before it is merged.
 
-Decides whether a sender has standing, which numbers are plausible, which facts of a member never
-change, and what of a claim is only hearsay. The sender is always the connection's other end, never
-a field of the payload. Does not decide whether hearsay is believed: that is `gossip.hearsay`. Used
-by `gossip.machine`.
+The sender is always the other end of the connection, never a field of the payload. A process writes
+its own member record (immutable fields, types, incarnation, leaving) and its own reachability
+records; the leader writes promotions and removals; all other members only relay.
 
-Two kinds of writers: a process writes its own record (facts, types, incarnation, leaving) and its
-own reachability records; leaders write promotion and removal. Everybody else relays. Against a
-relay that lies about the former the writer speaks up (a later version, a higher incarnation), so
-nothing may be taken that it could not answer: an incarnation counts only up to
-`incarnation_jump_max` above what the member said over its own connection. Every other number has
-one bound for all (`NUMBER_MAX`): what one member took and another refused would keep their views
-apart for ever.
+A process corrects a forged record with a later version or a higher incarnation, so nothing may be
+accepted that it could not override. An incarnation is therefore limited to `incarnation_jump_max`
+above what the member stated directly. All other numbers share the fixed bound `NUMBER_MAX`: if one
+member accepted what another rejected, their views would never converge.
 """
 
 from __future__ import annotations
@@ -32,11 +28,11 @@ _MOVING = {"status", "up_number", "incarnation", "record_version", "types", "cau
 facts_of: Callable[[Member], tuple[object, ...]] = attrgetter(
     *(field.name for field in fields(Member) if field.name not in _MOVING)
 )
-"""What never changes of one process: all but its status, its types and the counters."""
+"""Return the fields of a member record that never change during the life of its process."""
 
 
 def flaw_of(member: Member) -> str | None:
-    """Why no honest process can have written this record, as a reason to count; None if one can."""
+    """Return why no honest process can have written this record (a counter name), or None."""
     numbers = (member.incarnation, member.record_version, member.up_number)
     if not all(0 <= number <= NUMBER_MAX for number in numbers):
         return "number-impossible"
@@ -59,33 +55,32 @@ REASONS = (
 
 
 class Authority:
-    """What each peer may claim, by what has been heard so far."""
+    """Checks the claims of peers, and counts those that it rejects."""
 
     def __init__(self, ground: Ground) -> None:
         self._ground = ground
-        ground.counters.update(dict.fromkeys(REASONS, 0))  # an alarm must see the first one
-        self._vouched: set[NodeId] = set()  # members that stated their facts themselves
-        self._introducers: dict[NodeId, NodeId] = {}  # of ids that nobody else has confirmed yet
+        # so that an alert sees the first increase
+        ground.counters.update(dict.fromkeys(REASONS, 0))
+        self._vouched: set[NodeId] = set()  # members that stated their own immutable fields
+        self._introducers: dict[NodeId, NodeId] = {}  # by id, until a second member confirms it
         self._introductions: Counter[NodeId] = Counter()
         self._asked_at: dict[NodeId, float] = {}
         self._published: set[str] = set()
 
     def refuse(self, reason: str, sender: NodeId) -> None:
-        """Count a claim that is not taken; the first of each reason is published."""
+        """Count a rejected claim, and publish the first one for each reason."""
         self._ground.counters[reason] += 1
         if reason not in self._published:
             self._published.add(reason)
             self._ground.publish(ClaimRefused(sender, reason))
 
-    # standing
-
     def has_standing(self, sender: NodeId) -> bool:
-        """True when the sender is a member here that is not gone: only then its news are read."""
+        """Return True if the sender is a member that is not down. Only its updates are merged."""
         member = self._ground.table.members.get(sender)
         return member is not None and member.status < Status.DOWN
 
     def confirm(self, node: NodeId, sender: NodeId) -> None:
-        """Somebody else than its introducer knows this id, or it spoke to us itself."""
+        """Record that `sender` knows this id, which confirms it unless `sender` introduced it."""
         introducer = self._introducers.get(node)
         if introducer is not None and introducer != sender:
             del self._introducers[node]
@@ -94,7 +89,7 @@ class Authority:
                 del self._introductions[introducer]
 
     def _may_introduce(self, sender: NodeId, node: NodeId) -> bool:
-        """A member may bring up so many ids that nobody else has confirmed: a flood ends here."""
+        """Limit the unconfirmed ids that one member may introduce, to stop a flood."""
         if node in self._introducers:
             return True
         if self._introductions[sender] >= self._ground.settings.introductions_max:
@@ -105,31 +100,30 @@ class Authority:
         return True
 
     def forget(self, node: NodeId) -> None:
-        """The member was removed."""
+        """Forget a removed member."""
         self._vouched.discard(node)
         self._asked_at.pop(node, None)
 
     # plausible numbers
 
     def is_plausible_incarnation(self, node: NodeId, incarnation: int) -> bool:
-        """True when the member itself can still answer an accusation at this incarnation."""
+        """Return True if the member could still refute an accusation at this incarnation."""
         if node == self._ground.self_id:
             return self.can_answer(incarnation)
         return 0 <= incarnation <= self._ground.table.incarnation_limit(node)
 
     def can_answer(self, incarnation: int) -> bool:
-        """True when honest members may hold us at this incarnation: then we show a higher one."""
+        """Return True if honest members may accuse us at this incarnation."""
         ours = self._ground.me.incarnation
         return 0 <= incarnation <= ours + self._ground.settings.incarnation_jump_max
 
     # claims
 
     def vet_member(self, sender: NodeId, claim: Member, now: float) -> Member | None:
-        """The claim about another member as far as the sender may make it, but for its status.
+        """Return the acceptable part of a claim, or None. The caller checks its status.
 
-        None: nothing of it is taken. A relay is not believed about what only the member itself
-        writes when that contradicts what we hold; the rest of its record is read on, for it may be
-        the only one left to tell us of a status.
+        If a relay contradicts us on fields that only the member writes, those fields are ignored.
+        The rest is kept, because the relay may be the only remaining source of a status change.
         """
         ours = self._ground.table.members.get(claim.id)
         flaw = flaw_of(claim)
@@ -154,13 +148,13 @@ class Authority:
             self._ask_itself(claim.id, now)
             claim = self._with_own_part_of(ours, claim)
         elif claim.record_version == ours.record_version and claim.types != ours.types:
-            self.refuse("types-forged", sender)  # by it, or by whoever told us before
+            self.refuse("types-forged", sender)  # either this copy or ours is forged
             self._ask_itself(claim.id, now)
             claim = self._with_own_part_of(ours, claim)
         return claim
 
     def _vet_own(self, claim: Member, ours: Member | None, sender: NodeId) -> Member | None:
-        """A process about itself: it may say all but that it is older, or proven gone."""
+        """Validate a member's claim about itself. The caller checks its age and status."""
         if ours is None:
             return None
         if sender in self._vouched and facts_of(claim) != facts_of(ours):
@@ -169,12 +163,12 @@ class Authority:
         self._vouched.add(sender)
         self._ground.table.said_incarnation(sender, claim.incarnation)
         if claim.record_version < ours.record_version:
-            # Late, or ours is a lie that it has not heard of yet; its facts are good either way.
+            # The claim is stale, or ours is forged. Its immutable fields are valid either way.
             claim = replace(claim, record_version=ours.record_version, types=ours.types)
         return claim
 
     def vouch(self, member: Member) -> None:
-        """It introduced itself to us: what it says of its facts now stands."""
+        """Record that a member has stated its immutable fields directly."""
         self._vouched.add(member.id)
 
     @staticmethod
@@ -188,16 +182,16 @@ class Authority:
         )
 
     def _ask_itself(self, node: NodeId, now: float) -> None:
-        """Two tell different things of it: have its own word, at most once a gossip interval."""
+        """Resolve conflicting reports by asking the member, at most once per gossip interval."""
         interval_s = self._ground.settings.gossip_interval_s
         if now - self._asked_at.get(node, -interval_s) >= interval_s:
             self._asked_at[node] = now
             self._ground.ask_records((node,), of=node)
 
     def vet_record(self, sender: NodeId, record: Record) -> bool:
-        """True when an honest observer can have written this reachability record.
+        """Return True if an honest observer can have written this reachability record.
 
-        One at an incarnation that its subject could not answer is kept, and void.
+        A record at an incarnation that its subject could not refute is kept, but is void.
         """
         if record.observer == record.subject:
             self.refuse("status-impossible", sender)
@@ -208,7 +202,7 @@ class Authority:
         return False
 
     def vet_suspicion(self, sender: NodeId, suspicion: Suspicion) -> bool:
-        """True when the accuser is a member, and the accused could answer."""
+        """Return True if the accuser is a member and the suspect could refute the suspicion."""
         if suspicion.accuser not in self._ground.table.members:
             self.refuse("accuser-unknown", sender)
             return False
@@ -218,7 +212,7 @@ class Authority:
         return True
 
     def vet_tombstone(self, sender: NodeId, stone: Tombstone) -> bool:
-        """True when this removal has a plausible number, and the sender may bring up the id."""
+        """Return True if the tombstone is plausible and the sender may introduce its id."""
         table = self._ground.table
         if stone.cause is Cause.NONE:
             self.refuse("status-impossible", sender)
@@ -232,7 +226,7 @@ class Authority:
         return stone.number <= table.floor or self._may_introduce(sender, stone.id)
 
     def vet_floor(self, sender: NodeId, floor: int) -> bool:
-        """True when a pruning floor can be right: the leader prunes what all of us hold."""
+        """Return True if a pruning floor is plausible: only tombstones that all hold are pruned."""
         if 0 <= floor < min(self._ground.table.next_removal(), NUMBER_MAX):
             return True
         self.refuse("floor-forged", sender)

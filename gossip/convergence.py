@@ -1,12 +1,11 @@
-"""What the others have seen of our view: reports, differences, and the exchange that ends them.
+"""Track which members hold our view, report ours to the leader, and repair differences.
 
-Decides whether the view has converged and who stands in the way, when the leader is told what we
-see, and with whom views are exchanged. Does not decide what is merged, nor what the leader does.
-Used by `gossip.machine`.
+A view has converged when no unreachable member is undecided and every reachable counted member has
+reported both of our digests. A report counts only if it arrived after our view took that value,
+after its sender was last unreachable, and after our last pause.
 
-Every control frame carries its sender's two digests, so a difference shows with the next frame of
-any kind: views are exchanged when digests have differed for `sync_after_ticks` gossip ticks, by
-versions first, whole views last. Equal digests need no exchange.
+Every control frame carries its sender's digests. If they differ from ours for `sync_after_ticks`
+gossip intervals, anti-entropy exchanges the differences, and as a last resort the whole view.
 """
 
 from __future__ import annotations
@@ -20,14 +19,13 @@ from gossip.messages import Head, ViewSeen, ViewSeenAck
 
 REPORT_GAP_S = 0.001
 REPORT_GAP_MAX_S = 0.1
-"""The leader hears of a change at once; of further ones per member so seldom that a hundred
-members that join together do not flood it."""
-WHOLE_VIEW_AFTER = 3  # exchanges by versions that did not help
+"""Reports to the leader are spaced by a gap per member, so that mass joins do not flood it."""
+WHOLE_VIEW_AFTER = 3  # failed exchanges of differences
 
 
 @dataclass(slots=True)
 class _Report:
-    """The digests a member last reported, and our own view's counter when it did."""
+    """Whether a member's last digests matched ours, and both views' counters at that time."""
 
     counter: int
     equal: bool
@@ -35,21 +33,19 @@ class _Report:
 
 
 class Convergence:
-    """Reports of all members about our view, and ours to the leader.
-
-    `version` grows whenever an answer of this object may have changed.
-    """
+    """The peers' reports and ours. `version` grows whenever a result may have changed."""
 
     def __init__(self, ground: Ground) -> None:
         self._ground = ground
         self.version = 0
         self._reports: dict[NodeId, _Report] = {}
-        self._differs: dict[NodeId, float] = {}  # since when its view differs from ours
+        self._differs: dict[NodeId, float] = {}  # since when each view has differed from ours
         self._sync_rounds: dict[NodeId, int] = {}
         self._sync_at = -math.inf
-        self._unseen: set[NodeId] = set()  # of those that count and are reachable
-        self._seen: tuple[int, set[NodeId]] = (-1, set())  # at this counter: who holds our view
-        self._counting: tuple[int, set[NodeId]] = (-1, set())  # in this roster, ourselves left out
+        self._unseen: set[NodeId] = set()  # reachable counted members that lack our view
+        # the members that hold our view, by counter
+        self._seen: tuple[int, set[NodeId]] = (-1, set())
+        self._counting: tuple[int, set[NodeId]] = (-1, set())  # the counted peers, by roster
         self._undecided: tuple[NodeId, ...] = ()
         self._followed: tuple[object, ...] = ()
         self._differs_at_counter = -1
@@ -58,12 +54,12 @@ class Convergence:
         self._reported_at = -math.inf
         self._report_at = math.inf
 
-    # what others report
+    # reports from peers
 
     def reported(
         self, sender: NodeId, head: Head, messages: tuple[object, ...], now: float
     ) -> None:
-        """A frame of a fellow member: its head tells which view it has."""
+        """Record the digests in the head of a peer's frame."""
         ground, table = self._ground, self._ground.table
         member = table.members.get(sender)
         if member is None or member.status >= Status.DOWN:
@@ -96,28 +92,28 @@ class Convergence:
             self._differs.setdefault(sender, now)
 
     def has_heard(self, node: NodeId) -> bool:
-        """True when it has reported anything since it was last unreachable."""
+        """Return True if the member has reported since it was last unreachable."""
         return node in self._reports
 
     def void(self, node: NodeId) -> None:
-        """It became unreachable, or is gone: what it reported before is no evidence."""
+        """Discard the report of a member that is unreachable or gone."""
         if self._reports.pop(node, None) is not None:
             self.version += 1
         self._seen[1].discard(node)
         self._differs.pop(node, None)
 
     def void_all(self) -> None:
-        """We did not run for a while: every report is old."""
+        """Discard all reports after a pause of this process."""
         self._reports.clear()
         self._seen = (-1, set())
         self._acked_counter = self._reported_counter = -1
         self._followed = ()
         self.version += 1
 
-    # who stands in the way
+    # members that block convergence
 
     def follow(self) -> None:
-        """The table or the unreachable set may have moved: begin to count anew."""
+        """Recompute the blocking members if the table or the unreachable set has changed."""
         ground, table = self._ground, self._ground.table
         if self._differs_at_counter != table.counter:
             self._differs_at_counter = table.counter
@@ -141,7 +137,6 @@ class Convergence:
         )
 
     def _have_seen(self) -> set[NodeId]:
-        """Whose last report is our present view; nobody's when it has just changed."""
         counter = self._ground.table.counter
         if self._seen[0] != counter:
             self._seen = (counter, set())
@@ -149,45 +144,44 @@ class Convergence:
 
     @property
     def undecided(self) -> tuple[NodeId, ...]:
-        """Unreachable members that nobody has decided about, sorted."""
+        """The unreachable members that are neither leaving nor down, sorted."""
         return self._undecided
 
     @property
     def silent(self) -> tuple[NodeId, ...]:
-        """Members whose report of the present view is missing, sorted."""
+        """The members that have not reported the current view, sorted."""
         return tuple(sorted(self._unseen))
 
     @property
     def seen_by(self) -> frozenset[NodeId]:
-        """Members whose last report is our present view, as far as it came since they were last
-        unreachable."""
+        """The members that have reported the current view since they were last unreachable."""
         return frozenset(self._have_seen())
 
     @property
     def is_complete(self) -> bool:
-        """Every member that counts has reported our very view, and nobody is undecided."""
+        """True if every counted member has reported our view and none is undecided."""
         return not self._unseen and not self._undecided
 
-    # what we report to the leader
+    # our reports to the leader
 
     def leader_changed(self) -> None:
-        """Another one is to be told."""
+        """Report to the new leader from scratch."""
         self._acked_counter = self._reported_counter = -1
         self.version += 1
 
     def acked(self, counter: int) -> None:
-        """The leader holds the view that we reported under this number of ours."""
+        """Record that the leader holds the view that we reported with this counter."""
         if counter > self._acked_counter:
             self._acked_counter = counter
             self.version += 1
 
     @property
     def is_acked(self) -> bool:
-        """The leader holds our present view."""
+        """True if the leader holds our current view."""
         return self._acked_counter >= self._ground.table.counter
 
     def plan_report(self, now: float) -> None:
-        """Tell the leader of a changed view at once, unless we told it a moment ago."""
+        """Report a changed view to the leader now, or soon if we have just reported."""
         ground = self._ground
         if ground.leader in (None, ground.self_id):
             self._report_at = math.inf
@@ -226,7 +220,7 @@ class Convergence:
         return settings.sync_after_ticks * settings.gossip_interval_s
 
     def tick(self, now: float) -> None:
-        """Report, and exchange views, when it is due."""
+        """Send the report and start anti-entropy if they are due."""
         if now >= self._report_at:
             self._report_at = math.inf
             if not self.is_acked:

@@ -1,7 +1,6 @@
-"""Digests of a view that are updated in O(1): the sum, modulo 2**64, of a hash of each item.
+"""View digests with O(1) updates: the sum, modulo 2**64, of a hash of each item.
 
-Equal views have equal digests in every process and Python version; two different views have equal
-ones with a chance of about 2**-64. Called by `gossip.table` only.
+Digests are the same in every process and Python version. The chance of a collision is about 2**-64.
 """
 
 from __future__ import annotations
@@ -24,8 +23,7 @@ def _of_id(node: NodeId) -> str:
 
 
 def member_hash(member: Member) -> int:
-    """Hash of what must be agreed about a member. Its incarnation is not part of it: a refutation
-    changes who is believed, not who is a member."""
+    """Hash a member without its incarnation, because a refutation does not change membership."""
     return _hash(
         "m", _of_id(member.id), int(member.status), member.up_number, member.record_version,
         int(member.cause),
@@ -33,12 +31,12 @@ def member_hash(member: Member) -> int:
 
 
 def tombstone_hash(tombstone: Tombstone) -> int:
-    """Hash of a removal: it adds to the digest, so no view ever returns to an old value."""
+    """Hash a removal. It adds to the digest, so a view never returns to an earlier value."""
     return _hash("t", _of_id(tombstone.id), tombstone.number, int(tombstone.cause))
 
 
 def record_hash(record: Record) -> int:
-    """Hash of a reachability record."""
+    """Hash a reachability record."""
     return _hash(
         "r", _of_id(record.observer), _of_id(record.subject), int(record.unreachable),
         record.version, record.subject_incarnation, int(record.held),
@@ -46,5 +44,5 @@ def record_hash(record: Record) -> int:
 
 
 def floor_hash(floor: int) -> int:
-    """Hash of the pruning floor; 0 (nothing pruned) adds nothing."""
+    """Hash the pruning floor. A floor of 0 adds nothing."""
     return _hash("f", floor) if floor else 0

@@ -1,14 +1,9 @@
-"""Which rumours ride on the next packet.
+"""The bounded queue of rumours, and the choice of those that go into the next packet.
 
-Decides order (the least sent first, of those the youngest), replacement (one rumour per subject),
-the share of each class in a packet, and when a rumour is worn out. Does not decide to whom, nor
-when. Owned by `gossip.machine`; bounded: one entry per member, record pair or suspicion, and
-`rumours_max` in all.
-
-Two classes: *verdicts* (suspicions, reachability records, who leaves or is gone) and *growth* (all
-other member records). Each may fill half of a packet whatever the other one has, and what the other
-leaves free: a thousand joins do not hold up one crash, nor the other way round.
-Source: SWIM (DSN 2002) section 4.1; the reserved shares are ours.
+The least sent rumours go first, and among those the newest (SWIM, DSN 2002, section 4.1). Unlike in
+SWIM, there are two classes: *verdicts* (suspicions, reachability records, departures) and *growth*
+(all other member records). Each is guaranteed half of a packet and may use what the other leaves
+free, so a thousand joins do not delay the report of one crash, or the reverse.
 """
 
 from __future__ import annotations
@@ -24,16 +19,16 @@ Rumour = Member | Tombstone | Record | Suspicion
 RumourKey = tuple[str, NodeId, NodeId | None]
 
 ID_BYTES = 28
-"""About what one NodeId takes on the wire."""
+"""The approximate encoded size of a NodeId."""
 
 
 def sends_max(mult: float, member_count: int) -> int:
-    """How often each member sends one rumour: mult x log10(N + 1), rounded up."""
+    """Return how often each member sends a rumour: mult x log10(N + 1), rounded up."""
     return max(1, math.ceil(mult * math.log10(member_count + 1)))
 
 
 def rumour_bytes(rumour: Rumour) -> int:
-    """About what it takes on the wire: exact enough for a budget."""
+    """Estimate the encoded size of a rumour."""
     if isinstance(rumour, Member):
         texts = (rumour.id.host, rumour.name, rumour.boot_id, *rumour.roles, *rumour.types)
         return 70 + len(rumour.public_key) + sum(map(len, texts)) + len(texts)
@@ -43,14 +38,14 @@ def rumour_bytes(rumour: Rumour) -> int:
 
 
 def is_verdict(rumour: Rumour) -> bool:
-    """True when it tells of a failure, a removal or a leave, or of the end of one."""
+    """Return True if the rumour is about a failure, a recovery or a departure."""
     if isinstance(rumour, Member):
         return rumour.status >= Status.LEAVING
     return True
 
 
 def packets(rumours: Iterable[Rumour], floor: int, bytes_max: int) -> list[Gossip]:
-    """All of them, in as few packets of at most `bytes_max` as their order allows."""
+    """Pack the rumours, in order, into packets of at most `bytes_max`."""
     found: list[Gossip] = []
     part: list[Rumour] = []
     size = 0
@@ -92,8 +87,7 @@ def _key_of(rumour: Rumour) -> RumourKey:
 
 
 class _Class:
-    """Rumours of one class, by how often they were sent; of those sent as often the youngest is
-    the last."""
+    """The rumours of one class, grouped by send count. The newest of each group is last."""
 
     def __init__(self) -> None:
         self.levels: list[dict[RumourKey, Rumour]] = []
@@ -104,7 +98,7 @@ class _Class:
         self.levels[level][key] = rumour
 
     def pick(self, bytes_max: int) -> tuple[list[tuple[int, RumourKey, Rumour]], int]:
-        """What comes next and fits, and how many bytes it takes; at least one if there is one."""
+        """Return the next rumours that fit (at least one, if there are any) and their size."""
         picked: list[tuple[int, RumourKey, Rumour]] = []
         size = 0
         for level, entries in enumerate(self.levels):
@@ -117,7 +111,7 @@ class _Class:
 
 
 class RumourQueue:
-    """Rumours on their way; a newer one about the same subject replaces the older."""
+    """The rumours that are being spread, with one entry per subject."""
 
     def __init__(self, rumours_max: int = 32_768) -> None:
         self._verdicts = _Class()
@@ -130,11 +124,7 @@ class RumourQueue:
         return len(self._where)
 
     def add(self, rumour: Rumour) -> None:
-        """Start to spread; replaces what was known of the same subject.
-
-        When there are too many the one sent most often makes room: comparing views brings what it
-        did not reach.
-        """
+        """Add a rumour. A full queue drops the most sent one, which anti-entropy makes up for."""
         key = _key_of(rumour)
         if key in self._where:
             self._drop(key)
@@ -145,15 +135,12 @@ class RumourQueue:
             self._accusations.setdefault(key[1], set()).add(key)
 
     def drop_suspicions_of(self, subject: NodeId) -> None:
-        """Stop spreading accusations of a member that answered them."""
+        """Stop spreading the suspicions that a member has refuted."""
         for key in list(self._accusations.get(subject, ())):
             self._drop(key)
 
     def take(self, limit: int, floor: int, bytes_max: int) -> Gossip | None:
-        """The rumours for one packet of at most `bytes_max`; None when there are none.
-
-        limit: sends after which a rumour is worn out and leaves the queue.
-        """
+        """Return the next packet, or None. A rumour leaves the queue after `limit` sends."""
         if not self._where:
             return None
         half = bytes_max // 2
@@ -163,7 +150,7 @@ class RumourQueue:
             verdicts, _ = self._verdicts.pick(bytes_max - used_by_growth)
         rumours: list[Rumour] = []
         for of_class, picked in ((self._verdicts, verdicts), (self._growth, growth)):
-            # The oldest first, so that the youngest is the last one of its new level too.
+            # Oldest first, so that the newest is also last in its next group.
             for level, key, rumour in reversed(picked):
                 rumours.append(rumour)
                 del of_class.levels[level][key]

@@ -1,9 +1,5 @@
-"""Orders and facts that every machine of the house shares.
-
-They live here because whoever sends needs `NodeId`; the packages above import them from here.
-Performed (orders) or routed on (facts inside `Publish`) by `node.control.core` and
-`node.control.driver`.
-"""
+"""The events and effects that all state machines share. They live here because they need
+`NodeId`."""
 
 from __future__ import annotations
 
@@ -14,10 +10,10 @@ from gossip.membership import NodeId
 
 @dataclass(frozen=True, slots=True)
 class PeerMessage:
-    """Event: a control message arrived on a connection whose other end is `sender`.
+    """Event: a control message arrived from `sender`.
 
-    via: a member that passed it on, because `sender` does not reach us directly; what it names as
-    the sender is then its word. An answer goes back the same way.
+    `via` is the member that relayed it, if any. The sender's identity then rests on that member's
+    honesty, and a reply takes the same route.
     """
 
     sender: NodeId
@@ -27,17 +23,14 @@ class PeerMessage:
 
 @dataclass(frozen=True, slots=True)
 class Paused:
-    """Event: this process did not run for `gap_s` seconds although it was due."""
+    """Event: this process was paused for `gap_s` seconds."""
 
     gap_s: float
 
 
 @dataclass(frozen=True, slots=True)
 class Send:
-    """Order: send a control message. Lost silently if it cannot be sent; nothing answers it.
-
-    via: a member that is asked to pass it on; None: straight to `to`.
-    """
+    """Effect: send a control message, through the member `via` if set. Loss is not reported."""
 
     to: NodeId
     message: object
@@ -46,6 +39,6 @@ class Send:
 
 @dataclass(frozen=True, slots=True)
 class Publish:
-    """Order: tell sister machines and outside subscribers a fact."""
+    """Effect: publish an event to the other state machines and to subscribers."""
 
     fact: object

@@ -1,8 +1,4 @@
-"""Facts that membership is told, facts it publishes, and the orders only it gives.
-
-Every event is past tense and comes from the shell; every order that starts work names the event
-that answers it. Routed by `node.control.core`.
-"""
+"""The inputs, effects and published events of `GossipMachine`, routed by `node.control.core`."""
 
 from __future__ import annotations
 
@@ -17,15 +13,15 @@ Address = tuple[str, int]
 
 
 class DialOutcome(enum.Enum):
-    """What a bare TCP dial met."""
+    """The result of a plain TCP connection attempt."""
 
-    ANSWERED = "answered"  # and greeted by the process there: it runs, if only its I/O thread
-    ACCEPTED = "accepted"  # by its kernel
+    ANSWERED = "answered"  # the process sent its greeting, so at least its I/O thread runs
+    ACCEPTED = "accepted"  # only the kernel accepted the connection
     REFUSED = "refused"
-    UNKNOWN = "unknown"  # timed out, no route, anything else: says nothing about the process
+    UNKNOWN = "unknown"  # timeout, no route or another error: no evidence about the process
 
 
-# events
+# inputs
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +61,7 @@ class BootstrapRequested:
 
 @dataclass(frozen=True, slots=True)
 class PeerFrame:
-    """A control frame: its messages in order, then what its head reports."""
+    """A control frame arrived. Its messages are handled in order, and then its head."""
 
     sender: NodeId
     head: Head
@@ -81,7 +77,7 @@ class LinkLost:
 
 @dataclass(frozen=True, slots=True)
 class Dialled:
-    """Answer to `Dial`; `data` is None when no data port was dialled."""
+    """The result of `Dial`. `data` is None if no data port was dialled."""
 
     peer: NodeId
     attempt: int
@@ -91,29 +87,28 @@ class Dialled:
 
 @dataclass(frozen=True, slots=True)
 class ProcessEnded:
-    """The kernel we share with `peer` says that its process is gone: proof of a crash."""
+    """The local kernel reports that the process of `peer` has exited, which proves a crash."""
 
     peer: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class WatchRefused:
-    """The kernel cannot watch this process for us; refused ports are the fallback."""
+    """The kernel cannot watch this process, so refused ports must serve as evidence."""
 
     peer: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class LeaveRequested:
-    """Everything unique of ours has stopped: announce the leave."""
+    """Our singletons and entities have stopped, so the leave can be announced."""
 
 
 @dataclass(frozen=True, slots=True)
 class MembersDowned:
-    """It was decided that these members are down: by a strategy, or by an operator.
+    """A downing strategy or an operator has downed these members.
 
-    `cause` is `LEFT` when they have said that nothing unique runs there any more, which is proof;
-    else `DOWNED`.
+    `cause` is `LEFT`, a proof, if they confirmed that their singletons and entities have stopped.
     """
 
     members: tuple[NodeId, ...]
@@ -122,7 +117,7 @@ class MembersDowned:
 
 @dataclass(frozen=True, slots=True)
 class MembersDoomed:
-    """This member has promised that these will be down: whoever says that they are is believed."""
+    """We promised to down these members, so any report that they are down is accepted."""
 
     members: frozenset[NodeId]
 
@@ -134,12 +129,12 @@ class TypesHosted:
     types: tuple[str, ...]
 
 
-# orders
+# effects
 
 
 @dataclass(frozen=True, slots=True)
 class Dial:
-    """Dial the bare ports of a peer; answered by `Dialled(peer, attempt, …)`."""
+    """Open plain TCP connections to a peer's ports. `Dialled` reports the result."""
 
     peer: NodeId
     attempt: int
@@ -148,7 +143,7 @@ class Dial:
 
 @dataclass(frozen=True, slots=True)
 class WatchProcess:
-    """Watch a process of our own kernel; answered by `ProcessEnded` or `WatchRefused`."""
+    """Watch a local process. `ProcessEnded` or `WatchRefused` reports the result."""
 
     peer: NodeId
     pid: int
@@ -157,24 +152,23 @@ class WatchProcess:
 
 @dataclass(frozen=True, slots=True)
 class UnwatchProcess:
-    """Stop watching; nothing answers."""
+    """Stop watching a process."""
 
     peer: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class CloseLinks:
-    """The process is gone for good: close our links to it."""
+    """Close our links to a process that is unreachable or gone."""
 
     peer: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class KeepLinks:
-    """Keep control links to these members open, with heartbeats that tell a frozen process.
+    """Keep the control links to these members open, with heartbeats that detect a frozen process.
 
-    A few, another set at each member, so that everybody is watched by some. Every other control
-    link may be closed when it is idle, or when there are too many. Replaces the set before it.
+    This replaces the previous set. Other control links may be closed when idle or too many.
     """
 
     peers: tuple[NodeId, ...]
@@ -190,25 +184,25 @@ class Remember:
 
 @dataclass(frozen=True, slots=True)
 class TakeIdentity:
-    """Our uid is spent (a tombstone bears it); introduce ourselves as `new_id` from now on."""
+    """Use `new_id` from now on, because the cluster has a tombstone for our uid."""
 
     new_id: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class Exit:
-    """This process must end in order, with this exit code and reason."""
+    """Shut this process down gracefully, with this exit code and reason."""
 
     code: int
     reason: str
 
 
-# facts, inside Publish; besides these the MembershipView itself
+# events inside `Publish`, in addition to `MembershipView`
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterFounded:
-    """We founded a cluster."""
+    """This process bootstrapped a cluster."""
 
     cluster_id: int
 
@@ -223,7 +217,7 @@ class ClusterJoined:
 
 @dataclass(frozen=True, slots=True)
 class MemberChanged:
-    """A member appeared (`before` None) or its status moved."""
+    """A member was added (`before` is None) or changed its status."""
 
     member: Member
     before: Status | None
@@ -231,7 +225,7 @@ class MemberChanged:
 
 @dataclass(frozen=True, slots=True)
 class MemberRemoved:
-    """A member was removed; its uid never comes back."""
+    """A member was removed. Its uid can never rejoin."""
 
     id: NodeId
     cause: Cause
@@ -239,7 +233,7 @@ class MemberRemoved:
 
 @dataclass(frozen=True, slots=True)
 class ReachabilityChanged:
-    """The verdict about a member changed: unreachable by some observer, or by none any more."""
+    """A member became unreachable for some observer, or reachable for all of them again."""
 
     id: NodeId
     reachable: bool
@@ -247,8 +241,7 @@ class ReachabilityChanged:
 
 @dataclass(frozen=True, slots=True)
 class ConvergenceBlocked:
-    """These members are unreachable and undecided, so nobody becomes up and nobody leaves; said
-    after a while and then once a minute."""
+    """These unreachable members block promotions and removals. It is repeated every minute."""
 
     members: tuple[NodeId, ...]
     explain: str
@@ -256,7 +249,7 @@ class ConvergenceBlocked:
 
 @dataclass(frozen=True, slots=True)
 class IslandMet:
-    """Another cluster bears our name; they are never merged, the smaller one stops."""
+    """Another cluster has our name. Clusters are never merged: the smaller one stops."""
 
     address: str
     other_cluster_id: int
@@ -266,7 +259,7 @@ class IslandMet:
 
 @dataclass(frozen=True, slots=True)
 class LinkChanged:
-    """Probes of a member come through over others only (`works` False), or directly again."""
+    """A member now answers only indirect probes (`works` is False), or direct ones again."""
 
     peer: NodeId
     works: bool
@@ -274,15 +267,14 @@ class LinkChanged:
 
 @dataclass(frozen=True, slots=True)
 class HeardNobody:
-    """No member has said anything for a while: most likely we are cut off; said once each time."""
+    """No member has sent anything, so this node is probably isolated. Published once per outage."""
 
     for_s: float
 
 
 @dataclass(frozen=True, slots=True)
 class SurvivorMet:
-    """A member that we removed lives, in a part of our cluster that removed us. They are never
-    merged, the smaller part stops; said once a minute."""
+    """A removed member still runs in a part that removed us. Published at most once a minute."""
 
     address: str
     cause: Cause
@@ -292,8 +284,7 @@ class SurvivorMet:
 
 @dataclass(frozen=True, slots=True)
 class ClaimRefused:
-    """A peer claimed what it may not, or what nobody can; told once per reason, then only counted
-    (`GossipMachine.counters`)."""
+    """A peer's claim was rejected. Only the first of each reason is published; all are counted."""
 
     sender: NodeId
     reason: str
@@ -301,7 +292,7 @@ class ClaimRefused:
 
 @dataclass(frozen=True, slots=True)
 class LookingFor:
-    """We found no cluster yet; in words, whom we wait for."""
+    """This process has no cluster yet; `explain` says what it is waiting for."""
 
     explain: str
 

@@ -1,11 +1,10 @@
-"""What a lost link proves, and what it does not.
+"""Gather evidence of a crash when a link is lost.
 
-A killed process closes its sockets; its kernel then refuses its ports. Lost and refused, and
-confirmed by min(2, other reachable members): unreachable at once. Lost and refused otherwise:
-suspicion at its minimum. That a process *ended* is proven only by the kernel that ran it: its
-pidfd (`ProcessEnded`), or, where the kernel cannot watch it for us, the same boot id and network
-namespace, a link ended by EOF or RST, and both ports refused twice at least `refusal_gap_s` apart.
-Does not decide what follows from a proof: that is `gossip.machine`.
+The kernel of a killed process closes its sockets and refuses its ports. A member whose link is lost
+and whose port is refused is suspected with the minimum timeout, and is unreachable as soon as up to
+`link_confirmations` peers are refused too. Only its own kernel can prove that it has exited: by a
+pidfd or, without one, by refusing both ports twice, `refusal_gap_s` apart, to a member with the
+same boot id and network namespace.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ TAKEN = (DialOutcome.ACCEPTED, DialOutcome.ANSWERED)
 
 @dataclass(slots=True)
 class _Case:
-    """One lost link under examination."""
+    """A lost link that is being examined."""
 
     attempt: int
     lost_at: float
@@ -39,7 +38,7 @@ class _Case:
 
 
 class LinkEvidence:
-    """Examines lost links; reports proofs through `proven`."""
+    """Watches local processes and examines lost links."""
 
     def __init__(self, ground: Ground, prober: Prober) -> None:
         self._ground = ground
@@ -50,7 +49,7 @@ class LinkEvidence:
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due."""
+        """When `tick` is due."""
         if not self._cases:
             return math.inf
         return min(
@@ -58,10 +57,10 @@ class LinkEvidence:
             default=math.inf,
         )
 
-    # watching processes of our own kernel
+    # local processes
 
     def member_appeared(self, member: Member) -> None:
-        """Watch the process when it runs on our kernel, where its pid means something to us."""
+        """Watch the member's process if it shares our kernel and pid namespace."""
         ground = self._ground
         me = ground.me
         if ground.settings.crash_evidence == "never" or not member.boot_id:
@@ -72,22 +71,22 @@ class LinkEvidence:
             self._unwatched.add(member.id)
 
     def watch_refused(self, node: NodeId) -> None:
-        """No pidfd here: refused ports are the fallback."""
+        """Fall back to refused ports for a process that the kernel cannot watch."""
         self._unwatched.add(node)
 
     def forget(self, node: NodeId) -> None:
-        """The member is down or removed."""
+        """Forget a member that is down or removed."""
         self._cases.pop(node, None)
         self._unwatched.discard(node)
 
     # lost links
 
     def is_examining(self, node: NodeId) -> bool:
-        """True while a link of ours to this member has ended and cannot be dialled again."""
+        """Return True while our link to this member is lost and has not been re-established."""
         return node in self._cases
 
     def link_lost(self, node: NodeId, now: float) -> None:
-        """An established link ended: dial it again, at once."""
+        """Redial a member whose established link has ended."""
         member = self._ground.table.members.get(node)
         if member is None or member.status >= Status.DOWN or node in self._cases:
             return
@@ -106,7 +105,7 @@ class LinkEvidence:
         self._ground.out.append(Dial(node, case.attempt, data_port))
 
     def dialled(self, event: Dialled, now: float) -> bool:
-        """An answer of the kernel; True when it proves that the process ended."""
+        """Handle the result of a dial; return True if it proves that the process has exited."""
         question = self._questions.pop((event.peer, event.attempt), None)
         if question is not None:
             asker, attempt = question
@@ -161,7 +160,7 @@ class LinkEvidence:
             ground.send(peer, LinkQuestion(node, case.attempt))
 
     def questioned(self, sender: NodeId, message: LinkQuestion) -> None:
-        """Another member lost its link: dial the subject for it."""
+        """Dial a member on behalf of a peer that has lost its link to it."""
         ground = self._ground
         member = ground.table.members.get(message.subject)
         if member is None or member.status >= Status.DOWN:
@@ -175,7 +174,7 @@ class LinkEvidence:
         ground.out.append(Dial(message.subject, attempt))
 
     def answered(self, sender: NodeId, message: LinkAnswer, now: float) -> None:
-        """A member we asked dialled the subject too."""
+        """Record the result of a dial that a peer made for us."""
         case = self._cases.get(message.subject)
         if case is None or case.attempt != message.attempt or sender not in case.asked:
             self._ground.counters["link-answer-unasked"] += 1
@@ -192,7 +191,7 @@ class LinkEvidence:
                 self._cases.pop(node, None)
 
     def tick(self, now: float) -> None:
-        """Dial again what is due; close old cases."""
+        """Repeat the dials that are due, and close old cases."""
         for node, case in sorted(self._cases.items()):
             if now >= case.lost_at + CASE_S:
                 del self._cases[node]

@@ -1,8 +1,4 @@
-"""What the parts of the membership machine share: the table, the rumours, the list of effects.
-
-Decides nothing. Owned by `gossip.machine.GossipMachine`, handed to seeker, admission, prober and
-evidence at construction.
-"""
+"""The state that the components of a `GossipMachine` share, and their outgoing effects."""
 
 from __future__ import annotations
 
@@ -24,7 +20,7 @@ NOTICE_BYTES_MAX = 65_536
 
 
 class Ground:
-    """Common ground of the parts of one machine."""
+    """The membership table, the rumour queue and the effects of the current step."""
 
     def __init__(
         self, member: Member, cluster_name: str, settings: GossipSettings, rng: random.Random
@@ -41,18 +37,18 @@ class Ground:
         self.counters: Counter[str] = Counter()
         self.unreachable: frozenset[NodeId] = frozenset()
         self.leader: NodeId | None = None
-        self.is_sure = True  # False after a pause, until a member has answered: are we still one?
+        self.is_sure = True  # False after a pause, until a peer confirms that we are a member
         self.urgent: list[Rumour] = []
-        self.notices: list[Rumour] | None = None  # collected, while the leader takes its steps
-        self.tells_on = True  # False while a `Notice` is read
-        self.verdict_heard = False  # one that was news, since the last gossip tick was planned
+        self.notices: list[Rumour] | None = None  # collects rumours inside `notifying`
+        self.tells_on = True  # False while a `Notice` is merged
+        self.verdict_heard = False  # a new failure or departure speeds up the next gossip round
         self._seq = 0
         self._peers: tuple[int, list[NodeId]] = (-1, [])
         self._side: tuple[object, tuple[int, tuple[int, NodeId]]] | None = None
         self._reachable: tuple[list[NodeId], frozenset[NodeId], list[NodeId]] | None = None
 
     def take_identity(self, new_id: NodeId) -> None:
-        """Become another process in the eyes of the cluster; only before there is one."""
+        """Replace our id. This is only valid before the process has joined a cluster."""
         me = replace(self.me, id=new_id)
         self.self_id = new_id
         self.table = _table_of(self.settings)
@@ -66,29 +62,29 @@ class Ground:
         self.out.append(Send(to, message))
 
     def publish(self, fact: object) -> None:
-        """Tell sister machines and subscribers a fact."""
+        """Publish an event to the other state machines and to subscribers."""
         self.out.append(Publish(fact))
 
     def send_with_rumours(self, to: NodeId, message: object) -> None:
-        """Send a message and let rumours ride along."""
+        """Send a message with piggybacked rumours."""
         self.send(to, message)
         news = self.take_rumours()
         if news is not None:
             self.send(to, news)
 
     def ask_records(self, nodes: Iterable[NodeId], *, of: NodeId) -> None:
-        """Ask `of` for the records it holds of members; it answers over its own connection."""
+        """Ask the member `of` for its records of `nodes`."""
         self.send(of, SyncReply(Gossip(floor=self.table.floor), want_members=tuple(nodes)))
 
     def take_rumours(self) -> Gossip | None:
-        """Rumours for one packet, if there are any."""
+        """Return the rumours for one packet, or None if there are none."""
         if not len(self.rumours):
             return None
         limit = sends_max(self.settings.rumour_mult, len(self.table.members))
         return self.rumours.take(limit, self.table.floor, self.settings.packet_bytes_max)
 
     def originate(self, rumour: Rumour) -> None:
-        """News that begins here: spread it, and tell up to `status_fanout` members at once."""
+        """Spread an update of our own, and send it to up to `status_fanout` members at once."""
         if self.notices is not None:
             self.notices.append(rumour)
             return
@@ -96,7 +92,7 @@ class Ground:
         self.urgent.append(rumour)
 
     def relay(self, rumour: Rumour) -> None:
-        """News that another member told us: spread it; losses and leaves hurry."""
+        """Spread an update received from a peer."""
         if not self.tells_on:
             return
         self.rumours.add(rumour)
@@ -106,10 +102,9 @@ class Ground:
             self.verdict_heard |= is_verdict(rumour)
 
     def notify(self, rumours: list[Rumour], extra: Iterable[NodeId] = ()) -> None:
-        """Tell everybody at once, which needs no relays: N frames, not N log N. In a large cluster
-        only `extra` is told so, and rumours do the rest.
+        """Send updates directly to every peer, which takes N frames instead of N log N.
 
-        What does not arrive shows in the digests.
+        A large cluster uses rumours and notifies only `extra`. The digests reveal a lost notice.
         """
         peers = self.reachable_peers()
         if len(peers) > self.settings.notice_fanout_max:
@@ -122,7 +117,7 @@ class Ground:
                 self.send(peer, notice)
 
     def flush_urgent(self) -> None:
-        """Send what began here to up to `status_fanout` reachable members, in packets."""
+        """Send our own updates to up to `status_fanout` reachable members."""
         urgent, self.urgent = self.urgent, []
         peers = self.sample(self.reachable_peers(), self.settings.status_fanout)
         for news in packets(urgent, self.table.floor, self.settings.packet_bytes_max):
@@ -133,16 +128,16 @@ class Ground:
 
     @property
     def me(self) -> Member:
-        """Our own record."""
+        """Our own member record."""
         return self.table.members[self.self_id]
 
     def next_seq(self) -> int:
-        """A number for a request; never used twice by this process."""
+        """Return a request number that is unique within this process."""
         self._seq += 1
         return self._seq
 
     def peers(self) -> list[NodeId]:
-        """Every other member that is not down, sorted; not to be changed by the caller."""
+        """Return the other members that are not down, sorted. Do not modify the list."""
         table = self.table
         if self._peers[0] != table.roster:
             members = table.members
@@ -153,7 +148,7 @@ class Ground:
         return self._peers[1]
 
     def reachable_peers(self) -> list[NodeId]:
-        """Every other member that is neither down nor unreachable, sorted; not to be changed."""
+        """Return the peers that are reachable, sorted. Do not modify the list."""
         peers = self.peers()
         if not self.unreachable:
             return peers
@@ -164,19 +159,18 @@ class Ground:
         return cached[2]
 
     def member_at(self, address: Address) -> Member | None:
-        """The member at an address that is not down, or None."""
+        """Return the member at an address, unless there is none or it is down."""
         for node, member in self.table.members.items():
             if (node.host, node.port) == address and member.status < Status.DOWN:
                 return member
         return None
 
     def up_count(self) -> int:
-        """How many members count, reachable or not."""
+        """Return the number of counted members, reachable or not."""
         return sum(member.counts for member in self.table.members.values())
 
     def side_of_ours(self) -> tuple[int, tuple[int, NodeId]]:
-        """How many members that count we reach, ourselves among them, and the age key of the
-        oldest."""
+        """Return the number of reachable counted members, and the age key of the oldest."""
         table = self.table
         state = (table.roster, self.unreachable)
         if self._side is None or self._side[0] != state:
@@ -189,13 +183,13 @@ class Ground:
         return self._side[1]
 
     def sample(self, nodes: Iterable[NodeId], count: int) -> list[NodeId]:
-        """Up to `count` of them, by chance."""
+        """Return up to `count` of the nodes, chosen at random."""
         pool = nodes if isinstance(nodes, list) else list(nodes)
         return pool[:] if len(pool) <= count else self.rng.sample(pool, count)
 
 
 def _table_of(settings: GossipSettings) -> MembershipTable:
-    # The leader prunes down to `tombstones_max`; until all have followed there are more.
+    # The leader prunes to `tombstones_max`, but the other members lag behind it.
     return MembershipTable(
         settings.members_max,
         settings.records_max,

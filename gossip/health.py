@@ -1,9 +1,4 @@
-"""How well this node itself seems to be: Lifeguard's local health, and how lossy its network is.
-
-Decides by how much probes are stretched, and whether this node may accuse many. Holds no clock.
-Owned by `gossip.probing`.
-Source: Lifeguard (2018), section IV-A (LHA-Probe), with the count of missed nacks.
-"""
+"""Local health awareness (Lifeguard, 2018, section IV-A) and an estimate of packet loss."""
 
 from __future__ import annotations
 
@@ -14,14 +9,11 @@ STARTS_AT = 3
 
 
 class LocalHealth:
-    """`score` 0 is well; it saturates at `score_max`. Each point stretches probes by one interval.
+    """A `score` from 0 (healthy) to `score_max`. Each point lengthens probes by one interval.
 
-    A process that has just started does not know yet how well it is, and is busy joining, on a
-    host that may be busy starting others: it begins at `STARTS_AT`.
-
-    `loss` is the share, of late, of answered probes of random members whose answer came late or
-    over others only: near 0 in a healthy network, whatever a single member does, and whoever is
-    gone.
+    It starts at `STARTS_AT`, because a new process is busy joining, perhaps on a busy host. `loss`
+    is the moving share of answered round-robin probes whose ack was late or indirect. It stays near
+    0 in a healthy network, even if single members fail.
     """
 
     def __init__(self, score_max: int) -> None:
@@ -31,23 +23,22 @@ class LocalHealth:
 
     @property
     def factor(self) -> int:
-        """How many times their normal length probe interval and ack timeout have."""
+        """The multiplier of the probe interval and the ack timeout."""
         return self.score + 1
 
     def better(self) -> None:
-        """A probe succeeded."""
+        """Record a successful probe."""
         self.score = max(0, self.score - 1)
 
     def worse(self, by: int = 1) -> None:
-        """A probe failed without the nacks that were due, or we had to refute an accusation."""
+        """Record missed nacks, a delay of our own, or an accusation that we had to refute."""
         self.score = min(self._score_max, self.score + by)
 
     def answered(self, in_time: bool) -> None:
-        """The end of a probe that was answered, of a member chosen by turns."""
+        """Update `loss` with a round-robin probe that was answered."""
         self.loss += LOSS_WEIGHT * ((not in_time) - self.loss)
 
     @property
     def patience(self) -> float:
-        """How many times longer than usual a suspicion lasts: where messages are lost or late,
-        answers to accusations are as well."""
+        """The multiplier of suspicion timeouts: a lossy network also delays refutations."""
         return 1.0 + LOSS_PATIENCE * max(0.0, self.loss - LOSS_USUAL)

@@ -1,11 +1,8 @@
-"""What is heard of a member from others, and is too grave to be believed at a single word.
+"""Hold second-hand reports of promotions and departures until they are confirmed.
 
-Two kinds: that a member became up (and how old it is), and that it leaves or is gone. Decides when
-such a claim is believed: at the second voice of another member; a departure also when its subject
-refuses a dial or gives no answer, and never on one voice while the subject, once up, answers that
-it stays; a promotion also when it stands uncontradicted for long and its subject is alive. Does not
-decide whose word needs no second one (the leader's, and the member's own about its leave): that is
-`gossip.machine`, which applies what is believed.
+A second reporter confirms either kind. A departure is also confirmed if its subject refuses a dial
+or does not reply, and a promotion if nothing contradicts it for long and its subject is alive.
+Reports from the leader, and a member's own leave, bypass this module (see `gossip.merging`).
 """
 
 from __future__ import annotations
@@ -19,12 +16,12 @@ from gossip.membership import Cause, NodeId, Status
 from gossip.messages import Ping
 
 VOICES = 2
-CLAIMS_MAX = 16  # of one subject: more different ones make no honest members
+CLAIMS_MAX = 16  # per subject; honest members never make more distinct claims
 
 
 @dataclass(frozen=True, slots=True)
 class Promotion:
-    """`subject` is up since the cluster's `up_number`-th promotion."""
+    """A claim that `subject` is up with the given up number."""
 
     subject: NodeId
     up_number: int
@@ -32,7 +29,7 @@ class Promotion:
 
 @dataclass(frozen=True, slots=True)
 class Departure:
-    """`subject` leaves (`LEAVING`, `EXITING`) or is gone; `number` is a tombstone's, else 0."""
+    """A claim that `subject` is leaving or gone. `number` is that of its tombstone, or 0."""
 
     subject: NodeId
     status: Status
@@ -47,14 +44,14 @@ Claim = Promotion | Departure
 class _Held:
     since: float
     voices: set[NodeId] = field(default_factory=set)
-    ask_at: float = math.inf  # a promotion: when the leader is asked, then its subject
+    ask_at: float = math.inf  # when to ask the leader about a promotion, and then its subject
     asked_leader: bool = False
     heard_subject: bool = False
 
 
 @dataclass(slots=True)
 class _Question:
-    """A member is asked whether it is still there."""
+    """A pending check of whether a member is still running."""
 
     seq: int
     attempt: int
@@ -63,7 +60,7 @@ class _Question:
 
 
 class Hearsay:
-    """Claims that wait for a second voice, or for their subject."""
+    """The claims that wait for a second reporter or for a reply from their subject."""
 
     def __init__(self, ground: Ground) -> None:
         self._ground = ground
@@ -75,8 +72,7 @@ class Hearsay:
     # claims
 
     def promoted(self, sender: NodeId, claim: Promotion, now: float) -> bool:
-        """A member says so; True when that makes it believed. Otherwise, when no second voice
-        comes, the leader is asked, who should know, and when that does not help the subject."""
+        """Record a reported promotion; return True if it is now confirmed."""
         held = self._hold(claim, now)
         if held is None:
             return False
@@ -86,7 +82,7 @@ class Hearsay:
         return self._second_voice(claim, held, sender)
 
     def departed(self, sender: NodeId, claim: Departure, now: float) -> bool:
-        """A member says so; True when that makes it believed, otherwise its subject is asked."""
+        """Record a reported departure; return True if it is confirmed, or else ask its subject."""
         held = self._hold(claim, now)
         if held is None:
             return False
@@ -140,13 +136,13 @@ class Hearsay:
     # answers
 
     def heard(self, node: NodeId) -> None:
-        """A frame of this member came over its own connection."""
+        """Record that a frame arrived directly from this member."""
         if node in self._held:
             for held in self._held[node].values():
                 held.heard_subject = True
 
     def acked(self, sender: NodeId, seq: int) -> bool:
-        """True when this ack answers a question of ours: it is there."""
+        """Return True if the ack answers one of our checks."""
         question = self._questions.get(sender)
         if question is None or question.seq != seq:
             return False
@@ -154,19 +150,19 @@ class Hearsay:
         return True
 
     def stays(self, node: NodeId, now: float) -> None:
-        """The member says itself that it is neither leaving nor gone."""
+        """Record the member's own statement that it is neither leaving nor gone."""
         if self._questions.pop(node, None) is not None:
             self._deny(node, now)
 
     def _deny(self, node: NodeId, now: float) -> None:
-        # The voices are kept: a second one may come later.
+        # Keep the reporters, because a second one may follow.
         self._ground.counters["departures-denied"] += 1
         if len(self._quiet_until) >= self._ground.settings.members_max:
             self._quiet_until.clear()
         self._quiet_until[node] = now + self._ground.settings.redial_interval_s
 
     def dialled(self, event: Dialled) -> list[Claim] | None:
-        """The claims that a refused dial confirms; None when the dial was not ours."""
+        """Return the claims that a refused dial confirms, or None if the dial was not ours."""
         question = self._questions.get(event.peer)
         if question is None or question.attempt != event.attempt:
             return None
@@ -176,12 +172,12 @@ class Hearsay:
         return self._take_departures(event.peer)
 
     def leaves(self, node: NodeId) -> list[Claim]:
-        """It is known to leave or to be gone: what else was heard of that is no news any more."""
+        """Return and drop the departure claims about a member that is now known to be leaving."""
         self._questions.pop(node, None)
         return self._take_departures(node)
 
     def forget(self, node: NodeId) -> None:
-        """The member was removed."""
+        """Forget a removed member."""
         self._questions.pop(node, None)
         self._quiet_until.pop(node, None)
         self._held.pop(node, None)
@@ -197,12 +193,12 @@ class Hearsay:
     # time
 
     def paused(self, now: float) -> None:
-        """We did not run: what was not answered meanwhile is our own fault."""
+        """Repeat the checks after a pause of this process, which may have missed the replies."""
         for subject in list(self._questions):
             self._ask(subject, now)
 
     def tick(self, now: float) -> list[Claim]:
-        """What is due; returns the claims that are believed now."""
+        """Run the checks that are due; return the claims that are now confirmed."""
         believed: list[Claim] = []
         if now < self.deadline:
             return believed
@@ -248,11 +244,11 @@ class Hearsay:
         )
 
     def _stands(self, claim: Claim, held: _Held) -> bool:
-        """Who decided it may be gone, or lead no more, and have told one member only; in the end
-        one voice is enough where little is lost.
+        """Accept a lone report in the end if little is at risk: the leader may have notified only
+        one member before it stopped.
 
-        So a living member becomes up, as the youngest, and one that never was up is removed: it
-        hosts nothing unique, and comes back under another uid. Nobody that is up is taken out so.
+        A live joiner becomes the youngest member. A member that was never up is removed: it hosts
+        no singleton and can rejoin under a new uid. A member that is up is never removed this way.
         """
         ground = self._ground
         members = ground.table.members

@@ -1,7 +1,6 @@
-"""What the leader decides: who becomes up, who is removed, when it stops waiting.
+"""Choose the leader's status changes. `gossip.leadership` applies them.
 
-Decides only; `gossip.machine` performs the steps and spreads them. All that one converged view
-allows is decided at once: a hundred joiners need as few rounds as one.
+All changes that one converged view allows are made together, so many joiners need only one round.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """Move a member's status; `REMOVED` puts a tombstone in its place."""
+    """A status change. `REMOVED` replaces the member with a tombstone."""
 
     member: Member
     status: Status
@@ -25,7 +24,7 @@ class Step:
 
 
 class Patience:
-    """How long joiners, and members that cannot be reached, have been waited for."""
+    """Tracks how long joiners have waited and how long members have been unreachable."""
 
     def __init__(self, ground: Ground) -> None:
         self._ground = ground
@@ -33,29 +32,29 @@ class Patience:
         self._unreachable_since: dict[NodeId, float] = {}
 
     def status_moved(self, member: Member, now: float) -> None:
-        """A member appeared, or its status moved."""
+        """Record a new member or a status change."""
         if member.status in (Status.JOINING, Status.WEAKLY_UP):
             self._joined_at.setdefault(member.id, now)
         else:
             self._joined_at.pop(member.id, None)
 
     def forget(self, node: NodeId) -> None:
-        """It was removed."""
+        """Forget a removed member."""
         self._joined_at.pop(node, None)
 
     def reachability_changed(self, node: NodeId, reachable: bool, now: float) -> None:
-        """The verdict about it changed."""
+        """Record that a member became unreachable or reachable."""
         if reachable:
             self._unreachable_since.pop(node, None)
         else:
             self._unreachable_since[node] = now
 
     def unreachable_since(self, node: NodeId, default: float) -> float:
-        """Since when it is unreachable."""
+        """Return when the member became unreachable, or `default`."""
         return self._unreachable_since.get(node, default)
 
     def ends_at(self, node: NodeId) -> float:
-        """When a joiner that waits for convergence is due to become weakly up, or be removed."""
+        """Return when a waiting joiner becomes weakly up, or is downed if it is unreachable."""
         ground = self._ground
         if node not in self._joined_at:
             return math.inf
@@ -69,17 +68,17 @@ class Patience:
 
     @property
     def joiners(self) -> list[NodeId]:
-        """Members that never were up."""
+        """The members that have never been up."""
         return [node for node in self._joined_at if node in self._ground.table.members]
 
     @property
     def deadline(self) -> float:
-        """When the first of them is due."""
+        """When the first joiner's wait ends."""
         return min(map(self.ends_at, self._joined_at), default=math.inf)
 
 
 def impatient_steps(ground: Ground, patience: Patience, now: float) -> list[Step]:
-    """What is due without convergence."""
+    """Return the changes that are due without convergence."""
     steps = []
     members = ground.table.members
     for node in sorted({*patience.joiners, *ground.unreachable}):
@@ -91,13 +90,13 @@ def impatient_steps(ground: Ground, patience: Patience, now: float) -> list[Step
             else:
                 steps.append(Step(member, Status.WEAKLY_UP))
         elif is_lost and member.status in (Status.LEAVING, Status.EXITING):
-            # A leave is announced after everything unique has stopped.
+            # A member announces its leave only after its singletons and entities have stopped.
             steps.append(Step(member, Status.DOWN, cause=Cause.LEFT))
     return steps
 
 
 def converged_steps(ground: Ground, has_heard: Callable[[NodeId], bool]) -> list[Step]:
-    """What a view that everybody holds allows; `has_heard` tells whom we heard ourselves."""
+    """Return the changes that a converged view allows. A joiner must satisfy `has_heard`."""
     steps = []
     members = [ground.table.members[node] for node in ground.table.nodes]
     number = max((member.up_number for member in members), default=0)
@@ -117,5 +116,5 @@ def converged_steps(ground: Ground, has_heard: Callable[[NodeId], bool]) -> list
 
 
 def _in_order_of_joining(members: Iterable[Member]) -> list[Member]:
-    """Who was weakly up already has waited longer, and is the older one."""
+    """Weakly up members have waited longer than joining ones, so they become older."""
     return sorted(members, key=lambda member: (-member.status, member.id))

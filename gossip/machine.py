@@ -1,16 +1,12 @@
-"""Who is in the cluster and who is reachable: the membership of one node, as a pure machine.
+"""The membership of one node, as a pure state machine: no clock, no sockets, a seeded generator.
 
-Decides, with the parts it owns: joining and founding (`seeking`, `admission`), failure detection
-(`probing`, `watching`, `evidence`), how news spreads (`dissemination`), whose word is merged
-(`authority`, `hearsay`), when a view has converged (`convergence`), and what the leader then does
-with statuses (`leading`). Does not decide which side of a split lives (downing), nor who hosts
-what. Called by `node.control.core` with events of `gossip.events`; answers with effects. Holds no
-clock, no socket, no randomness but the generator it is given.
+`GossipMachine` routes the events of `gossip.events` and the messages of peers to its components:
 
-Convergence (evidence that everybody holds our very view): each member that counts and is reachable
-has reported both our digests, in a frame received after our own view took that value, from that
-uid, since it was last unreachable, and not before a pause of ours; and no unreachable member is
-undecided. Only then the leader moves statuses.
+- joining: `joining` and `bootstrap` before this process is a member, `admission` afterwards
+- failure detection: `probing`, `suspicion`, `unreachable` and `evidence`
+- updates: `merging` checks them (with `validation` and `corroboration`), and `roster` applies them
+- agreement: `convergence`, `leadership` and `views`
+- exit: `leaving`
 """
 
 from __future__ import annotations
@@ -110,11 +106,10 @@ EXIT_BY_CAUSE = {
 
 
 class GossipMachine:
-    """Membership of one node. `handle(event, now)` and `tick(now)` return effects, in order.
+    """The membership of one node. `handle` and `tick` return the effects to perform, in order.
 
-    member: our own record (status joining, up_number 0). agreement: (key, value) pairs on which
-    all members must agree to be admitted; see `gossip.agreement` for `equivalent`. rng: the only
-    randomness.
+    `member` is our own record, with status joining. `agreement` holds the settings that a joiner
+    must share with the members; see `gossip.agreement` for `equivalent`.
     """
 
     def __init__(
@@ -135,7 +130,7 @@ class GossipMachine:
         self._evidence = LinkEvidence(ground, self._prober)
         self._authority = Authority(ground)
         self._hearsay = Hearsay(ground)
-        self._verdicts: dict[NodeId, float] = {}  # who says that we are gone, since when
+        self._verdicts: dict[NodeId, float] = {}  # peers that report us as gone, and since when
         self._verdict_asked_at = -math.inf
         self._dissolvers: set[NodeId] = set()
         self._convergence = Convergence(ground)
@@ -149,20 +144,20 @@ class GossipMachine:
         self._gossip_gap_s = settings.gossip_interval_s
         self._gossiped_at = -math.inf
         self._head = Head(counter=-1)
-        self._settled: tuple[object, ...] = ()  # what was settled last, and until when it holds
+        self._settled: tuple[object, ...] = ()  # the `_inputs` of the last settling
         self._settle_by = math.inf
         self._roster = -1
         self._leave_by = math.inf
-        self._vote_by = math.inf  # we leave, and stay for a decision until then
-        self._blocked_at = math.inf  # when it is due to be said who blocks convergence
+        self._vote_by = math.inf  # a requested leave waits for downing until then
+        self._blocked_at = math.inf  # when to publish `ConvergenceBlocked`
         self._leader: NodeId | None = None
         self._view: MembershipView | None = None
         self._view_key: object = None
         self._view_version = 0
         self._member_list = MemberList(ground)
         self._ended = False
-        self._doomed: frozenset[NodeId] = frozenset()  # as a strategy's side has promised
-        self._agreed_digest = 0  # of the members that all held when the leader last said so
+        self._doomed: frozenset[NodeId] = frozenset()  # members that we have promised to down
+        self._agreed_digest = 0  # the last member list that the leader announced as agreed
         self._handlers: dict[type, Callable[..., None]] = {
             PeerFrame: self._peer_frame,
             LinkLost: lambda event, now: self._evidence.link_lost(event.peer, now),
@@ -205,17 +200,17 @@ class GossipMachine:
             LinkAnswer: self._evidence.answered,
         }
 
-    # the machine's door
+    # inputs
 
     def handle(self, event: object, now: float) -> list[object]:
-        """Take in a fact; returns effects in order."""
+        """Handle an event and return its effects."""
         if not self._ended:
             self._handlers[type(event)](event, now)
             self._settle(now)
         return self._take_out()
 
     def tick(self, now: float) -> list[object]:
-        """Do what is due, including what that makes due at once."""
+        """Run everything that is due, including what becomes due as a result."""
         effects: list[object] = []
         for _ in range(TICK_PASSES_MAX):
             if not self._ended:
@@ -230,7 +225,7 @@ class GossipMachine:
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due; `math.inf` when idle or ended."""
+        """When `tick` is due; `math.inf` when idle or stopped."""
         if self._ended:
             return math.inf
         if not self._ground.cluster_id:
@@ -254,16 +249,16 @@ class GossipMachine:
         ground = self._ground
         effects, ground.out = ground.out, []
         if len(effects) == 1 and type(effects[0]) is Send:
-            return effects  # by far the most usual
+            return effects  # the common case
         if any(type(effect) is Exit for effect in effects):
             self._ended = True
         return effects
 
-    # reading, for core and explanations
+    # queries
 
     @property
     def self_id(self) -> NodeId:
-        """Our own id (it changes only when a tombstone bears it while we look for a cluster)."""
+        """Our id. It changes only if a cluster refuses the join because it has removed that uid."""
         return self._ground.self_id
 
     @property
@@ -273,12 +268,12 @@ class GossipMachine:
 
     @property
     def cluster_id(self) -> int:
-        """The cluster we belong to, 0 while there is none."""
+        """The id of our cluster, or 0 while there is none."""
         return self._ground.cluster_id
 
     @property
     def head(self) -> Head:
-        """What each of our control frames tells of our view."""
+        """The summary of our view for the head of each control frame."""
         table, cluster_id = self._ground.table, self._ground.cluster_id
         head = self._head
         if head.counter != table.counter or head.cluster_id != cluster_id:
@@ -289,28 +284,28 @@ class GossipMachine:
 
     @property
     def view(self) -> MembershipView | None:
-        """The last published view; None before there is a cluster."""
+        """The last published view, or None while there is no cluster."""
         return self._view
 
     @property
     def counters(self) -> dict[str, int]:
-        """What was dropped or ignored, by reason."""
+        """The numbers of dropped and ignored inputs, by reason."""
         return {**self._ground.counters, "table-dropped": self._ground.table.dropped}
 
     @property
     def local_health(self) -> int:
-        """0: this node seems well; each point stretches its probes by one interval."""
+        """The local health score. 0 is healthy, and each point lengthens probes by one interval."""
         return self._prober.health_score
 
     def failing_links(self) -> list[tuple[NodeId, NodeId]]:
-        """(observer, subject) of each link that fails, sorted: of every record that calls a member
-        unreachable, and of our own links to members that only others reach."""
+        """Return the sorted (observer, subject) pairs of all records and of our own failed
+        links."""
         own = self._ground.self_id
         failing = {(own, node) for node in self._prober.failing_links}
         return sorted(failing.union(self._standing_records()))
 
     def seen_by(self) -> frozenset[NodeId]:
-        """Members known to hold our very view, ourselves among them."""
+        """Return the members that are known to hold our view, including this one."""
         return self._convergence.seen_by | {self._ground.self_id}
 
     def _standing_records(self) -> tuple[tuple[NodeId, NodeId], ...]:
@@ -324,7 +319,7 @@ class GossipMachine:
         )
 
     def explain(self, now: float) -> str:
-        """In words: why there is no cluster yet, or who blocks convergence."""
+        """Describe why there is no cluster yet, or what blocks convergence."""
         if self._seeker.looking:
             return self._seeker.waiting_for(now)
         view = self._view
@@ -355,11 +350,10 @@ class GossipMachine:
         return "this member is shutting down" if self._ended else self._seeker.force_refusal(now)
 
     def accepts(self, sender: NodeId, head: Head) -> bool:
-        """True when messages of this frame that are not membership's may be handed on: those of
-        members.
+        """Return True if the frame's messages for other state machines may be delivered.
 
-        Also those of a process that we hold as gone: its answer "nothing runs here any more" is
-        the very thing that a hand-over waits for.
+        Removed members are accepted too, because a hand-over waits for their confirmation of a
+        stop.
         """
         ground = self._ground
         if not ground.cluster_id or head.cluster_id != ground.cluster_id:
@@ -411,11 +405,11 @@ class GossipMachine:
             self._welcomed(sender, message.view, now)
             told = next(m for m in message.view.members if m.id == self._ground.self_id)
             if told.record_version != self._ground.me.record_version:
-                # What we changed of our record since we asked is news to them.
+                # Our record has changed since the join request.
                 self._ground.originate(self._ground.me)
 
     def _is_fellow(self, sender: NodeId, head: Head, now: float) -> bool:
-        """Frames of another cluster, or of a process we hold as gone, are not merged."""
+        """Return True for a live member of our cluster. A member that is gone is notified."""
         ground = self._ground
         if not ground.cluster_id or head.cluster_id != ground.cluster_id:
             self._count("foreign-cluster")
@@ -425,7 +419,7 @@ class GossipMachine:
         member = ground.table.members.get(sender)
         gone = ground.table.gone.get(sender)
         if gone is None and member is None:
-            return False  # a stranger
+            return False
         if now - self._told_gone.get(sender, -math.inf) >= ground.settings.gossip_interval_s:
             if len(self._told_gone) >= ground.settings.pending_joins_max:
                 self._told_gone.clear()
@@ -436,7 +430,7 @@ class GossipMachine:
         return False
 
     def _is_stranger(self, sender: NodeId, head: Head) -> bool:
-        """It names our cluster, but we never heard of it."""
+        """Return True for an unknown process that has our cluster id."""
         ground = self._ground
         return (
             ground.cluster_id != 0
@@ -446,20 +440,20 @@ class GossipMachine:
         )
 
     def _stranger_said(self, sender: NodeId, message: object, now: float) -> None:
-        """Nothing of it is merged. A ping is answered: the others may know it already."""
+        """Merge nothing from a non-member, but answer its ping: others may have admitted it."""
         self._admission.met_stranger(sender, now)
         if isinstance(message, Ping):
             self._prober.pinged(sender, message)
             return
         self._authority.refuse("no-standing", sender)
         if isinstance(message, YouAreGone) and not self._ground.reachable_peers():
-            # Whom we know is gone, and it knows our uid: all have changed while we were away.
+            # It knows our uid, so all members were replaced while we were away.
             self._told_we_are_gone(sender, message, now)
 
     def _accuses_back(self, sender: NodeId, head: Head) -> bool:
-        """Each of two holds the other as gone, and we know nobody else any more: one has to stop.
+        """Return True if we must yield to a removed member that considers us gone in turn.
 
-        One that never was up loses nothing; of two that were, the younger one stops.
+        This applies only without reachable peers, and if we were never up or are the younger one.
         """
         ground, me = self._ground, self._ground.me
         if head.cluster_id != ground.cluster_id or ground.reachable_peers():
@@ -480,10 +474,8 @@ class GossipMachine:
             self._process_ended(ProcessEnded(event.peer), now)
 
     def _process_ended(self, event: ProcessEnded, now: float) -> None:
-        """Proof by the kernel: down at once, at every level, whoever saw it.
-
-        Who had announced its leave had stopped everything before: it left.
-        """
+        """Down a member whose kernel proved its exit. If it had announced its leave, it has
+        left."""
         ground = self._ground
         self._admission.free_tenant(event.peer)
         stone = ground.table.tombstones.get(event.peer)
@@ -500,7 +492,7 @@ class GossipMachine:
             self._move(member, Status.DOWN, now, cause=cause)
 
     def _members_downed(self, event: MembersDowned, now: float) -> None:
-        """A decision that was made above: it moves the members at once, and all are told."""
+        """Apply a downing decision at once, and notify all members."""
         with self._noticing():
             for node in sorted(event.members):
                 member = self._ground.table.members.get(node)
@@ -523,10 +515,9 @@ class GossipMachine:
             self._announce_leave(now)
 
     def _must_stay_to_vote(self, now: float) -> bool:
-        """While a member is unreachable and undecided its side may need our vote: the leave is
-        announced once that is settled, or its time is up."""
+        """Return True while a pending downing decision may need our vote, up to a timeout."""
         if not self._ground.settings.downing or not self._convergence.undecided:
-            return False  # nothing to decide, or nobody who does
+            return False
         if self._vote_by == math.inf:
             self._vote_by = now + self._ground.settings.vote_timeout_s
         return now < self._vote_by
@@ -540,7 +531,7 @@ class GossipMachine:
         self._move(ground.me, Status.LEAVING, now)
         peers = ground.reachable_peers()
         if len(peers) <= ground.settings.notice_fanout_max:
-            # They tell it on as well: we may be gone before it has reached all.
+            # The peers relay it too, because we may exit before it has reached all of them.
             news = Gossip(members=(ground.me,), floor=ground.table.floor)
             for peer in peers:
                 ground.send(peer, news)
@@ -575,8 +566,7 @@ class GossipMachine:
             self._member_list.add_rival(sender)
 
     def _dissolved(self, sender: NodeId, message: Dissolve, now: float) -> None:
-        """A fellow says that the cluster stops: on the word of two, of the leader, or of the other
-        cluster itself, which we ask."""
+        """Stop with the cluster if two peers or the leader say so; otherwise ask the other one."""
         ground = self._ground
         is_of_ours = message.other_member in ground.table.members
         if message.other_cluster_id == ground.cluster_id and is_of_ours:
@@ -594,10 +584,11 @@ class GossipMachine:
             self._verdict(sender, message.cause, how, now)
 
     def _verdict(self, sender: NodeId, cause: int, how: str, now: float) -> None:
-        """A peer holds us as down or removed. We stop, unless it may be the only one to say so.
+        """Handle a peer's report that we are down or removed.
 
-        Believed: the leader; two members; whoever says it when no other member is reachable, or
-        when we leave anyway. Otherwise others are asked: who agrees answers any ping with it.
+        We exit if it comes from the leader or two members, if no other peer is reachable, or if we
+        are leaving anyway. Otherwise we ping other peers, which reply with `YouAreGone` if they
+        agree.
         """
         ground = self._ground
         self._verdicts = {
@@ -629,10 +620,7 @@ class GossipMachine:
     # merging news
 
     def _welcomed(self, sender: NodeId, view: Gossip, now: float) -> None:
-        """The view of the cluster that admits us: whoever lets us in decides what we begin with.
-
-        None of it is told on: it is no news to anybody but us.
-        """
+        """Adopt the view of the member that admitted us. None of it is relayed."""
         ground = self._ground
         if 0 <= view.floor <= NUMBER_MAX:
             ground.table.raise_floor(view.floor)
@@ -662,7 +650,7 @@ class GossipMachine:
         self._ground.tells_on = True
 
     def _apply(self, sender: NodeId, news: Gossip, now: float) -> None:
-        """Merge what a member tells, each item as far as it may tell it."""
+        """Merge the items of an update that the sender is entitled to report."""
         ground, authority = self._ground, self._authority
         if news.floor > ground.table.floor and authority.vet_floor(sender, news.floor):
             ground.table.raise_floor(news.floor)
@@ -685,19 +673,19 @@ class GossipMachine:
                 accused = ground.table.members[suspicion.subject]
                 self._tell_again(sender, accused.id, accused, now)
             elif suspicion.accuser == ground.self_id:
-                continue  # ours comes back, or never was: we know ourselves whom we suspect
+                continue  # an echo of our own suspicion, or a forgery
             elif authority.vet_suspicion(sender, suspicion):
                 self._prober.suspect(
                     suspicion.subject, suspicion.incarnation, suspicion.accuser, now, voice=sender
                 )
 
     def _is_answered(self, suspicion: Suspicion) -> bool:
-        """True when the accused has shown a higher incarnation since."""
+        """Return True if the suspect has already refuted the suspicion."""
         member = self._ground.table.members.get(suspicion.subject)
         return member is not None and member.incarnation > suspicion.incarnation
 
     def _tell_again(self, sender: NodeId, key: NodeId, member: Member, now: float) -> None:
-        """The sender holds what is over: tell it, at most once per gossip interval and key."""
+        """Correct the sender's stale record, at most once per gossip interval and key."""
         ground = self._ground
         interval_s = ground.settings.gossip_interval_s
         if now - self._told_again.get(key, -math.inf) >= interval_s:
@@ -719,7 +707,7 @@ class GossipMachine:
             self._refute(sender, record.subject_incarnation, now)
 
     def _told_of_own_record(self, sender: NodeId, record: Record) -> None:
-        """One that we wrote comes back; one that we did not write is replaced by a later one."""
+        """Ignore the echo of a record of ours, and override a forged one."""
         own = self._ground.table.records.get(record.key)
         if record.subject not in self._ground.table.members or record == own:
             return
@@ -728,17 +716,17 @@ class GossipMachine:
             self._prober.reassert(record)
 
     def _refute(self, sender: NodeId, incarnation: int, now: float) -> None:
-        """Somebody holds us suspect or unreachable at this incarnation: show a higher one."""
+        """Refute an accusation against this node with a higher incarnation."""
         me = self._ground.me
         if incarnation < me.incarnation:
-            self._tell_again(sender, sender, me, now)  # it missed our answer
+            self._tell_again(sender, sender, me, now)  # it missed our refutation
             return
         if not self._authority.can_answer(incarnation):
-            # Only we raise it, and no relay makes any honest member believe in so high a one.
+            # No honest member accepts an incarnation this far above ours.
             self._authority.refuse("incarnation-forged", sender)
             return
         self._prober.refuted_ourselves()
-        # What was too high to be answered before may not be so any more.
+        # The new incarnation may bring records that were too high to refute into range.
         while incarnation >= me.incarnation:
             me = replace(me, incarnation=incarnation + 1)
             self._ground.table.put_member(me)
@@ -746,7 +734,7 @@ class GossipMachine:
         self._ground.originate(me)
 
     def _accused_at(self) -> list[int]:
-        """The incarnations at which records call us unreachable."""
+        """Return the incarnations at which records mark this node unreachable."""
         return [
             record.subject_incarnation
             for record in self._ground.table.records.values()
@@ -754,7 +742,7 @@ class GossipMachine:
         ]
 
     def _told_of_ourselves(self, sender: NodeId, claim: Member, now: float) -> None:
-        """Of a record about ourselves only promotion, the leave's progress and down are theirs."""
+        """Accept only promotion, the progress of our leave, and downing from a record about us."""
         me = self._ground.me
         if flaw_of(claim) is not None:
             self._authority.refuse("status-impossible", sender)
@@ -778,7 +766,7 @@ class GossipMachine:
         self._take_member(replace(me, status=status, up_number=up_number), now)
 
     def _answer_forgery(self, sender: NodeId, claim: Member) -> None:
-        """Others hold of us what we never said: say it anew, so that ours is the later word."""
+        """Override a record about us that we never wrote."""
         ground, me = self._ground, self._ground.me
         if claim.record_version > me.record_version or (
             claim.record_version == me.record_version and claim.types != me.types
@@ -793,7 +781,7 @@ class GossipMachine:
             ground.send(sender, Gossip(members=(me,), floor=ground.table.floor))
 
     def _told_of_member(self, sender: NodeId, told: Member, now: float) -> None:
-        """A record of another member: its status only as far as the sender may move it."""
+        """Merge another member's record, moving its status only as far as the sender may."""
         table = self._ground.table
         claim = self._authority.vet_member(sender, told, now)
         if claim is None:
@@ -811,7 +799,7 @@ class GossipMachine:
         elif claim.status is Status.WEAKLY_UP:
             status = max(status, claim.status)
         if claim.up_number > 0 and (up_number == 0 or claim.up_number < up_number):
-            # The age of who leaves decides nothing any more.
+            # The age of a leaving member no longer matters.
             ends = status >= Status.LEAVING
             if ends or self._may_promote(sender, claim, now):
                 status, up_number = max(status, Status.UP), claim.up_number
@@ -830,11 +818,11 @@ class GossipMachine:
     def _may_depart(
         self, sender: NodeId, claim: Member, ours: Member | None, now: float
     ) -> bool:  # fmt: skip
-        """True when this sender's word is enough for a member to be leaving, or gone."""
+        """Return True if this report is enough to consider the member leaving or gone."""
         if sender == claim.id:
             return claim.status is not Status.DOWN
         if ours is None:
-            # Nobody is taken out; and one that leaves could be taken for the leader.
+            # An unknown member that is down is harmless, but a leaving one could become the leader.
             return claim.status is Status.DOWN or self._has_authority(sender, now)
         if ours.status >= Status.LEAVING:
             return True
@@ -843,7 +831,7 @@ class GossipMachine:
         )
 
     def _is_departure_believed(self, sender: NodeId, claim: Departure, now: float) -> bool:
-        """Our own senses agree, the leader says it, or (see `hearsay`) others do."""
+        """Accept a departure on our own evidence, from the leader, or once it is corroborated."""
         node = claim.subject
         return (
             node in self._doomed
@@ -871,7 +859,7 @@ class GossipMachine:
             self._take_tombstone(stone, now)
 
     def _believe(self, claims: list[Claim], now: float) -> None:
-        """Hearsay that is hearsay no more."""
+        """Apply claims that have been confirmed."""
         for claim in claims:
             ours = self._ground.table.members.get(claim.subject)
             if ours is None:
@@ -888,10 +876,10 @@ class GossipMachine:
                     self._take_member(replace(ours, status=status, cause=cause), now)
 
     def _has_authority(self, sender: NodeId, now: float) -> bool:
-        """True when the sender may promote and remove: it is the leader here.
+        """Return True if the sender is the leader and may promote and remove members.
 
-        One that leads only because others call every lower member unreachable has to wait: a liar
-        could call them so, and they need a moment to answer.
+        A member that leads only because others report all lower members unreachable must wait: the
+        reports may be forged, and those members need time to refute them.
         """
         if sender != self._leader:
             return False
@@ -910,7 +898,7 @@ class GossipMachine:
         self, member: Member, now: float, *, origin: bool = False, first_hand: bool = False,
         tell_on: bool = True,
     ) -> None:  # fmt: skip
-        """Merge a record that may be merged, tell it on, and follow its status."""
+        """Merge a validated member record, spread it, and act on a status change."""
         ground = self._ground
         before = ground.table.members.get(member.id)
         if not ground.table.put_member(member, first_hand=first_hand):
@@ -920,7 +908,7 @@ class GossipMachine:
             self._spread(merged, origin)
         if before is not None and merged.incarnation > before.incarnation:
             self._prober.refuted(member.id, merged.incarnation)
-            ground.verdict_heard |= tell_on  # the end of one hurries as well
+            ground.verdict_heard |= tell_on  # a refutation is urgent too
         if before is None or before.status is not merged.status:
             ground.publish(MemberChanged(merged, before.status if before else None))
             self._status_moved(merged, before, now)
@@ -969,7 +957,7 @@ class GossipMachine:
         ground.publish(MemberRemoved(node, tombstone.cause))
 
     def _close_links(self, node: NodeId, now: float) -> None:
-        # What tells it that it is gone may still be queued.
+        # The message that it is gone may still be queued.
         self._closing.setdefault(node, now + CLOSE_DELAY_S)
 
     def _spread(self, rumour: Rumour, origin: bool) -> None:
@@ -982,7 +970,7 @@ class GossipMachine:
         self, member: Member, status: Status, now: float, *, up_number: int = 0,
         cause: Cause = Cause.NONE,
     ) -> None:  # fmt: skip
-        """Move a status here and now, and tell the others."""
+        """Change a member's status on our own authority, and spread the change."""
         moved = replace(
             member,
             status=max(member.status, status),
@@ -1008,7 +996,7 @@ class GossipMachine:
             self._agreed_digest = message.members_digest
 
     def _note_agreed(self) -> None:
-        """We lead, and everybody has reported our very view: tell it to all who count."""
+        """As the leader, announce a member list that all counted members have reported."""
         ground = self._ground
         digest = ground.table.members_digest
         if not ground.settings.downing or self._agreed_digest == digest or not self._may_lead():
@@ -1061,10 +1049,10 @@ class GossipMachine:
                 ground.out.append(Exit(0, why))
 
     def _superseded(self, tenant: NodeId, now: float) -> None:
-        """A newcomer has the address of a member that does not answer: it cannot come back.
+        """Handle a member that does not reply and whose address a joiner now has.
 
-        Not a proof that it ended: who waits for its answer goes on waiting, and where a strategy
-        decides, so does the newcomer.
+        This does not prove its exit: a hand-over keeps waiting, and with downing so does the
+        joiner.
         """
         member = self._ground.table.members.get(tenant)
         if member is not None and member.status < Status.DOWN:
@@ -1085,8 +1073,8 @@ class GossipMachine:
             ground.send(peer, news)
 
     def _plan_gossip(self, now: float) -> None:
-        """While there are rumours there is a tick; after a verdict it comes soon, so that all know
-        within a few of the shortest gaps, and the next ones come later and later."""
+        """Schedule a round if there are rumours. After a verdict, rounds start fast and back
+        off."""
         ground = self._ground
         if ground.verdict_heard:
             ground.verdict_heard = False
@@ -1128,7 +1116,7 @@ class GossipMachine:
         self._plan_gossip(now)
 
     def _next_settling(self) -> float:
-        """When there is something to settle although nothing has changed."""
+        """Return when the leader has work to do even if nothing changes."""
         due = math.inf
         if self._may_lead():
             due = min(due, self._patience.deadline)
@@ -1138,7 +1126,7 @@ class GossipMachine:
         return due
 
     def _state(self) -> tuple[object, ...]:
-        """Everything that settling depends on but time: while it stands there is nothing to do."""
+        """Return everything, except time, that `_settle` depends on."""
         ground = self._ground
         return (
             ground.table.version, self._prober.version, self._convergence.version, ground.is_sure,
@@ -1146,10 +1134,10 @@ class GossipMachine:
         )  # fmt: skip
 
     def _look_again(self, now: float) -> None:
-        """Follow the table: what is unreachable, who leads, which reports still count."""
+        """Update the unreachable set, the leader and convergence from the table."""
         ground, table = self._ground, self._ground.table
         if table.orphans:
-            # Who called them unreachable is gone; that is no sign of life of theirs.
+            # Losing an accuser is not a sign of life.
             orphans, table.orphans = table.orphans, set()
             for node in sorted(orphans - {ground.self_id}):
                 self._prober.take_over(node, now)
@@ -1163,8 +1151,8 @@ class GossipMachine:
                 self._patience.reachability_changed(node, node not in unreachable, now)
                 if node in unreachable:
                     self._convergence.void(node)
-                    # Nothing gets through on a connection that is lost; a new dial notices the
-                    # heal at once, where the old one would wait for TCP to try again.
+                    # A new connection notices a healed partition at once, whereas the old one would
+                    # wait for TCP to retransmit.
                     ground.out.append(CloseLinks(node))
                 if node in table.members:
                     ground.publish(ReachabilityChanged(node, node not in unreachable))
@@ -1195,12 +1183,12 @@ class GossipMachine:
         return second
 
     def _may_lead(self) -> bool:
-        """False for one that never was up, while all that were are only out of its reach."""
+        """Return True if this node leads. A joiner does so only if no counted member exists."""
         ground = self._ground
         return self._leader == ground.self_id and (ground.me.counts or ground.up_count() == 0)
 
     def _lead(self, now: float) -> bool:
-        """The leader's steps that are due; True when they changed the view."""
+        """Make the leader's changes that are due; return True if the view has changed."""
         ground = self._ground
         if not self._may_lead():
             return False
@@ -1217,7 +1205,7 @@ class GossipMachine:
 
     @contextmanager
     def _noticing(self) -> Iterator[None]:
-        """What is decided within is told to all at once, by us."""
+        """Send the updates that originate in this block directly to all peers."""
         ground = self._ground
         notices = ground.notices = []
         try:
@@ -1236,13 +1224,13 @@ class GossipMachine:
         cause = Cause.LEFT if member.status is Status.EXITING else member.cause
         tombstone = Tombstone(member.id, self._ground.table.next_removal(), cause)
         self._take_tombstone(tombstone, now, origin=True)
-        # The removed one is no peer any more, so the rumour would not reach it.
+        # The removed member is no longer a peer, so rumours would not reach it.
         self._ground.send(
             member.id, Gossip(tombstones=(tombstone,), floor=self._ground.table.floor)
         )
 
     def _prune(self, now: float) -> bool:
-        """Raise the floor over tombstones that are old, or too many; all follow it."""
+        """Raise the floor above old or excess tombstones; return True if it has risen."""
         ground, table = self._ground, self._ground.table
         stones = sorted(table.tombstones.values(), key=lambda stone: stone.number)
         excess = len(stones) - ground.settings.tombstones_max
@@ -1297,14 +1285,13 @@ class GossipMachine:
 
     @property
     def blocked_by(self) -> tuple[NodeId, ...]:
-        """Members for which the view has not converged, as of now; sorted."""
+        """The members that currently block convergence, sorted."""
         convergence = self._convergence
         if self._leader != self._ground.self_id:
             return convergence.undecided
         return tuple(sorted({*convergence.undecided, *convergence.silent}))
 
     def _note_blocked(self, now: float) -> None:
-        """An unreachable member that nobody decides about is named, soon and then again."""
         if not self._convergence.undecided:
             self._blocked_at = math.inf
         elif self._blocked_at == math.inf:

@@ -1,10 +1,4 @@
-"""Who a member is, and how two records of one member become one.
-
-Decides: the identity of a process, the member record and its merge (a product of lattices: each
-field only moves one way, so merging is commutative, associative and idempotent), and the frozen
-view that the layers above read. Does not decide when a status moves: that is
-`gossip.machine.GossipMachine`. Called by every package of the house.
-"""
+"""Member identities, member records and the immutable view that higher layers read."""
 
 from __future__ import annotations
 
@@ -15,12 +9,13 @@ from functools import cached_property
 from typing import NamedTuple
 
 NUMBER_MAX = 1 << 62
-"""No counter of the protocol comes near: a number above it is a lie, whoever says it. One bound
-for all, so that two members never differ for ever about what they took."""
+"""The bound of every counter in the protocol; a greater number is forged. It is the same for all
+members, so that they never disagree about what to accept.
+"""
 
 
 class NodeId(NamedTuple):
-    """One process run at an address. `uid`: 64 random bits per start; 0 = whoever is there."""
+    """One run of a process. `uid` is 64 random bits per start; 0 matches any process there."""
 
     host: str
     port: int
@@ -28,7 +23,7 @@ class NodeId(NamedTuple):
 
     @property
     def address(self) -> str:
-        """`host:port` (`[::1]:25520`), what an operator types."""
+        """The address as `host:port` or `[::1]:25520`."""
         return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
 
     def __str__(self) -> str:
@@ -39,7 +34,7 @@ NOBODY = NodeId("", 0, 0)
 
 
 class Status(enum.IntEnum):
-    """Life of a member, only ever forward; `DOWN` may come from any of the earlier ones."""
+    """A member's status. It only moves forward, and `DOWN` may follow any earlier status."""
 
     JOINING = 0
     WEAKLY_UP = 1
@@ -51,11 +46,10 @@ class Status(enum.IntEnum):
 
 
 class Cause(enum.IntEnum):
-    """Why a member is down or removed; of two causes the greater one is kept. `DOWNED` is by a
-    strategy, `ORDERED` by an operator.
+    """Why a member is down or removed. A merge keeps the greater cause.
 
-    Only `LEFT` (it stopped its singletons before it announced) and `CRASHED` (its own kernel said
-    that the process ended) prove that nothing of it acts any more.
+    `DOWNED` is a strategy's decision and `ORDERED` an operator's. Only `LEFT` (it stopped its
+    singletons first) and `CRASHED` (its kernel reported the exit) prove that it runs no user code.
     """
 
     NONE = 0
@@ -68,21 +62,18 @@ class Cause(enum.IntEnum):
 
     @property
     def is_proof(self) -> bool:
-        """True when nothing of the member can be acting any more."""
+        """True if the member can no longer be running user code."""
         return self in (Cause.LEFT, Cause.CRASHED)
 
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """What the cluster knows of one process.
+    """What the cluster knows about one process.
 
-    The process itself writes name, roles, types, ports, key, protocol range and the facts about
-    its kernel (boot id, namespaces, pid, start time) under a growing `record_version`, and its
-    `incarnation`. `status`, `up_number` (age, given on the way to up; 0 = none yet) and `cause`
-    are written by leaders; `leaving` by the process itself.
-
-    `public_key` is the CURVE key (32 bytes; empty without keys) that its connections prove; of
-    one `id` it never changes, so a record that brings another one is a lie.
+    The leader writes `status`, `cause` and `up_number` (the order of promotion; 0 before it). The
+    process writes all other fields under a growing `record_version`, and also its `incarnation` and
+    the status `LEAVING`. `public_key` is its 32-byte CURVE key, empty without keys; it never
+    changes for one `id`.
     """
 
     id: NodeId
@@ -106,21 +97,21 @@ class Member:
 
     @property
     def age_key(self) -> tuple[int, NodeId]:
-        """Sorts oldest first; a double up_number (two leaders in a split) is decided by the id."""
+        """Sorts the oldest first. The id breaks ties, which two leaders in a partition can
+        cause."""
         return (self.up_number, self.id)
 
     @property
     def counts(self) -> bool:
-        """True when the member takes part in convergence: it was up and is not gone."""
+        """True for a *counted* member, which takes part in convergence: up, leaving or exiting."""
         return self.status in (Status.UP, Status.LEAVING, Status.EXITING)
 
 
 @dataclass(frozen=True, slots=True)
 class Tombstone:
-    """A removed process: never a member again under this uid.
+    """A removed process, whose uid can never rejoin.
 
-    `number` grows with each removal; those at or below the view's pruning floor are forgotten by
-    everybody together.
+    `number` grows with each removal. All members drop the tombstones up to the pruning floor.
     """
 
     id: NodeId
@@ -130,17 +121,16 @@ class Tombstone:
 
 @dataclass(frozen=True)
 class MembershipView:
-    """A frozen picture of the cluster, published at each change to the layers above.
+    """An immutable snapshot of the cluster, published on every change.
 
-    `members` is sorted by address. `unreachable` follows from the records of all observers that
-    are not down; `suspects` are suspected by this node and not unreachable, and the processes of
-    the `unresponsive` among them still greet. `gone` maps removed processes to the cause, as far
-    as they are still remembered. `converged` is what this node
-    knows: exact on the leader, on others true when the leader acknowledged the present view.
-    `records` are the (observer, subject) pairs that make members unreachable, sorted;
-    `members_digest` tells one roster from another (`gossip.digest`). `agreed` is stricter than
-    `converged`: the leader has said that every member that counts holds these members. `held` are
-    unreachable because they come and go, or hardly answer, though they are heard now and then.
+    `members` is sorted by address, and `members_digest` identifies the list. `gone` maps removed
+    processes to the cause while their tombstones are kept. `records` are the sorted (observer,
+    subject) pairs that make members `unreachable`; `held` are those quarantined for flapping or
+    packet loss. `suspects` are suspected here but not yet unreachable, and the `unresponsive` among
+    them still complete the handshake.
+
+    `converged` is exact on the leader; elsewhere it means that the leader has acknowledged this
+    view. `agreed` is stricter: the leader has announced that all counted members hold this list.
     """
 
     self_id: NodeId
@@ -161,13 +151,13 @@ class MembershipView:
 
     @cached_property
     def by_id(self) -> dict[NodeId, Member]:
-        """Members by their id."""
+        """The members by id."""
         return {member.id: member for member in self.members}
 
     def oldest(
         self, *, role: str | None = None, type_name: str | None = None, reachable_only: bool = False
     ) -> Member | None:
-        """The oldest member that is up, or None. `type_name` keeps those that host this type."""
+        """Return the oldest member that is up, or None. `type_name` selects hosts of that type."""
         return min(
             (
                 member
@@ -183,16 +173,16 @@ class MembershipView:
         )
 
     def reachable(self) -> Iterable[Member]:
-        """Members nobody holds unreachable, by address."""
+        """Return the reachable members, sorted by address."""
         return (member for member in self.members if member.id not in self.unreachable)
 
 
 def merge_members(ours: Member, theirs: Member) -> Member:
-    """One record out of two of the same process; commutative, associative, idempotent.
+    """Merge two records of one process. The merge is commutative, associative and idempotent.
 
-    The record with the greater `record_version` (a tie: the greater content, which only a liar
-    makes) gives what the process writes itself; everything else is the further of the two:
-    status, incarnation and cause by their order, up_number the smaller one that is given.
+    The fields that the process writes come from the greater `record_version` (or, between
+    forgeries, the greater content). The greater status, incarnation and cause win, as does the
+    smaller non-zero `up_number`.
     """
     if ours == theirs:
         return ours

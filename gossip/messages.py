@@ -1,8 +1,4 @@
-"""Control messages of membership, as they travel. Tags are given in `node.transport.wire`,
-append-only.
-
-A frame's head carries the sender's cluster id and its two digests beside every message.
-"""
+"""The control messages of the membership protocol. `node.transport.wire` assigns their tags."""
 
 from __future__ import annotations
 
@@ -16,10 +12,9 @@ from gossip.reachability import Record
 
 @dataclass(frozen=True, slots=True)
 class Head:
-    """What every control frame tells of its sender's view.
+    """The summary of its sender's view that every control frame carries.
 
-    `counter` grows with each change of the digests, so that a late frame never replaces a newer
-    report.
+    `counter` grows whenever a digest changes, so a late frame never replaces a newer report.
     """
 
     cluster_id: int = 0
@@ -30,7 +25,7 @@ class Head:
 
 @dataclass(frozen=True, slots=True)
 class Ping:
-    """Are you there? Answered by `Ack(seq)`; `target` guards against a reused address."""
+    """A direct probe, answered by `Ack(seq)`. `target` guards against a reused address."""
 
     seq: int
     target: NodeId
@@ -38,14 +33,14 @@ class Ping:
 
 @dataclass(frozen=True, slots=True)
 class Ack:
-    """Answer to `Ping` (or, through a helper, to `PingRequest`)."""
+    """The reply to a `Ping`, or to a `PingRequest` through its helper."""
 
     seq: int
 
 
 @dataclass(frozen=True, slots=True)
 class PingRequest:
-    """Please ping `target` for me and relay its ack."""
+    """An indirect probe: asks a helper to ping `target` and relay the ack."""
 
     seq: int
     target: NodeId
@@ -53,14 +48,14 @@ class PingRequest:
 
 @dataclass(frozen=True, slots=True)
 class Nack:
-    """The helper is alive, but had no ack from the target within its own timeout."""
+    """The helper is alive, but the target did not reply to it in time."""
 
     seq: int
 
 
 @dataclass(frozen=True, slots=True)
 class Suspicion:
-    """`accuser` had no sign of life of `subject` at this incarnation."""
+    """`accuser` suspects `subject` at this incarnation."""
 
     subject: NodeId
     incarnation: int
@@ -69,7 +64,7 @@ class Suspicion:
 
 @dataclass(frozen=True, slots=True)
 class Gossip:
-    """News: member records, tombstones, reachability records, suspicions."""
+    """A batch of updates, and the sender's pruning floor."""
 
     members: tuple[Member, ...] = ()
     tombstones: tuple[Tombstone, ...] = ()
@@ -80,36 +75,35 @@ class Gossip:
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """News straight from whoever decided it, sent to all whom it concerns: not to be told on."""
+    """Updates that their originator sends directly to all peers. They are not relayed."""
 
     news: Gossip
 
 
 @dataclass(frozen=True, slots=True)
 class ViewSeen:
-    """To the leader: my digests are those of this frame's head (`counter` repeats it)."""
+    """Reports the digests in this frame's head to the leader. `counter` repeats the head's."""
 
     counter: int
 
 
 @dataclass(frozen=True, slots=True)
 class ViewSeenAck:
-    """From the leader: they equal mine; no need to report them again."""
+    """The leader's confirmation that the reported digests equal its own."""
 
     counter: int
 
 
 @dataclass(frozen=True, slots=True)
 class Agreed:
-    """From the leader, where a strategy decides about the unreachable: every member that counts
-    holds the members of this digest."""
+    """The leader's announcement, if downing is enabled, that all counted members hold this list."""
 
     members_digest: int
 
 
 @dataclass(frozen=True, slots=True)
 class SyncOffer:
-    """What I hold: (id, item hash) of members, the same of tombstones, versions of records."""
+    """Starts anti-entropy: the hashes of members and tombstones, and the versions of records."""
 
     members: tuple[tuple[NodeId, int], ...]
     tombstones: tuple[tuple[NodeId, int], ...]
@@ -119,7 +113,7 @@ class SyncOffer:
 
 @dataclass(frozen=True, slots=True)
 class SyncReply:
-    """What you lack or hold older, and what I want of yours."""
+    """The items that the receiver lacks, and those that the sender wants in return."""
 
     news: Gossip
     want_members: tuple[NodeId, ...] = ()
@@ -129,11 +123,10 @@ class SyncReply:
 
 @dataclass(frozen=True, slots=True)
 class JoinRequest:
-    """From a looking process to a seed or a remembered member.
+    """Asks a seed or a remembered member for admission.
 
-    `agreement` are (key, value) pairs that all members must share; `remembered` the addresses it
-    remembers as its last cluster, described by `lineage`. `is_seed` is True if the sender is one
-    of its own seeds, and so may bootstrap.
+    `agreement` holds the settings that all members must share. `remembered` and `lineage` describe
+    the sender's previous cluster. `is_seed` is True if it is its own seed and so may bootstrap.
     """
 
     member: Member
@@ -159,20 +152,20 @@ class LookingToo:
 
 @dataclass(frozen=True, slots=True)
 class JoinChallenge:
-    """A member's first answer: say this back, so that I know you hear me."""
+    """Asks a joiner to echo a nonce, which proves that it can receive from this member."""
 
     nonce: int
 
 
 @dataclass(frozen=True, slots=True)
 class JoinConfirm:
-    """The echo of a challenge; it admits."""
+    """The echo of a challenge, which completes the admission."""
 
     nonce: int
 
 
 class RefusalKind(enum.IntEnum):
-    """What a refused process can do: `TOMBSTONE` take a new uid, `LATER` ask again, else stop."""
+    """Why a join failed. `TOMBSTONE` needs a new uid, `LATER` a retry; the others are fatal."""
 
     CLUSTER_NAME = 0
     PROTOCOL = 1
@@ -184,7 +177,7 @@ class RefusalKind(enum.IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class JoinRefused:
-    """A refusal is an answer: `reason` has both values in words."""
+    """The refusal of a join request, with a human-readable reason."""
 
     kind: RefusalKind
     reason: str
@@ -192,7 +185,7 @@ class JoinRefused:
 
 @dataclass(frozen=True, slots=True)
 class Welcome:
-    """You are a member (joining); this is the whole view of the cluster."""
+    """Admits a process as joining, and carries the whole view."""
 
     cluster_id: int
     view: Gossip
@@ -200,8 +193,7 @@ class Welcome:
 
 @dataclass(frozen=True, slots=True)
 class WhoAreYou:
-    """From a member to a seed address outside its view; `cluster_size` = members that count and
-    are in its reach."""
+    """Asks a process for its cluster. `cluster_size` is the number of reachable counted members."""
 
     cluster_name: str
     cluster_id: int
@@ -210,7 +202,7 @@ class WhoAreYou:
 
 
 class Standing(enum.IntEnum):
-    """What the answering process holds the asking one to be."""
+    """The asker's membership, as the replying process sees it."""
 
     MEMBER = 0
     GONE = 1
@@ -219,10 +211,9 @@ class Standing(enum.IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class IAm:
-    """Answer to `WhoAreYou` with its nonce; `cluster_id` 0 means still looking.
+    """The reply to `WhoAreYou`. `cluster_id` is 0 if the sender has no cluster.
 
-    `oldest_number` and `oldest` tell of the oldest member in its reach, `you_are` how it holds who
-    asked.
+    `oldest_number` and `oldest` identify the oldest member that the sender can reach.
     """
 
     cluster_name: str
@@ -236,14 +227,14 @@ class IAm:
 
 @dataclass(frozen=True, slots=True)
 class Invite:
-    """To a looking process: there is a cluster, ask me."""
+    """Invites a process to send a join request to this member."""
 
     cluster_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class Dissolve:
-    """To fellow members: a larger cluster of our name exists, with this member; ours stops."""
+    """Tells peers to stop, because `other_member` is in a larger cluster of the same name."""
 
     other_cluster_id: int
     other_member: NodeId
@@ -252,7 +243,7 @@ class Dissolve:
 
 @dataclass(frozen=True, slots=True)
 class YouAreGone:
-    """To a process that the cluster holds as down or removed: stop, and start anew."""
+    """Tells a process that it has been downed or removed and must exit."""
 
     uid: int
     cause: int
@@ -260,7 +251,7 @@ class YouAreGone:
 
 @dataclass(frozen=True, slots=True)
 class LinkQuestion:
-    """My link to `subject` ended and its port refuses me: does it refuse you too?"""
+    """Asks a peer to dial `subject`, whose link was lost and whose port refuses the sender."""
 
     subject: NodeId
     attempt: int
@@ -268,7 +259,7 @@ class LinkQuestion:
 
 @dataclass(frozen=True, slots=True)
 class LinkAnswer:
-    """Whether a dial of mine to `subject` was refused too."""
+    """The reply to `LinkQuestion`: whether the peer's dial was refused too."""
 
     subject: NodeId
     attempt: int
@@ -277,7 +268,7 @@ class LinkAnswer:
 
 @dataclass(frozen=True, slots=True)
 class Relay:
-    """Please pass this on to `target`, whom I do not reach: an encoded control message."""
+    """Asks a peer to forward an encoded control message to `target`."""
 
     target: NodeId
     payload: bytes
@@ -285,8 +276,7 @@ class Relay:
 
 @dataclass(frozen=True, slots=True)
 class Relayed:
-    """A message of `origin`, who does not reach you; whoever passes it on names the peer of the
-    connection it came by."""
+    """A forwarded message. The forwarding member sets `origin` from the connection it came on."""
 
     origin: NodeId
     payload: bytes
@@ -298,4 +288,4 @@ JOIN_MESSAGES = frozenset(
         Invite,
     }
 )  # fmt: skip
-"""Messages that cross from one cluster id to another; every other one is dropped there."""
+"""The messages that are accepted from a process with another cluster id."""

@@ -1,13 +1,8 @@
-"""SWIM: who is probed when, who is suspected, and when a suspect is called unreachable.
+"""The SWIM failure detector (DSN 2002) with the Lifeguard extensions (2018).
 
-Decides the next target (round robin over a shuffled list, and one of the watched), the indirect
-probes, suspicion and its end, the re-dial of unreachable members, and this node's own reachability
-records. Does not decide who is a member or gone for good. Used by `gossip.machine`.
-Source: SWIM (DSN 2002); local health, nacks, suspicion timeouts, buddy: Lifeguard (2018).
-
-Before its suspicion ends a suspect is dialled and pinged a few times more: a process whose I/O
-thread greets lives, whatever its event loop does. It is *unresponsive* then, and its suspicion
-lasts as long as one may.
+Each interval, the prober pings the next member of a shuffled list and one watched member, and then
+asks helpers to ping those that do not reply. A failed probe starts a suspicion
+(`gossip.suspicion`), and an expired suspicion makes the member unreachable (`gossip.unreachable`).
 """
 
 from __future__ import annotations
@@ -26,21 +21,21 @@ from gossip.watching import Watch
 
 OPEN_PINGS_MAX = 4096
 WITNESSES_MAX = 3
-"""More records about one unreachable member say nothing new; half a cluster lost at once would
-otherwise make a quarter of its square of them."""
+"""The limit of records per unreachable member. Losing half of N members would otherwise cause
+N²/4."""
 NACK_SHARE = 0.8
-"""A helper says so early that its nack arrives before the probe ends."""
+"""The share of the ack timeout after which a helper sends its nack, so that it arrives in time."""
 ASK_AFTER_PAUSE = 3
 CHOOSE_AFTER_S = 1.0
 LATE_SHARE = 0.5
 SILENT_INTERVALS = 4
-ISOLATED_FROM_MIN = 3  # one or two others may well have gone together
-ISOLATED_MULT = 2  # whoever hears nobody accuses at last after so many of the longest suspicions
+ISOLATED_FROM_MIN = 3  # one or two peers may well fail together
+ISOLATED_MULT = 2  # an isolated node gives up on a suspect after this many maximum timeouts
 PINGS_KEPT_S = 60.0
-REDIALS_PER_SUBJECT_S = 50  # of all members together; alone each would dial once per second
+REDIALS_PER_SUBJECT_S = 50  # for all members together
 BYSTANDER_WAIT_S = (0.1, 0.4)
 LAST_QUESTIONS = 4
-"""So often a suspect is dialled and pinged before its suspicion ends."""
+"""How often a suspect is dialled and pinged before its suspicion expires."""
 
 
 @dataclass(slots=True)
@@ -56,13 +51,13 @@ class _Probe:
 
     @property
     def is_missed(self) -> bool:
-        """Neither we nor most of the helpers had an ack."""
+        """True if neither we nor most of the helpers got an ack."""
         return not self.acked_directly and 2 * len(self.acked_by) <= len(self.helpers)
 
 
 @dataclass(slots=True)
 class _Ping:
-    """A ping on its way: for ourselves, or (`origin`) for a member that asked us."""
+    """A ping that awaits its ack. `origin` is set if we sent it as that member's helper."""
 
     target: NodeId
     sent_at: float
@@ -76,15 +71,15 @@ class _Suspect:
     since: float
     deadline: float
     accusers: set[NodeId] = field(default_factory=set)
-    voices: set[NodeId] = field(default_factory=set)  # whose connections brought the accusations
-    attempts: set[int] = field(default_factory=set)  # of the dials before it ends
-    asked_at: float = math.inf  # when it is dialled next
-    asked_from: float = math.inf  # when it was first, before this end
+    voices: set[NodeId] = field(default_factory=set)  # the peers that delivered the accusations
+    attempts: set[int] = field(default_factory=set)  # the ids of our final dials
+    asked_at: float = math.inf  # the time of the next final check
+    asked_from: float = math.inf  # the time of the first final check
     is_alive: bool = False  # its process answered a dial
 
 
 class Prober:
-    """The failure detector of one node."""
+    """Sends and answers probes, and passes their results to `suspicions` and `unreachable`."""
 
     def __init__(self, ground: Ground) -> None:
         self._ground = ground
@@ -97,10 +92,10 @@ class Prober:
         self._relays: list[tuple[float, int]] = []
         self._suspects: dict[NodeId, _Suspect] = {}
         self._suspects_due = math.inf  # may be early
-        self._lost: set[NodeId] = set()  # called unreachable by ourselves, and not heard since
+        self._lost: set[NodeId] = set()  # given up on by this node, and silent since
         self._reminded_at: dict[NodeId, float] = {}
         self._acked_since_redial: set[NodeId] = set()
-        self._redials: dict[NodeId, int] = {}  # of lost members, since they last answered
+        self._redials: dict[NodeId, int] = {}  # pings of each member since its last reply
         self._next_at = math.inf
         self._was_late = False
         self._heard_any_at = -math.inf
@@ -108,12 +103,12 @@ class Prober:
         self._choose_at = math.inf
         self._redial_at = math.inf
         self._redialled: NodeId | None = None
-        self.version = 0  # of `suspects` and `unresponsive`
+        self.version = 0  # grows when `suspects` or `unresponsive` may have changed
 
-    # membership of the probe list
+    # the probe list
 
     def add(self, node: NodeId, now: float) -> None:
-        """A member appeared: into the rest of this round, at a random place."""
+        """Insert a new member at a random place in the current round."""
         self._order.insert(self._ground.rng.randint(0, len(self._order)), node)
         self._watch.add(node)
         if self._next_at == math.inf:
@@ -121,7 +116,7 @@ class Prober:
             self._next_at = now + interval_s * self._ground.rng.random()
 
     def remove(self, node: NodeId) -> None:
-        """A member is down or removed: no more probes, no suspicion."""
+        """Stop probing and suspecting a member that is down or removed."""
         if node in self._order:
             self._order.remove(node)
         self._watch.remove(node)
@@ -135,17 +130,17 @@ class Prober:
 
     @property
     def suspects(self) -> frozenset[NodeId]:
-        """Members suspected here and not unreachable by any record."""
+        """The members that are suspected here and not yet unreachable."""
         return frozenset(self._suspects) - self._ground.unreachable
 
     @property
     def unresponsive(self) -> frozenset[NodeId]:
-        """Suspects whose process still greets: their event loop does not get round to us."""
+        """The suspects that still complete the handshake, so their event loop may be blocked."""
         return frozenset(n for n, s in self._suspects.items() if s.is_alive)
 
     @property
     def health_score(self) -> int:
-        """0: this node seems well; each point stretches its probes by one interval."""
+        """The local health score; 0 is healthy."""
         return self._health.score
 
     @property
@@ -154,7 +149,7 @@ class Prober:
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due; may be early."""
+        """When `tick` is due; may be early."""
         due = min(self._next_at, self._redial_at, self._suspects_due, self._choose_at)
         for probe in self._probes.values():
             if not probe.acked and probe.indirect_at < due:
@@ -166,7 +161,7 @@ class Prober:
     # time
 
     def tick(self, now: float) -> None:
-        """Everything that is due."""
+        """Run everything that is due."""
         if not self._is_plain:
             self._note_lag(now)
         for seq, probe in self._probes.items():
@@ -189,8 +184,7 @@ class Prober:
             self._choose_watched()
 
     def _note_lag(self, now: float) -> None:
-        """A probe step that is late by half an ack timeout is our own delay: what answers it may
-        wait in our sockets, so it gets the time that we lost."""
+        """Extend the probes if this node is running late: their acks may be in its sockets."""
         settings = self._ground.settings
         late_s = max(
             (now - p.indirect_at for p in self._probes.values() if not p.acked), default=0.0
@@ -198,7 +192,7 @@ class Prober:
         late_s = max(late_s, now - self._next_at if self._probes else 0.0)
         if late_s < LATE_SHARE * settings.ack_timeout_s or self._was_late:
             return
-        self._was_late = True  # once per round, else who is always late would never probe
+        self._was_late = True  # once per round, or a node that is always late would never probe
         self._ground.counters["late"] += 1
         self._health.worse()
         extra_s = min(late_s, settings.ack_timeout_s)
@@ -244,7 +238,7 @@ class Prober:
         ground.send(target, Ping(seq, target))
         suspect = self._suspects.get(target)
         if suspect is not None and not self._is_plain:
-            # Buddy: the accused hears the accusation first, in this very frame.
+            # Lifeguard's buddy system: the suspect learns of the suspicion with the ping.
             accusation = Suspicion(target, suspect.incarnation, ground.self_id)
             ground.send(target, Gossip(suspicions=(accusation,), floor=ground.table.floor))
         news = ground.take_rumours()
@@ -253,7 +247,7 @@ class Prober:
         return seq
 
     def _forget_old_pings(self, now: float) -> None:
-        # An ack that comes late still counts; one that never comes is forgotten in the end.
+        # A late ack still counts, so pings are kept well beyond their probe.
         limit_s = max(PINGS_KEPT_S, 20 * self._ground.settings.probe_interval_s)
         while self._pings:
             seq = next(iter(self._pings))
@@ -289,7 +283,7 @@ class Prober:
             self.suspect(probe.target, member.incarnation, self._ground.self_id, now)
 
     def _learn_from(self, probe: _Probe, now: float) -> None:
-        """What the end of a probe says of ourselves, and of a member that comes and goes."""
+        """Update the local health, the link state and the member's probe history."""
         if probe.acked:
             self._health.better()
             changed = self._watch.linked(probe.target, probe.acked_directly)
@@ -302,7 +296,7 @@ class Prober:
             if probe.acked:
                 self._health.answered(in_time=not probe.helpers)
             return
-        # That the event loop of a process which greets does not get round to us is no loss.
+        # A blocked event loop is not packet loss.
         is_missed = probe.is_missed and probe.target not in self.unresponsive
         if self._watch.probed(probe.target, is_missed, self._health.loss) and self._is_well:
             self._ground.counters["held-for-losses"] += 1
@@ -310,11 +304,11 @@ class Prober:
 
     @property
     def _is_well(self) -> bool:
-        """To a node that is not, others seem to come and go."""
+        """True if this node is healthy enough to judge others as flapping."""
         return self._health.score <= 1
 
     def _accuses_too_many(self) -> bool:
-        """Who is not well itself, and has many accusations open, is to be doubted."""
+        """Return True if this node is unhealthy and already suspects many members."""
         own = self._ground.self_id
         return self._health.score > 0 and (
             sum(own in suspect.accusers for suspect in self._suspects.values())
@@ -334,7 +328,7 @@ class Prober:
             begin = sum(node <= self._redialled for node in lost) % len(lost)
         chosen = [lost[(begin + i) % len(lost)] for i in range(count)]
         self._redialled = chosen[-1]
-        # A host that comes back must not meet a thousand dials a second.
+        # A host that returns must not receive a thousand dials per second.
         share = REDIALS_PER_SUBJECT_S / max(REDIALS_PER_SUBJECT_S, len(ground.peers()))
         if share < 1.0:
             chosen = [node for node in chosen if ground.rng.random() < share]
@@ -346,12 +340,12 @@ class Prober:
                     self._release(node)
             self._redials[node] = self._redials.get(node, 0) + 1
             self._ping(node, now)
-            # An answer of its own that did not reach us ends even what others hold against it.
+            # If its refutation was lost, this makes it repeat it, which voids all such records.
             for record in ground.table.standing(node)[:1]:
                 ground.send(node, Gossip(records=(record,), floor=ground.table.floor))
 
     def reachability_changed(self, changed: frozenset[NodeId], now: float) -> None:
-        """The unreachable set moved: re-dial while it is not empty, watch others instead."""
+        """Stop probing and suspecting the members that became unreachable."""
         ground = self._ground
         for node in changed:
             self.version += 1
@@ -368,10 +362,9 @@ class Prober:
             self._redial_at = now + ground.settings.redial_interval_s
 
     def roster_changed(self, now: float) -> None:
-        """The members or the unreachable set moved: others may have to be watched, once all is
-        quiet; links are not dialled for every one of a hundred that join."""
+        """Choose the watched members again after a delay, so that mass joins cause few dials."""
         if not self._ground.reachable_peers():
-            self._ground.is_sure = True  # nobody is left who could tell us
+            self._ground.is_sure = True  # no peer is left to confirm our membership
         if not self._is_plain:
             self._choose_at = min(self._choose_at, now + CHOOSE_AFTER_S)
 
@@ -382,10 +375,10 @@ class Prober:
             ground.out.append(KeepLinks(self._watch.subjects))
 
     def paused(self, gap_s: float, now: float) -> None:
-        """We did not run: what was not answered meanwhile is our own fault.
+        """Discard the open probes after a pause of this process, and ping a few peers.
 
-        Until a member has answered we cannot know whether we still are one: we neither answer for
-        others nor lead.
+        Until one replies, this node may have been removed, so it neither leads nor acts as a
+        helper.
         """
         if self._is_plain:
             return
@@ -402,19 +395,19 @@ class Prober:
         if self._next_at < math.inf:
             self._next_at = now + ground.settings.probe_interval_s
         asked = ground.sample(ground.reachable_peers(), ASK_AFTER_PAUSE)
-        self._pings.clear()  # what answers them says nothing of now
+        self._pings.clear()  # their acks would be stale
         ground.is_sure = not asked
         for node in asked:
             self._ping(node, now)
 
     def probe_soon(self, node: NodeId, now: float) -> None:
-        """Ping a member at once, out of turn."""
+        """Ping a member now, out of turn."""
         self._ping(node, now)
 
     # messages
 
     def pinged(self, sender: NodeId, message: Ping) -> None:
-        """Answer; a ping that means another process is none of ours."""
+        """Answer a ping, unless it is meant for another process at this address."""
         ground = self._ground
         if message.target.uid not in (0, ground.self_id.uid):
             ground.counters["ping-for-another"] += 1
@@ -422,10 +415,10 @@ class Prober:
         if sender in ground.table.members:
             ground.send_with_rumours(sender, Ack(message.seq))
         else:
-            ground.send(sender, Ack(message.seq))  # what we know is for members
+            ground.send(sender, Ack(message.seq))  # rumours are for members only
 
     def ping_requested(self, sender: NodeId, message: PingRequest, now: float) -> None:
-        """Ping the target for the sender; relay its ack, or say in time that there was none."""
+        """Ping the target for the sender, and relay its ack or send a nack."""
         ground = self._ground
         if message.target == ground.self_id:
             ground.send(sender, Ack(message.seq))
@@ -443,7 +436,7 @@ class Prober:
         ground.send(message.target, Ping(seq, message.target))
 
     def nacked(self, sender: NodeId, message: Nack, now: float) -> None:
-        """A helper lives and had no ack: the failure is not ours."""
+        """Record that a helper got no ack either, so the failure is not local."""
         probe = self._probes.get(message.seq)
         if probe is None or sender not in probe.helpers:
             self._ground.counters["nack-unasked"] += 1
@@ -451,10 +444,9 @@ class Prober:
             probe.nacked_by.add(sender)
 
     def acked(self, sender: NodeId, message: Ack, now: float) -> None:
-        """A sign of life: direct from the target, or relayed by a helper that we asked.
+        """Handle an ack from the target or from one of the probe's helpers.
 
-        The credit goes to nobody but the peer of the connection: only its own ack ends a
-        suspicion, and only a helper of this very probe can spare the target one.
+        Only the target's own ack ends a suspicion. A helper's ack only prevents a new one.
         """
         ping = self._pings.get(message.seq)
         if ping is None:
@@ -482,7 +474,7 @@ class Prober:
                 probe.acked_by.add(sender)
 
     def heard(self, node: NodeId, now: float) -> None:
-        """A round trip to the member itself: our suspicion and our record end."""
+        """End our suspicion and our record of a member that has answered a ping."""
         self._ground.is_sure = True
         self._end_suspicion(node)
         self._lost.discard(node)
@@ -496,13 +488,13 @@ class Prober:
 
     @property
     def failing_links(self) -> list[NodeId]:
-        """Members that we reach through others only; sorted."""
+        """The members that answer only indirect probes, sorted."""
         return self._watch.failing_links
 
     # verdicts
 
     def doubts(self, node: NodeId) -> bool:
-        """True when our own probes of this member failed, whatever others say."""
+        """Return True if our own probes of this member have failed."""
         suspect = self._suspects.get(node)
         return node in self._lost or (
             suspect is not None and self._ground.self_id in suspect.accusers
@@ -512,10 +504,10 @@ class Prober:
         self, node: NodeId, incarnation: int, accuser: NodeId, now: float,
         *, voice: NodeId | None = None,
     ) -> bool:  # fmt: skip
-        """Begin or confirm a suspicion; True when it is news worth spreading.
+        """Start or confirm a suspicion. `voice` is the peer that delivered it, if any.
 
-        voice: whose connection brought it (None: our own). A confirmation needs another accuser
-        *and* another voice, else one liar could confirm itself under any number of names.
+        A confirmation needs a new accuser and a new peer, so one member cannot confirm itself under
+        other names.
         """
         ground = self._ground
         member = ground.table.members.get(node)
@@ -532,7 +524,7 @@ class Prober:
         is_known = accuser in suspect.accusers
         is_enough = len(suspect.accusers) > ground.settings.suspicion_confirmations
         suspect.voices.add(voice or ground.self_id)
-        # Whoever accuses asks the accused before the end, however many accuse it already.
+        # Always record our own accusation, because accusers make the final checks.
         if not is_known and (not is_enough or accuser == ground.self_id):
             suspect.accusers.add(accuser)
         self._set_deadline(suspect)
@@ -549,11 +541,11 @@ class Prober:
     def _set_deadline(self, suspect: _Suspect) -> None:
         confirmations = min(len(suspect.accusers), len(suspect.voices)) - 1
         if suspect.is_alive:
-            confirmations = 0  # that it does not answer is no news any more
+            confirmations = 0  # confirmations add nothing about a live process
         self._end_by(suspect, suspect.since + self._timeout_s(confirmations))
 
     def _end_by(self, suspect: _Suspect, due: float) -> None:
-        """It ends at this time at the latest; before that whoever accuses it asks it itself."""
+        """Bring the expiry forward to `due`, and schedule the final checks if we are an accuser."""
         is_accuser = self._ground.self_id in suspect.accusers
         if due < suspect.deadline and (is_accuser or suspect.asked_at == math.inf):
             suspect.deadline = due
@@ -573,7 +565,7 @@ class Prober:
                 if not self._said_isolated:
                     self._said_isolated = True
                     ground.publish(HeardNobody(self.silent_s(now)))
-                # What is wrong is most likely wrong with us.
+                # The fault is probably local, so postpone the expiry.
                 suspect.deadline = now + ground.settings.probe_interval_s
                 suspect.asked_at = suspect.asked_from = math.inf
                 continue
@@ -589,8 +581,8 @@ class Prober:
                 self._end_suspicion(node)
                 self.mark_unreachable(node, suspect.incarnation, now)
             else:
-                # Nobody is given up unasked, also by who accuses at the last moment. A bystander
-                # waits: if a whole cluster asked and spoke at once there would be a record of each.
+                # Always check a suspect before giving up on it. A non-accuser waits at random
+                # first, or every member would write a record at the same moment.
                 begin = suspect.asked_from
                 if begin == math.inf:
                     wait_s = 0.0 if is_accuser else ground.rng.uniform(*BYSTANDER_WAIT_S)
@@ -602,18 +594,17 @@ class Prober:
         )
 
     def take_over(self, node: NodeId, now: float) -> None:
-        """Its only accuser is gone. What the dead noted accuses nobody; but when it has not
-        answered us either, we accuse it ourselves."""
+        """Accuse a member whose last accuser is gone, if it has not answered us either."""
         member = self._ground.table.members.get(node)
         if member is not None and (node in self._lost or self._redials.get(node, 0) >= 2):
             self.mark_unreachable(node, member.incarnation, now)
 
     def silent_s(self, now: float) -> float:
-        """For how long nobody has said anything."""
+        """Return the time since the last frame from any member."""
         return now - self._heard_any_at
 
     def is_isolated(self, now: float) -> bool:
-        """True when nobody at all has said anything for a while, of several who would."""
+        """Return True if several peers should have sent something recently and none has."""
         ground = self._ground
         silence_s = SILENT_INTERVALS * ground.settings.probe_interval_s
         return (
@@ -626,11 +617,13 @@ class Prober:
         return ISOLATED_MULT * self._ground.settings.suspicion_max_mult * self._min_s()
 
     def frame_came(self, now: float) -> None:
-        """A member said something. When nobody had for a while, what we hold of others is as old
-        as that, and their answers are on their way."""
+        """Record a frame from a member; return True if it ends a period of isolation.
+
+        The suspicions then start again, because their refutations may be on the way.
+        """
         silent_s = self.silent_s(now)
-        # Who probes seldom hears seldom: between two words of the only one left it was not cut
-        # off, or its suspicions of all others would be put off for ever.
+        # A node that probes slowly also hears little. Treating the gaps between the frames of its
+        # last peer as isolation would postpone its suspicions forever.
         usual_s = SILENT_INTERVALS * self._factor * self._ground.settings.probe_interval_s
         was_isolated = bool(self._suspects) and silent_s >= usual_s and self.is_isolated(now)
         self._heard_any_at = now
@@ -646,14 +639,14 @@ class Prober:
             self._end_by(suspect, max(now, suspect.since) + low_s)
 
     def dialled(self, event: Dialled, now: float) -> bool:
-        """The last question to a suspect is answered; True when it was ours."""
+        """Handle the result of a final dial; return True if the dial was ours."""
         suspect = self._suspects.get(event.peer)
         if suspect is None or event.attempt not in suspect.attempts:
             return False
         if event.control is DialOutcome.ANSWERED and not suspect.is_alive:
             suspect.is_alive = True
             if suspect.since + self._timeout_s(confirmations=0) > suspect.deadline:
-                # It is asked again in the end.
+                # Repeat the final checks before the new expiry.
                 suspect.deadline = suspect.asked_at = suspect.asked_from = math.inf
                 self._set_deadline(suspect)
             self.version += 1
@@ -665,7 +658,7 @@ class Prober:
             self.version += 1
 
     def suspect_at_minimum(self, node: NodeId, now: float) -> None:
-        """Suspicion on stronger evidence than silence: it lasts its minimum only."""
+        """Suspect a member with the minimum timeout, on stronger evidence than silence."""
         member = self._ground.table.members.get(node)
         if member is None:
             return
@@ -686,27 +679,27 @@ class Prober:
         low_s = self._min_s()
         if self._is_plain:
             return low_s
-        # The accused and we ourselves cannot confirm.
+        # Neither the suspect nor this node can confirm.
         expected = min(settings.suspicion_confirmations, len(self._ground.reachable_peers()) - 1)
         return suspicion_timeout_s(
             low_s, low_s * settings.suspicion_max_mult, confirmations, expected
         )
 
     def refuted(self, node: NodeId, incarnation: int) -> None:
-        """The member showed a higher incarnation: older suspicions are answered."""
+        """End the suspicions that the member has refuted with a higher incarnation."""
         suspect = self._suspects.get(node)
         if suspect is not None and incarnation > suspect.incarnation:
             self._end_suspicion(node)
         self._ground.rumours.drop_suspicions_of(node)
 
     def refuted_ourselves(self) -> None:
-        """We had to answer an accusation: we are not as well as we believe."""
+        """Lower the local health, because this node had to refute an accusation."""
         if not self._is_plain:
             self._health.worse()
 
     def remind(self, sender: NodeId, node: NodeId, incarnation: int, now: float) -> None:
-        """A member told us that another one is alive as of an incarnation at which we hold an
-        accusation: send that to both, once per gossip interval."""
+        """Send our suspicion to the suspect and to a peer that reports it alive without
+        refuting."""
         ground = self._ground
         suspect = self._suspects.get(node)
         if suspect is None or self._is_plain or incarnation > suspect.incarnation:
@@ -721,7 +714,7 @@ class Prober:
             ground.send(to, news)
 
     def mark_unreachable(self, node: NodeId, incarnation: int, now: float) -> None:
-        """Write our record: this member is unreachable for us."""
+        """Record that the member is unreachable from this node, or quarantine it if it flaps."""
         ground = self._ground
         member = ground.table.members.get(node)
         if member is None or member.status >= Status.DOWN:
@@ -741,7 +734,7 @@ class Prober:
             self._record(node, unreachable=True)
 
     def _hold(self, node: NodeId, now: float) -> None:
-        """From now on it is unreachable for us until it has answered for long."""
+        """Quarantine a member: it stays unreachable until it has answered for long enough."""
         self._end_suspicion(node)
         self._watch.hold(node)
         own = self._ground.table.records.get((self._ground.self_id, node))
@@ -755,7 +748,7 @@ class Prober:
             self._record(node, unreachable=False)
 
     def reassert(self, forged: Record) -> None:
-        """Others hold a record of ours that we never wrote: replace it by what is true."""
+        """Replace a record that was forged in our name with a later, true version."""
         ground = self._ground
         own = ground.table.records.get(forged.key)
         subject = ground.table.members.get(forged.subject)
@@ -770,7 +763,7 @@ class Prober:
             own is not None and own.held,
         )
         if forged.version >= NUMBER_MAX:
-            # No later word is left, so that all must keep this one; its subject can answer it.
+            # No later version exists, so all members keep this one. Its subject can refute it.
             record = forged
         if ground.table.put_record(record):
             ground.originate(record)

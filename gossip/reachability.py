@@ -1,8 +1,4 @@
-"""Who sees whom unreachable: one record per observer and subject, never one verdict.
-
-Decides how two versions of a record merge and which records count. Does not decide when one is
-made: that is `gossip.probing` and `gossip.evidence`. Called by `gossip.table`.
-"""
+"""Reachability records, one per observer and subject, and how two versions merge."""
 
 from __future__ import annotations
 
@@ -11,16 +7,15 @@ from dataclasses import dataclass
 from gossip.membership import NodeId
 
 HOLDERS_MIN = 2
-"""One alone is as likely to be the one whose network is bad."""
+"""The observers needed for a quarantine. A single one may have the bad network itself."""
 
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """`observer` holds `subject`, at this incarnation, unreachable or reachable again.
+    """Whether `observer` considers `subject` unreachable at this incarnation.
 
-    Only the observer writes a new `version`. A record is void once the subject shows a higher
-    incarnation: it lives, and has answered the accusation. Not so when two observers *hold* it: it
-    comes and goes, or hardly answers, so that its word that it lives is no news.
+    Only the observer writes a new `version`. The subject voids the record with a higher
+    incarnation, unless two observers have quarantined it (`held`) for flapping or packet loss.
     """
 
     observer: NodeId
@@ -32,12 +27,12 @@ class Record:
 
     @property
     def key(self) -> tuple[NodeId, NodeId]:
-        """What the record is about."""
+        """The observer and the subject."""
         return (self.observer, self.subject)
 
 
 def merge_records(ours: Record, theirs: Record) -> Record:
-    """The newer of two records about one pair; a tie (only a liar makes one) by content."""
+    """Return the newer of two records with one key. Content breaks a tie between forgeries."""
     return max(
         ours,
         theirs,

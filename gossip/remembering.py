@@ -22,8 +22,7 @@ class MemberList:
         self._roster = -1
 
     def start(self, lineage: Lineage) -> None:
-        """Take over the former identities. One without a uid is dropped: its address may be
-        reused by another member."""
+        """Take over the former identities that have a uid; a bare address may have been reused."""
         self._former = dict.fromkeys(node for node in lineage.former if node.uid)
 
     def heard(self, sender: NodeId) -> None:

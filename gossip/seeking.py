@@ -78,7 +78,7 @@ class Seeker:
     # start
 
     def start(self, event: Started, now: float) -> None:
-        """Start looking. Bootstrap at once if told to, or if there is no other process to ask."""
+        """Start looking. Bootstrap at once if forced, or if there is no other process to ask."""
         memory = Memory(event.remembered, event.lineage)
         self.looking = True
         self._wall_offset_s = event.wall_s - now
@@ -158,7 +158,7 @@ class Seeker:
     # replies
 
     def dialled(self, event: Dialled, now: float) -> None:
-        """Take in the result of dialling an address of this host."""
+        """Handle the result of dialling an address of this host."""
         if self.looking and event.control is DialOutcome.REFUSED:
             self._bootstrap.refused(event.peer[:2], now)
             self._advance(now)
@@ -208,7 +208,7 @@ class Seeker:
         self._bootstrap.heard_cluster(now)
         if self._confirmed is not None:
             member, at = self._confirmed
-            # One admission at a time: confirming to two clusters would leave a ghost in one.
+            # Confirming to two clusters at once would leave a dead member in one of them.
             if member != sender and now - at < CONFIRM_WAIT_S:
                 return
         self._confirmed = (sender, now)
@@ -218,7 +218,7 @@ class Seeker:
         ground = self._ground
         ours = any(member.id == ground.self_id for member in message.view.members)
         was_asked = self._bootstrap.knows(sender[:2]) or sender[:2] in self._guides
-        # Nobody is admitted before it has echoed a challenge.
+        # A valid welcome always follows the echo of a challenge.
         admitted = ours and self._confirmed is not None
         if not admitted or message.cluster_id == 0 or not was_asked:
             ground.counters["welcome-ignored"] += 1

@@ -1,4 +1,4 @@
-"""Timings and bounds of membership. Read by `gossip.machine`; built by `node.settings.model`."""
+"""The timings and limits of the membership protocol, and their presets."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 PRESETS: dict[str, dict[str, float]] = {
-    # one machine: nothing but the kernel lies between two members
+    # all members on one host
     "local": {
         "probe_interval_s": 0.2,
         "ack_timeout_s": 0.1,
@@ -15,7 +15,7 @@ PRESETS: dict[str, dict[str, float]] = {
         "heartbeat_interval_s": 0.3,
         "heartbeat_timeout_s": 1.0,
     },
-    # one data centre: the values below
+    # one data centre: the defaults
     "lan": {},
     # round trips of up to half a second
     "wan": {
@@ -36,41 +36,41 @@ PRESETS: dict[str, dict[str, float]] = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GossipSettings:
-    """Every instant is seconds. The values given here are the preset `lan`.
+    """Durations are in seconds, and the defaults are the preset `lan`.
 
-    Raises ValueError, naming the field, when a value cannot work.
+    Raises ValueError, naming the field, for an invalid value.
     """
 
     probe_interval_s: float = 0.5  # one member is pinged per interval
-    ack_timeout_s: float = 0.25  # then others are asked to ping it; at least a round trip
+    ack_timeout_s: float = 0.25  # indirect probes start after this; at least a round trip
     indirect_probes: int = 3
-    suspicion_mult: float = 4.0  # least suspicion = mult x log10 N x probe_interval_s
-    suspicion_max_mult: float = 6.0  # greatest = this x the least, falls with confirmations
+    suspicion_mult: float = 4.0  # minimum timeout = mult x log10 N x probe_interval_s
+    suspicion_max_mult: float = 6.0  # maximum timeout = this x the minimum
     suspicion_confirmations: int = 3
-    health_max: int = 8  # local health stretches probes to at most 1 + so many intervals
-    accusations_max: int = 8  # open ones of a node that is not well itself
-    watched: int = 4  # members on whom each one keeps an eye, and a link
+    health_max: int = 8  # probes slow down to at most 1 + this many intervals
+    accusations_max: int = 8  # open suspicions that an unhealthy node may raise
+    watched: int = 4  # ring successors that each member monitors and keeps a link to
     gossip_interval_s: float = 0.2
-    hurry_s: float = 0.02  # after a verdict the next gossip ticks come so soon, then twice as late
+    hurry_s: float = 0.02  # gossip gap after a failure or departure; it doubles each round
     gossip_fanout: int = 3
-    packet_bytes_max: int = 4096  # of rumours; a link is a byte stream, no datagram
+    packet_bytes_max: int = 4096  # rumours per packet; links are streams, so this is not an MTU
     rumour_mult: float = 4.0  # each rumour is sent mult x log10(N + 1) times by each member
-    status_fanout: int = 8  # a change of status goes to so many members at once
-    notice_fanout_max: int = 128  # a leader, or who admits, tells so many members itself
-    notice_gap_s: float = 0.05  # newcomers that come so close together are told of together
-    sync_after_ticks: int = 2  # views that differ for so many gossip ticks are exchanged
-    sync_interval_s: float = 1.0  # at most one exchange started per this time
+    status_fanout: int = 8  # members that receive an update of our own at once
+    notice_fanout_max: int = 128  # with more peers than this, rumours replace notices
+    notice_gap_s: float = 0.05  # joiners admitted within this time are announced together
+    sync_after_ticks: int = 2  # gossip intervals for which views differ before anti-entropy
+    sync_interval_s: float = 1.0  # minimum time between anti-entropy exchanges
     join_retry_s: float = 0.1
     join_retry_max_s: float = 2.0
-    answer_valid_s: float = 5.0  # an answer "I am looking too" is evidence for so long
-    heard_cluster_hold_s: float = 10.0  # who heard of a cluster does not found for so long
+    answer_valid_s: float = 5.0  # validity of a reply that its sender has no cluster either
+    heard_cluster_hold_s: float = 10.0  # no bootstrap for this long after hearing of a cluster
     seed_stable_s: float = 3.0  # seed names must resolve unchanged this long before a bootstrap
-    island_probe_s: float = 2.0  # seeds outside our view are asked who they are
+    island_probe_s: float = 2.0  # interval for asking seeds outside our view for their cluster
     weakly_up_after_s: float = 7.0
     redial_interval_s: float = 1.0
     redials_per_s_max: int = 20
     leave_timeout_s: float = 5.0
-    vote_timeout_s: float = 15.0  # who leaves stays so long for a decision that is pending
+    vote_timeout_s: float = 15.0  # how long a leaver stays for a pending downing decision
     tombstone_ttl_s: float = 86_400.0
     tombstones_max: int = 4096
     members_max: int = 8192
@@ -78,16 +78,16 @@ class GossipSettings:
     pending_joins_max: int = 1024
     remembered_max: int = 256
     rumours_max: int = 32_768
-    introductions_max: int = 1024  # ids that one member brought up and nobody else confirmed
-    incarnation_jump_max: int = 1 << 20  # relays may run so far ahead of a member's own word
-    authority_after_s: float = 2.0  # who leads because lower ones are unreachable waits so long
+    introductions_max: int = 1024  # unconfirmed ids that one member may introduce
+    incarnation_jump_max: int = 1 << 20  # limit above the incarnation that a member stated itself
+    authority_after_s: float = 2.0  # delay before trusting a leader that replaces unreachable ones
     dial_timeout_s: float = 0.25
     link_confirmations: int = 2
     refusal_gap_s: float = 0.05  # a dying listener still accepts for a few ms
     heartbeat_interval_s: float = 1.0  # ZMTP heartbeats of kept links; read by the transport
     heartbeat_timeout_s: float = 3.0
     crash_evidence: Literal["same-host", "never"] = "same-host"
-    downing: bool = False  # a strategy decides about the unreachable: nobody is merely superseded
+    downing: bool = False  # a downing strategy is in use, so members are never superseded
     lifeguard: bool = True  # False: plain SWIM, for comparison only
 
     def __post_init__(self) -> None:
@@ -112,7 +112,7 @@ class GossipSettings:
 
 
 def preset(name: str) -> GossipSettings:
-    """The settings of a preset: `local`, `lan` or `wan`. Raises ValueError for another name."""
+    """Return the preset `local`, `lan` or `wan`. Raises ValueError for another name."""
     if name not in PRESETS:
         raise ValueError(f"preset={name!r} is unknown: choose one of {', '.join(PRESETS)}")
     return replace(GossipSettings(), **PRESETS[name])  # type: ignore[arg-type]

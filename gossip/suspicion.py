@@ -6,19 +6,14 @@ import math
 
 
 def suspicion_min_s(mult: float, member_count: int, probe_interval_s: float) -> float:
-    """The least time before a suspect is called unreachable.
-
-    Source: SWIM (2002) section 4.2 with memberlist's log10 rule; never under mult x interval.
-    """
+    """Return the minimum suspicion timeout (SWIM section 4.2, with memberlist's log10 rule)."""
     return mult * max(1.0, math.log10(max(1, member_count))) * probe_interval_s
 
 
 def suspicion_timeout_s(low_s: float, high_s: float, confirmations: int, expected: int) -> float:
-    """Seconds until a suspect is called unreachable; falls from high_s to low_s as others agree.
+    """Return a suspicion's timeout (Lifeguard section IV-B). Raises ValueError if low_s > high_s.
 
-    confirmations: members that agree, >= 0; expected: count that brings it to low_s; 0 = there is
-    nobody who could confirm, so low_s at once. Raises ValueError when low_s > high_s.
-    Source: Lifeguard (2018), section IV-B.
+    It falls from `high_s` to `low_s` as `confirmations` approaches `expected`.
     """
     if low_s > high_s:
         raise ValueError(f"low_s={low_s} must not exceed high_s={high_s}")

@@ -1,7 +1,6 @@
-"""The replicated state: members, tombstones, reachability records, and their two digests.
+"""The replicated state: members, tombstones, reachability records and their two digests.
 
-Decides how news merges (a CRDT: any order, any repetition, one result). Does not decide what to
-tell whom, nor when a status moves. Owned by `gossip.machine.GossipMachine`.
+The table is a CRDT: updates give the same result in any order and with any repetition.
 """
 
 from __future__ import annotations
@@ -17,13 +16,10 @@ from gossip.reachability import HOLDERS_MIN, Record, merge_records
 
 
 class MembershipTable:
-    """Members, tombstones and records of one node, merged from everywhere.
+    """One node's copy of the state. Items that exceed a bound are counted in `dropped`.
 
-    `members_max`, `records_max` and `tombstones_max` bound it; what does not fit is counted in
-    `dropped`.
-
-    `version` grows with every change, `counter` with those of the digests, `roster` when a member
-    comes, goes or moves its status: whoever derives something from the table looks at these first.
+    Three numbers let callers cache derived data: `version` grows with every change, `counter` when
+    a digest changes, and `roster` when a member is added or removed or changes its status.
     """
 
     def __init__(
@@ -43,14 +39,14 @@ class MembershipTable:
         self.version = 0
         self.roster = 0
         self.dropped = 0
-        self.nodes: list[NodeId] = []  # of all members, sorted
-        self.unreachable: frozenset[NodeId] = frozenset()  # that some record which is not void says
+        self.nodes: list[NodeId] = []  # the ids of all members, sorted
+        self.unreachable: frozenset[NodeId] = frozenset()  # the subjects of records in force
         self.gone: dict[NodeId, Cause] = {}
         self._members_max = members_max
         self._records_max = records_max
         self._tombstones_max = tombstones_max
         self._incarnation_jump_max = incarnation_jump_max
-        self.orphans: set[NodeId] = set()  # lost their last accuser, but have not answered
+        self.orphans: set[NodeId] = set()  # lost their last accuser without having replied
         self._said_incarnations: dict[NodeId, int] = {}
         self._hashes: dict[NodeId, int] = {}
         self._records_of: dict[NodeId, dict[NodeId, Record]] = {}  # subject → observer → record
@@ -59,10 +55,10 @@ class MembershipTable:
     # merging
 
     def put_member(self, member: Member, *, first_hand: bool = False) -> bool:
-        """Merge a record; True when something of ours changed (an incarnation counts too).
+        """Merge a member record; return True if anything changed.
 
-        first_hand: the member itself says so. What it writes itself then stands, unless ours has a
-        greater version.
+        A `first_hand` record comes from the member itself, and wins unless ours has a later
+        version.
         """
         if member.id in self.tombstones or member.status is Status.REMOVED:
             return False
@@ -103,7 +99,7 @@ class MembershipTable:
         return True
 
     def bury(self, tombstone: Tombstone) -> bool:
-        """Merge a removal; True when it was news. Below the floor it only takes the member out."""
+        """Merge a removal; return True if it is new. Below the floor, no tombstone is kept."""
         known = self.tombstones.get(tombstone.id)
         if known is not None:
             merged = Tombstone(
@@ -127,10 +123,10 @@ class MembershipTable:
         return True
 
     def put_record(self, record: Record) -> bool:
-        """Merge a reachability record; True when it was news.
+        """Merge a reachability record; return True if it is new.
 
-        Records whose observer or subject is not a member are not kept: they have no meaning yet
-        (news of the member brings them again by exchange) or no more.
+        Records by or about non-members are dropped. Anti-entropy resends them if the member
+        appears.
         """
         if record.observer not in self.members or record.subject not in self.members:
             return False
@@ -150,7 +146,7 @@ class MembershipTable:
         return True
 
     def raise_floor(self, floor: int) -> bool:
-        """Forget tombstones up to this number, as everybody does; True when it was news."""
+        """Drop the tombstones up to this number; return True if the floor has risen."""
         if floor <= self.floor:
             return False
         self._members_moved(digest.floor_hash(floor) - digest.floor_hash(self.floor))
@@ -193,13 +189,12 @@ class MembershipTable:
             self.orphans.add(subject)
 
     def _look_at(self, subject: NodeId) -> None:
-        """Records about the subject, or what makes them void, have changed."""
         is_unreachable = bool(self.standing(subject))
         if is_unreachable is not (subject in self.unreachable):
             self.unreachable ^= {subject}
 
     def standing(self, subject: NodeId) -> list[Record]:
-        """The records that call this member unreachable, those that are void left out."""
+        """Return the records in force that mark this member unreachable."""
         heeded = [
             record
             for record in self._records_of.get(subject, {}).values()
@@ -224,24 +219,23 @@ class MembershipTable:
     # reading
 
     def next_removal(self) -> int:
-        """The number of the next removal decided here."""
+        """Return the number for the next tombstone."""
         highest = max((stone.number for stone in self.tombstones.values()), default=0)
         return min(1 + max(self.floor, highest), NUMBER_MAX)
 
     def said_incarnation(self, node: NodeId, incarnation: int) -> None:
-        """The member itself showed this incarnation."""
+        """Record an incarnation that the member has stated directly."""
         if node in self.members and incarnation > self._said_incarnations.get(node, 0):
             self._said_incarnations[node] = incarnation
             self._look_at(node)
             self.version += 1
 
     def incarnation_limit(self, node: NodeId) -> int:
-        """The greatest incarnation at which an accusation of the member can still be answered."""
+        """Return the greatest incarnation at which the member can still refute an accusation."""
         return self._said_incarnations.get(node, 0) + self._incarnation_jump_max
 
     def is_void(self, record: Record) -> bool:
-        """True when the record by itself says nothing: its observer is down, or its subject
-        answered it, or could not answer it (nobody honest wrote it so)."""
+        """Return True if the observer is down, or the record is refuted or cannot be refuted."""
         subject, incarnation = self.members[record.subject], record.subject_incarnation
         return (
             not self._is_heeded(record)
@@ -250,13 +244,13 @@ class MembershipTable:
         )
 
     def accusers(self, subject: NodeId) -> list[NodeId]:
-        """Whose records call this member unreachable, those that are void left out; sorted."""
+        """Return the observers of the records in force against this member, sorted."""
         return sorted(record.observer for record in self.standing(subject))
 
-    # exchange by versions
+    # anti-entropy
 
     def everything(self) -> Gossip:
-        """The whole table as news: for a welcome, and the last resort of an exchange."""
+        """Return the whole table, for a welcome or as the last resort of anti-entropy."""
         return Gossip(
             members=tuple(self.members[node] for node in self.nodes),
             tombstones=tuple(self.tombstones[node] for node in sorted(self.tombstones)),
@@ -265,7 +259,7 @@ class MembershipTable:
         )
 
     def offer(self) -> SyncOffer:
-        """What we hold, by hash and version."""
+        """Return the hashes and versions of all items."""
         return SyncOffer(
             members=tuple((node, self._hashes[node]) for node in self.nodes),
             tombstones=tuple(
@@ -277,10 +271,9 @@ class MembershipTable:
         )
 
     def answer(self, offer: SyncOffer) -> SyncReply:
-        """What the other lacks of ours, and what we want of theirs.
+        """Return the items that the peer lacks, and ask for those that we lack.
 
-        A hash has no order, so of an item that differs each side gives its own and wants the
-        other's; merging finds the result.
+        Hashes have no order, so both sides send their copy of an item that differs.
         """
         members, stones = dict(offer.members), dict(offer.tombstones)
         versions = {(observer, subject): version for observer, subject, version in offer.records}
@@ -321,7 +314,7 @@ class MembershipTable:
         tombstones: Iterable[NodeId],
         records: Iterable[tuple[NodeId, NodeId]],
     ) -> Gossip:
-        """Those of the wanted items that we hold."""
+        """Return those of the requested items that the table holds."""
         return Gossip(
             members=tuple(self.members[node] for node in members if node in self.members),
             tombstones=tuple(

@@ -1,12 +1,9 @@
-"""On whom this node keeps an eye, and whom it holds unreachable because it comes and goes.
+"""Choose the members that this node monitors closely, and decide when to quarantine one.
 
-Decides who is watched: the next few reachable members on the ring of all uids, so that everybody is
-watched by as many others. Decides when a member that is there but mostly does not answer, or that
-was lost and came back a moment ago, is *held*: called unreachable until it has answered nearly
-every ping for `HOLD_S`. Does not ping, nor write records: that is `gossip.probing`, its owner.
-
-Source: the observers on rings and the share of failed probes are Rapid's (ATC 2018); the penalty
-for coming back is that of route flap damping (RFC 2439), without its decay.
+Each member watches the next few reachable members on the ring of uids. A member that flaps or
+rarely replies is quarantined (*held*): it stays unreachable until it has answered nearly every ping
+for `HOLD_S`. The ring and the share of failed probes follow Rapid (ATC 2018). The penalty follows
+route flap damping (RFC 2439), without its decay.
 """
 
 from __future__ import annotations
@@ -18,13 +15,13 @@ from collections.abc import Container
 
 from gossip.membership import NodeId
 
-WINDOW = 16  # probes of a watched member that are remembered
-MISSES_MIN = 10  # of them unanswered: it hardly answers, though it is there
-SAVED_MIN = 3  # so many probes in a row saved by helpers only: the link fails, not the member
+WINDOW = 16  # probes remembered per watched member
+MISSES_MIN = 10  # missed probes in the window that lead to a quarantine
+SAVED_MIN = 3  # consecutive probes with only indirect acks that mark our link as failed
 SAVED_MAX = 256
-LOSS_MAX = 0.2  # where so many probes of others are lost, one member's losses say nothing
-FLAP_WINDOW_S = 120.0  # who comes back and is lost again within this time is held
-SETTLING_S = 5.0  # just after a heal verdicts may still cross each other
+LOSS_MAX = 0.2  # above this general loss, one member's misses are not evidence
+FLAP_WINDOW_S = 120.0  # a member that is lost again within this time is quarantined
+SETTLING_S = 5.0  # just after a partition heals, old records may still arrive
 HOLD_S = 24.0
 HELD_PINGS = 24  # one per second
 HELD_ACKS_MIN = 22
@@ -34,26 +31,26 @@ RingKey = tuple[int, NodeId]
 
 
 class Watch:
-    """Ring, probe histories, returns and holds of one node."""
+    """The ring, the probe histories and the quarantines of one node."""
 
     def __init__(self, count: int) -> None:
         self.subjects: tuple[NodeId, ...] = ()
         self._count = count
         self._ring: list[RingKey] = []
         self._turn = 0
-        self._histories: dict[NodeId, deque[bool]] = {}  # of probes: True where one was missed
-        self._saved: dict[NodeId, int] = {}  # probes in a row that only helpers could save
+        self._histories: dict[NodeId, deque[bool]] = {}  # True for each missed probe
+        self._saved: dict[NodeId, int] = {}  # consecutive probes with only indirect acks
         self._returned_at: dict[NodeId, float] = {}
         self._held: dict[NodeId, deque[bool]] = {}
 
-    # who is watched
+    # the ring
 
     def add(self, node: NodeId) -> None:
-        """A member appeared."""
+        """Add a member to the ring."""
         insort(self._ring, (node.uid, node))
 
     def remove(self, node: NodeId) -> None:
-        """A member is down or removed."""
+        """Forget a member that is down or removed."""
         key = (node.uid, node)
         if key in self._ring:
             self._ring.remove(key)
@@ -63,7 +60,7 @@ class Watch:
         self._forget_history(node)
 
     def follow(self, self_id: NodeId, unreachable: Container[NodeId]) -> bool:
-        """Choose anew, the unreachable left out; True when the choice changed."""
+        """Choose the reachable members to watch; return True if the choice has changed."""
         ring, found = self._ring, []
         start = bisect_right(ring, (self_id.uid, self_id))
         for step in range(len(ring)):
@@ -81,8 +78,7 @@ class Watch:
         return True
 
     def next_subject(self) -> NodeId | None:
-        """Whom to probe: one whose link to us may fail, or that did not answer last time, else the
-        next in turn."""
+        """Return the member to probe: one with a doubtful link or a missed probe, or the next."""
         for node, count in self._saved.items():
             if count < SAVED_MIN:
                 return node
@@ -95,11 +91,10 @@ class Watch:
         self._turn += 1
         return self.subjects[self._turn % len(self.subjects)]
 
-    # how they answer
+    # probe results
 
     def linked(self, node: NodeId, directly: bool) -> bool | None:
-        """A probe of any member was answered: over our own link, or only over others'. Returns
-        whether the link works when that has changed, else None."""
+        """Record an answered probe. Return whether our link works if that has changed, or None."""
         before = self._saved.get(node, 0)
         if directly:
             self._saved.pop(node, None)
@@ -110,21 +105,20 @@ class Watch:
 
     @property
     def failing_links(self) -> list[NodeId]:
-        """Members that others reach and we do not; sorted."""
+        """The members that answer only indirect probes, sorted."""
         return sorted(node for node, count in self._saved.items() if count >= SAVED_MIN)
 
     def probed(self, node: NodeId, missed: bool, loss: float) -> bool:
-        """A probe of a watched member ended; True when it hardly answers and yet is there.
+        """Record a probe of a watched member; return True if it is alive but rarely replies.
 
-        missed: neither we nor most of the helpers had an ack; where only our own link fails they
-        had. loss: what is lost of probes of others (`LocalHealth.loss`).
+        `missed` means that neither we nor most helpers got an ack. `loss` is `LocalHealth.loss`.
         """
         if node not in self.subjects:
             return False
         history = self._histories.setdefault(node, deque(maxlen=WINDOW))
         history.append(missed)
-        # One that answers now may have been cut off until a moment ago; one that never answers
-        # is silent, and its suspicion ends by itself.
+        # A member that replies now may have just been reconnected. One that never replies is left
+        # to the suspicion timeout.
         return (
             missed
             and len(history) == WINDOW
@@ -135,41 +129,41 @@ class Watch:
     def _forget_history(self, node: NodeId) -> None:
         self._histories.pop(node, None)
 
-    # who comes and goes
+    # quarantine
 
     def returned(self, node: NodeId, now: float) -> None:
-        """A member that was unreachable is so no more."""
+        """Record that a member is reachable again."""
         if len(self._returned_at) >= FLAPS_MAX:
             del self._returned_at[next(iter(self._returned_at))]
         self._returned_at[node] = now
 
     def is_flapping(self, node: NodeId, now: float) -> bool:
-        """True when it came back not long ago: lost again, it is to be held."""
+        """Return True if the member returned recently, so that losing it again is a flap."""
         return SETTLING_S <= now - self._returned_at.get(node, -math.inf) < FLAP_WINDOW_S
 
     def hold(self, node: NodeId) -> None:
-        """It is held from now on."""
+        """Quarantine a member."""
         self._held.setdefault(node, deque(maxlen=HELD_PINGS))
 
     def is_held(self, node: NodeId) -> bool:
-        """True while our record of it must not end at its first answer."""
+        """Return True if the member is quarantined."""
         return node in self._held
 
     @property
     def held(self) -> list[NodeId]:
-        """All that are held, sorted."""
+        """The quarantined members, sorted."""
         return sorted(self._held)
 
     def pinged_held(self, node: NodeId, acked: bool) -> None:
-        """How the last ping of a held member, one per second, went."""
+        """Record whether a quarantined member answered its last ping."""
         if node in self._held:
             self._held[node].append(acked)
 
     def may_return(self, node: NodeId) -> bool:
-        """True when it has answered nearly everything for long enough."""
+        """Return True if the member has answered enough pings to leave quarantine."""
         pings = self._held.get(node)
         return pings is None or (len(pings) == HELD_PINGS and sum(pings) >= HELD_ACKS_MIN)
 
     def release(self, node: NodeId) -> None:
-        """It is held no more."""
+        """End a member's quarantine."""
         self._held.pop(node, None)
