@@ -13,7 +13,6 @@ from dataclasses import dataclass, replace
 from gossip.agreement import Agreement
 from gossip.dissemination import Rumour
 from gossip.events import Address, Exit, IslandMet, SurvivorMet
-from gossip.ground import Ground
 from gossip.membership import Cause, Member, NodeId, Status
 from gossip.messages import (
     Dissolve,
@@ -30,6 +29,7 @@ from gossip.messages import (
     WhoAreYou,
     YouAreGone,
 )
+from gossip.state import GossipState
 
 GONE_EXIT = 12
 GUEST_S = 2.0
@@ -44,15 +44,15 @@ class _Pending:
     member: Member
     nonce: int
     at: float
-    tenant: NodeId | None = None  # the member at that address, while it is being probed
-    tenant_seq: int = 0
+    occupant: NodeId | None = None  # the member at that address, while it is being probed
+    occupant_seq: int = 0
 
 
 class Admission:
     """The member's side of the join protocol."""
 
-    def __init__(self, ground: Ground, agreement: Agreement) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState, agreement: Agreement) -> None:
+        self._state = state
         self._agreement = agreement
         self._pending: dict[NodeId, _Pending] = {}
         self._asked: dict[Address, int] = {}  # nonce of the last WhoAreYou per address
@@ -60,7 +60,7 @@ class Admission:
         self._asked_back: dict[Address, float] = {}  # when we last returned an address's question
         self._strangers: dict[NodeId, float] = {}  # non-members with our cluster id: met or invited
         self._newcomers: dict[NodeId, None] = {}  # admitted here and not yet announced
-        self._guests: dict[NodeId, float] = {}  # recently welcomed; they get notices until then
+        self._welcomed: dict[NodeId, float] = {}  # recently welcomed; they get notices until then
         self._notice_at = math.inf
         self._removed: dict[NodeId, float] = {}  # their addresses are probed until then
         self._removed_at = math.inf
@@ -73,62 +73,62 @@ class Admission:
 
     def requested(self, sender: NodeId, request: JoinRequest, now: float) -> None:
         """Refuse or challenge a join request, or repeat a welcome that was lost."""
-        ground = self._ground
+        state = self._state
         member = request.member
-        if not ground.is_sure:
-            ground.counters["joins-dropped"] += 1
+        if not state.is_confirmed:
+            state.counters["joins-dropped"] += 1
             self._ask_predecessor(sender, request, now)
             return  # we may have been removed while paused
         if member.id != sender:
-            ground.counters["join-forged"] += 1
+            state.counters["join-forged"] += 1
             return
         refusal = self._refusal(request)
         if refusal is not None:
-            ground.send(sender, refusal)
+            state.send(sender, refusal)
             return
-        known = ground.table.members.get(sender)
+        known = state.table.members.get(sender)
         if known is not None:
             self._welcome(sender)
             return
         pending = self._pending.get(sender)
         if pending is None:
-            if len(self._pending) >= ground.settings.pending_joins_max:
-                ground.counters["joins-dropped"] += 1
+            if len(self._pending) >= state.settings.pending_joins_max:
+                state.counters["joins-dropped"] += 1
                 return
-            pending = _Pending(member, ground.rng.getrandbits(62), now)
+            pending = _Pending(member, state.rng.getrandbits(62), now)
             self._pending[sender] = pending
-            self._ask_tenant(pending, ground.member_at(sender[:2]))
+            self._probe_occupant(pending, state.member_at(sender[:2]))
         pending.at = now
         self._rearm()
-        if pending.tenant is None:
-            ground.send(sender, JoinChallenge(pending.nonce))
+        if pending.occupant is None:
+            state.send(sender, JoinChallenge(pending.nonce))
 
     def _ask_predecessor(self, sender: NodeId, request: JoinRequest, now: float) -> None:
         """Probe the member whose address or state directory the joiner has.
 
         If all other members were replaced while this process was paused, none of them can tell it.
         """
-        ground = self._ground
-        members = ground.table.members
+        state = self._state
+        members = state.table.members
         former = (members[node] for node in request.lineage.former if node in members)
-        tenant = ground.member_at(sender[:2]) or next(former, None)
-        is_bounded = len(self._pending) < ground.settings.pending_joins_max
-        if tenant is None or request.member.id != sender or not is_bounded:
+        occupant = state.member_at(sender[:2]) or next(former, None)
+        is_bounded = len(self._pending) < state.settings.pending_joins_max
+        if occupant is None or request.member.id != sender or not is_bounded:
             return
-        if sender not in self._pending and tenant.id not in (sender, ground.self_id):
-            pending = _Pending(request.member, ground.rng.getrandbits(62), now)
+        if sender not in self._pending and occupant.id not in (sender, state.self_id):
+            pending = _Pending(request.member, state.rng.getrandbits(62), now)
             self._pending[sender] = pending
-            self._ask_tenant(pending, tenant)
+            self._probe_occupant(pending, occupant)
             self._rearm()
 
     def _refusal(self, request: JoinRequest) -> JoinRefused | None:
-        ground, member = self._ground, request.member
-        me = ground.me
-        if request.cluster_name != ground.cluster_name:
+        state, member = self._state, request.member
+        me = state.me
+        if request.cluster_name != state.cluster_name:
             return JoinRefused(
                 RefusalKind.CLUSTER_NAME,
                 f"your cluster name is {request.cluster_name!r}, that of the members here is "
-                f"{ground.cluster_name!r}: correct --cluster-name or --seed",
+                f"{state.cluster_name!r}: correct --cluster-name or --seed",
             )
         if member.protocol_max < me.protocol_min or member.protocol_min > me.protocol_max:
             return JoinRefused(
@@ -138,16 +138,16 @@ class Admission:
             )
         if (reason := self._agreement.refusal(request.agreement)) is not None:
             return JoinRefused(RefusalKind.AGREEMENT, reason)
-        known = ground.table.members.get(member.id)
-        if member.id in ground.table.tombstones or (known and known.status is Status.DOWN):
+        known = state.table.members.get(member.id)
+        if member.id in state.table.tombstones or (known and known.status is Status.DOWN):
             return JoinRefused(
                 RefusalKind.TOMBSTONE, "this uid was removed: come back under a new one"
             )
         if me.status not in (Status.JOINING, Status.WEAKLY_UP, Status.UP):
             return JoinRefused(RefusalKind.LATER, "this member is leaving: ask another one")
-        if len(ground.table.members) >= ground.settings.members_max:
+        if len(state.table.members) >= state.settings.members_max:
             return JoinRefused(
-                RefusalKind.LATER, f"the cluster is full ({ground.settings.members_max} members)"
+                RefusalKind.LATER, f"the cluster is full ({state.settings.members_max} members)"
             )
         return None
 
@@ -157,10 +157,10 @@ class Admission:
         if (
             pending is None
             or pending.nonce != message.nonce
-            or pending.tenant is not None
-            or not self._ground.is_sure
+            or pending.occupant is not None
+            or not self._state.is_confirmed
         ):
-            self._ground.counters["join-confirm-unasked"] += 1
+            self._state.counters["join-confirm-unasked"] += 1
             return None
         del self._pending[sender]
         self._rearm()
@@ -172,43 +172,43 @@ class Admission:
         """Send the new member the whole view, and schedule its announcement to the others."""
         self._welcome(sender)
         self._newcomers[sender] = None
-        self._guests[sender] = now + GUEST_S
-        self._notice_at = min(self._notice_at, now + self._ground.settings.notice_gap_s)
+        self._welcomed[sender] = now + GUEST_S
+        self._notice_at = min(self._notice_at, now + self._state.settings.notice_gap_s)
         self._rearm()
 
-    def _tell_of_newcomers(self, now: float) -> None:
-        table = self._ground.table
+    def _announce_newcomers(self, now: float) -> None:
+        table = self._state.table
         self._notice_at = math.inf
         newcomers, self._newcomers = self._newcomers, {}
-        self._guests = {node: until for node, until in self._guests.items() if now < until}
+        self._welcomed = {node: until for node, until in self._welcomed.items() if now < until}
         rumours: list[Rumour] = [table.members[n] for n in newcomers if n in table.members]
-        self._ground.notify(rumours, self._guests)
+        self._state.notify(rumours, self._welcomed)
 
     def _welcome(self, sender: NodeId) -> None:
-        ground = self._ground
-        ground.send(sender, Welcome(ground.cluster_id, ground.table.everything()))
+        state = self._state
+        state.send(sender, Welcome(state.cluster_id, state.table.everything()))
 
     # the previous occupant of an address
 
-    def _ask_tenant(self, pending: _Pending, tenant: Member | None) -> None:
-        ground = self._ground
-        if tenant is None or tenant.id == pending.member.id:
+    def _probe_occupant(self, pending: _Pending, occupant: Member | None) -> None:
+        state = self._state
+        if occupant is None or occupant.id == pending.member.id:
             return
-        pending.tenant = tenant.id
-        pending.tenant_seq = ground.next_seq()
-        ground.send(tenant.id, Ping(pending.tenant_seq, tenant.id))
+        pending.occupant = occupant.id
+        pending.occupant_seq = state.next_seq()
+        state.send(occupant.id, Ping(pending.occupant_seq, occupant.id))
 
     def acked(self, sender: NodeId, seq: int) -> bool:
         """Return True if the ack is from an address's occupant, and refuse the joiner if so."""
         if not self._pending:
             return False
         for node, pending in list(self._pending.items()):
-            if pending.tenant == sender and pending.tenant_seq == seq:
+            if pending.occupant == sender and pending.occupant_seq == seq:
                 del self._pending[node]
                 self._rearm()
                 if node[:2] != sender[:2]:
                     return True  # the joiner only has a copy of this member's state
-                self._ground.send(
+                self._state.send(
                     node,
                     JoinRefused(
                         RefusalKind.ADDRESS_IN_USE,
@@ -223,36 +223,36 @@ class Admission:
     def tick(self, now: float) -> list[NodeId]:
         """Announce new members and expire requests; return the occupants that did not reply."""
         if now >= self._notice_at:
-            self._tell_of_newcomers(now)
+            self._announce_newcomers(now)
         if now >= self._removed_at:
             self._ask_removed(now)
         silent: list[NodeId] = []
-        timeout_s = self._ground.settings.ack_timeout_s
+        timeout_s = self._state.settings.ack_timeout_s
         for node, pending in list(self._pending.items()):
-            if pending.tenant is not None:
+            if pending.occupant is not None:
                 if now < pending.at + timeout_s:
                     continue
-                if pending.tenant not in silent:
-                    silent.append(pending.tenant)
-                if self._ground.settings.downing or not self._ground.is_sure:
+                if pending.occupant not in silent:
+                    silent.append(pending.occupant)
+                if self._state.settings.downing or not self._state.is_confirmed:
                     # It may still be running, so the joiner retries until it is downed.
                     del self._pending[node]
-                    self._ground.send(node, _wait_for(pending.tenant))
+                    self._state.send(node, _wait_for(pending.occupant))
                     continue
-                pending.tenant = None
+                pending.occupant = None
                 pending.at = now
-                self._ground.send(node, JoinChallenge(pending.nonce))
-            elif now >= pending.at + self._ground.settings.answer_valid_s:
+                self._state.send(node, JoinChallenge(pending.nonce))
+            elif now >= pending.at + self._state.settings.answer_valid_s:
                 del self._pending[node]
         self._rearm()
         return silent
 
-    def free_tenant(self, tenant: NodeId) -> None:
+    def free_address(self, occupant: NodeId) -> None:
         """Let joiners take the address of a member that is known to be gone."""
         for node, pending in self._pending.items():
-            if pending.tenant == tenant:
-                pending.tenant = None
-                self._ground.send(node, JoinChallenge(pending.nonce))
+            if pending.occupant == occupant:
+                pending.occupant = None
+                self._state.send(node, JoinChallenge(pending.nonce))
 
     # processes of our cluster that are missing from a view
 
@@ -262,159 +262,159 @@ class Admission:
         Usually it has just been admitted. If no update about it arrives, because all members that
         knew us both are gone, it is invited to introduce itself like a joiner.
         """
-        ground = self._ground
+        state = self._state
         since = self._strangers.get(stranger)
         if since is None:
-            if len(self._strangers) >= ground.settings.pending_joins_max:
+            if len(self._strangers) >= state.settings.pending_joins_max:
                 self._strangers.clear()
             self._strangers[stranger] = now
-        elif now - since >= ground.settings.island_probe_s:
+        elif now - since >= state.settings.island_probe_s:
             self._strangers[stranger] = now
-            ground.send(stranger, Invite(ground.cluster_name))
+            state.send(stranger, Invite(state.cluster_name))
 
     def invited(self, sender: NodeId, message: Invite, now: float) -> None:
         """Introduce ourselves to a peer that does not know us."""
-        ground = self._ground
-        known = ground.table.members.get(sender)
+        state = self._state
+        known = state.table.members.get(sender)
         if (
             known is None
             or known.status >= Status.DOWN
-            or message.cluster_name != ground.cluster_name
+            or message.cluster_name != state.cluster_name
         ):
-            ground.counters["invite-ignored"] += 1
+            state.counters["invite-ignored"] += 1
             return
-        if len(self._asked_again) >= ground.settings.pending_joins_max:
+        if len(self._asked_again) >= state.settings.pending_joins_max:
             self._asked_again.clear()
         self._asked_again[sender] = now
         agreement = tuple(sorted(self._agreement.pairs))
-        ground.send(sender, JoinRequest(ground.me, ground.cluster_name, agreement, ()))
+        state.send(sender, JoinRequest(state.me, state.cluster_name, agreement, ()))
 
     def challenged(self, sender: NodeId, message: JoinChallenge, now: float) -> None:
         """Echo the challenge of a peer to which we introduced ourselves."""
         asked_at = self._asked_again.pop(sender, -math.inf)
-        if now - asked_at > self._ground.settings.answer_valid_s:
-            self._ground.counters["join-message-to-member"] += 1
+        if now - asked_at > self._state.settings.answer_valid_s:
+            self._state.counters["join-message-to-member"] += 1
             return
-        self._ground.send(sender, JoinConfirm(message.nonce))
+        self._state.send(sender, JoinConfirm(message.nonce))
 
     # other clusters of the same name
 
     def start_island_probe(self, now: float) -> None:
         """Start asking the addresses outside our view which cluster they are in."""
-        self._island_at = now + self._ground.settings.island_probe_s * self._ground.rng.random()
+        self._island_at = now + self._state.settings.island_probe_s * self._state.rng.random()
         self._rearm()
 
     def island_tick(self, addresses: tuple[Address, ...], now: float) -> None:
         """Ask the given addresses and one unreachable member, whose address may be reused."""
         if now < self._island_at:
             return
-        ground = self._ground
-        self._island_at = now + ground.settings.island_probe_s
+        state = self._state
+        self._island_at = now + state.settings.island_probe_s
         self._rearm()
-        lost = [node for node in ground.peers() if node in ground.unreachable]
-        asked = ground.sample(lost, 1)  # one is enough, because every member asks
+        lost = [node for node in state.peers() if node in state.unreachable]
+        asked = state.sample(lost, 1)  # one is enough, because every member asks
         self.ask_outside([*addresses, *((node.host, node.port) for node in asked)])
 
     def ask_outside(self, addresses: list[Address]) -> None:
         """Ask each of these addresses which cluster it is in, unless a reachable member has it."""
-        ground = self._ground
-        within = {(node.host, node.port) for node in (ground.self_id, *ground.reachable_peers())}
+        state = self._state
+        within = {(node.host, node.port) for node in (state.self_id, *state.reachable_peers())}
         for address in dict.fromkeys(addresses):
             if address not in within:
                 self.ask_who(NodeId(*address, 0))
 
     def removed(self, node: NodeId, now: float) -> None:
         """Probe a downed member's address for a while: its side may have removed us in turn."""
-        if len(self._removed) >= self._ground.settings.remembered_max:
+        if len(self._removed) >= self._state.settings.remembered_max:
             del self._removed[next(iter(self._removed))]
         self._removed[node] = now + REMOVED_ASKED_S
-        self._removed_at = min(self._removed_at, now + self._ground.settings.redial_interval_s)
+        self._removed_at = min(self._removed_at, now + self._state.settings.redial_interval_s)
         self._rearm()
 
     def _ask_removed(self, now: float) -> None:
-        ground = self._ground
+        state = self._state
         self._removed = {node: until for node, until in self._removed.items() if now < until}
         self._removed_at = math.inf
         if not self._removed:
             return
-        self._removed_at = now + ground.settings.redial_interval_s
-        within = {(node.host, node.port) for node in ground.reachable_peers()}
-        for node in ground.sample(list(self._removed), ground.settings.redials_per_s_max):
+        self._removed_at = now + state.settings.redial_interval_s
+        within = {(node.host, node.port) for node in state.reachable_peers()}
+        for node in state.sample(list(self._removed), state.settings.redials_per_s_max):
             if (node.host, node.port) not in within:
                 self.ask_who(NodeId(node.host, node.port, 0))
 
-    def _asked_lately(self, address: Address, now: float) -> bool:
+    def _asked_recently(self, address: Address, now: float) -> bool:
         at = self._asked_back.get(address, -math.inf)
-        if now - at < self._ground.settings.island_probe_s:
+        if now - at < self._state.settings.island_probe_s:
             return True
-        if len(self._asked_back) >= self._ground.settings.pending_joins_max:
+        if len(self._asked_back) >= self._state.settings.pending_joins_max:
             self._asked_back.clear()
         self._asked_back[address] = now
         return False
 
     def ask_who(self, peer: NodeId) -> None:
         """Ask a process which cluster it is in."""
-        ground = self._ground
-        nonce = ground.rng.getrandbits(62)
+        state = self._state
+        nonce = state.rng.getrandbits(62)
         address = (peer.host, peer.port)
-        if address not in self._asked and len(self._asked) >= ground.settings.pending_joins_max:
+        if address not in self._asked and len(self._asked) >= state.settings.pending_joins_max:
             self._asked.clear()
         self._asked[address] = nonce
-        size, _ = ground.side_of_ours()
-        ground.send(peer, WhoAreYou(ground.cluster_name, ground.cluster_id, size, nonce))
+        size, _ = state.own_side()
+        state.send(peer, WhoAreYou(state.cluster_name, state.cluster_id, size, nonce))
 
     def asked_who(self, sender: NodeId, message: WhoAreYou, now: float) -> None:
         """Reply, and ask in return: only a reply to our own question is fresh enough to stop us."""
-        ground = self._ground
-        if not ground.is_sure:
+        state = self._state
+        if not state.is_confirmed:
             return
-        size, oldest = ground.side_of_ours()
+        size, oldest = state.own_side()
         you_are = Standing.UNKNOWN
-        if sender in ground.table.gone:
+        if sender in state.table.gone:
             you_are = Standing.GONE
-        elif sender in ground.table.members:
+        elif sender in state.table.members:
             you_are = Standing.MEMBER
-        answer = IAm(ground.cluster_name, ground.cluster_id, size, message.nonce, *oldest, you_are)
-        ground.send(sender, answer)
-        is_other = message.cluster_id != ground.cluster_id or sender not in ground.table.members
+        answer = IAm(state.cluster_name, state.cluster_id, size, message.nonce, *oldest, you_are)
+        state.send(sender, answer)
+        is_other = message.cluster_id != state.cluster_id or sender not in state.table.members
         if (
             is_other
-            and message.cluster_name == ground.cluster_name
-            and not self._asked_lately((sender.host, sender.port), now)
+            and message.cluster_name == state.cluster_name
+            and not self._asked_recently((sender.host, sender.port), now)
         ):
             self.ask_who(sender)
 
-    def told_who(self, sender: NodeId, message: IAm, now: float) -> bool:
+    def identified(self, sender: NodeId, message: IAm, now: float) -> bool:
         """Handle the reply of a process outside our view; return True if our cluster must stop.
 
         A process without a cluster is invited. Of two clusters, or two disjoint parts of one, the
         smaller stops. In a tie, the later cluster or the part with the younger oldest member does.
         """
-        ground = self._ground
+        state = self._state
         if self._asked.pop((sender.host, sender.port), None) != message.nonce:
-            ground.counters["island-answer-unasked"] += 1
+            state.counters["island-answer-unasked"] += 1
             return False
-        if message.cluster_name != ground.cluster_name:
-            ground.counters["other-cluster-name"] += 1
+        if message.cluster_name != state.cluster_name:
+            state.counters["other-cluster-name"] += 1
             return False
         if message.cluster_id == 0:
-            ground.send(sender, Invite(ground.cluster_name))
+            state.send(sender, Invite(state.cluster_name))
             return False
-        size, _ = ground.side_of_ours()
-        if message.cluster_id != ground.cluster_id:
-            we_stop = (size, -ground.cluster_id) < (message.cluster_size, -message.cluster_id)
-            ground.publish(
+        size, _ = state.own_side()
+        if message.cluster_id != state.cluster_id:
+            we_stop = (size, -state.cluster_id) < (message.cluster_size, -message.cluster_id)
+            state.publish(
                 IslandMet(sender.address, message.cluster_id, message.cluster_size, we_stop)
             )
-            what = f"two clusters are named {ground.cluster_name!r}"
-        elif sender in ground.table.members:
+            what = f"two clusters are named {state.cluster_name!r}"
+        elif sender in state.table.members:
             return False
         elif message.you_are is Standing.MEMBER:
-            if sender in ground.table.gone:
+            if sender in state.table.gone:
                 # It has not learned of its removal yet.
-                ground.send(sender, YouAreGone(sender.uid, int(ground.table.gone[sender])))
+                state.send(sender, YouAreGone(sender.uid, int(state.table.gone[sender])))
             return False
-        elif sender in ground.table.gone:
+        elif sender in state.table.gone:
             we_stop = self._is_smaller(message)
             self._note_survivor(sender, message.cluster_size, we_stop, now)
             what = "two parts of this cluster have removed each other"
@@ -428,13 +428,13 @@ class Admission:
                 f"{what}: {sender.address} is in one of {message.cluster_size}, ours has {size}; "
                 f"the smaller one stops"
             )
-            for peer in ground.peers():
-                ground.send(peer, Dissolve(message.cluster_id, sender, reason))
-            ground.out.append(Exit(GONE_EXIT, reason))
+            for peer in state.peers():
+                state.send(peer, Dissolve(message.cluster_id, sender, reason))
+            state.out.append(Exit(GONE_EXIT, reason))
         return we_stop
 
     def _is_smaller(self, message: IAm) -> bool:
-        size, oldest = self._ground.side_of_ours()
+        size, oldest = self._state.own_side()
         if size != message.cluster_size:
             return size < message.cluster_size
         return oldest > (message.oldest_number, message.oldest)
@@ -442,25 +442,25 @@ class Admission:
     def _is_stranger_for_long(self, sender: NodeId, now: float) -> bool:
         """Return True if no update about the sender has arrived since we first met it."""
         since = self._mutual_strangers.setdefault(sender, now)
-        if len(self._mutual_strangers) > self._ground.settings.pending_joins_max:
+        if len(self._mutual_strangers) > self._state.settings.pending_joins_max:
             self._mutual_strangers.clear()
-        return now - since >= self._ground.settings.island_probe_s
+        return now - since >= self._state.settings.island_probe_s
 
     def _note_survivor(self, sender: NodeId, size: int, we_stop: bool, now: float) -> None:
         if we_stop or now >= self._survivor_noted_at + SURVIVOR_REPEAT_S:
             self._survivor_noted_at = now
-            cause = self._ground.table.gone[sender]
-            self._ground.publish(SurvivorMet(sender.address, cause, size, we_stop))
+            cause = self._state.table.gone[sender]
+            self._state.publish(SurvivorMet(sender.address, cause, size, we_stop))
 
     def _rearm(self) -> None:
-        timeout_s = self._ground.settings.ack_timeout_s
+        timeout_s = self._state.settings.ack_timeout_s
         self.deadline = min(
             (
                 pending.at
                 + (
                     timeout_s
-                    if pending.tenant is not None
-                    else self._ground.settings.answer_valid_s
+                    if pending.occupant is not None
+                    else self._state.settings.answer_valid_s
                 )
                 for pending in self._pending.values()
             ),
@@ -469,10 +469,10 @@ class Admission:
         self.deadline = min(self.deadline, self._island_at, self._notice_at, self._removed_at)
 
 
-def _wait_for(tenant: NodeId) -> JoinRefused:
+def _wait_for(occupant: NodeId) -> JoinRefused:
     return JoinRefused(
         RefusalKind.LATER,
-        f"address {tenant.address} belongs to a member that does not answer (uid "
-        f"{tenant.uid:016x}): it is free once that one is down, by the strategy or by "
-        f"`python -m node down {tenant.address}`",
+        f"address {occupant.address} belongs to a member that does not answer (uid "
+        f"{occupant.uid:016x}): it is free once that one is down, by the strategy or by "
+        f"`python -m node down {occupant.address}`",
     )

@@ -8,7 +8,7 @@ A process bootstraps only when all of these hold:
 3. Every member that any of these remembers is accounted for (see `gossip.lineage`).
 4. It has the lowest address among them.
 
-Silence never counts as a reply. `gossip.seeking` exchanges the messages and reports them here.
+Silence never counts as a reply. `gossip.joining` exchanges the messages and reports them here.
 """
 
 from __future__ import annotations
@@ -19,10 +19,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from gossip.events import Address
-from gossip.ground import Ground
 from gossip.lineage import Memory, combine, is_same_member, parse_address
 from gossip.membership import NodeId
 from gossip.messages import JoinRequest, LookingToo
+from gossip.state import GossipState
 
 NAMED_MAX = 8
 
@@ -46,10 +46,10 @@ class _Contact:
 class Bootstrap:
     """The contacts of a process that looks for a cluster, and what they have replied."""
 
-    def __init__(self, ground: Ground) -> None:
-        self._ground = ground
-        self._valid_s = ground.settings.answer_valid_s
-        self._own: Address = ground.self_id[:2]
+    def __init__(self, state: GossipState) -> None:
+        self._state = state
+        self._valid_s = state.settings.answer_valid_s
+        self._own: Address = state.self_id[:2]
         self._contacts: dict[Address, _Contact] = {}
         self._added: list[Address] = []
         self._memories: dict[Address, Memory] = {self._own: Memory()}
@@ -81,7 +81,7 @@ class Bootstrap:
         self._contacts = {
             address: contact
             for address, contact in self._contacts.items()
-            if address in wanted or now < contact.candidate_until or self._looks(contact, now)
+            if address in wanted or now < contact.candidate_until or self._is_looking(contact, now)
         }
         self._added = []
         return sorted(self._contacts)
@@ -93,12 +93,12 @@ class Bootstrap:
 
     def looking(self, now: float) -> list[Address]:
         """Return the contacts that are looking for a cluster too."""
-        return sorted(a for a, contact in self._contacts.items() if self._looks(contact, now))
+        return sorted(a for a, contact in self._contacts.items() if self._is_looking(contact, now))
 
     def candidates(self, now: float) -> tuple[str, ...]:
         """Return the candidates that asked us recently, for inclusion in our replies."""
         found = sorted(a for a, contact in self._contacts.items() if now < contact.relay_until)
-        return tuple(_text(address) for address in found[: self._ground.settings.remembered_max])
+        return tuple(_text(address) for address in found[: self._state.settings.remembered_max])
 
     # inputs
 
@@ -139,7 +139,7 @@ class Bootstrap:
         contact = self._add(address, now) if is_candidate else self._contacts.get(address)
         if contact is None:
             return
-        if not self._looks(contact, now) and address not in self._added:
+        if not self._is_looking(contact, now) and address not in self._added:
             self._added.append(address)  # it has just started, so ask it without delay
         contact.asked_at = now
         if is_candidate:
@@ -150,7 +150,7 @@ class Bootstrap:
     def replied(self, address: Address, reply: LookingToo, now: float) -> None:
         """Record that a contact has no cluster either."""
         self._take_memory(address, Memory(reply.remembered, reply.lineage), now)
-        for text in reply.candidates[: self._ground.settings.remembered_max]:
+        for text in reply.candidates[: self._state.settings.remembered_max]:
             parsed = parse_address(text)
             candidate = None if parsed is None else self._add(parsed, now)
             if candidate is not None:
@@ -160,7 +160,7 @@ class Bootstrap:
 
     def heard_cluster(self, now: float) -> None:
         """Record that a member of a running cluster has contacted us."""
-        self._hold_until = now + self._ground.settings.heard_cluster_hold_s
+        self._hold_until = now + self._state.settings.heard_cluster_hold_s
 
     def _add(self, address: Address, now: float) -> _Contact | None:
         if address == self._own or address in self._contacts:
@@ -171,14 +171,14 @@ class Bootstrap:
         return self._contacts.setdefault(address, _Contact(now))
 
     def _is_full(self, count: int) -> bool:
-        is_full = count >= 4 * self._ground.settings.remembered_max
+        is_full = count >= 4 * self._state.settings.remembered_max
         if is_full:
-            self._ground.counters["targets-dropped"] += 1
+            self._state.counters["targets-dropped"] += 1
         return is_full
 
     def _take_memory(self, address: Address, memory: Memory, now: float) -> None:
         """A list stays after its sender has gone: it is still evidence of a cluster."""
-        memory = Memory(memory.addresses[: self._ground.settings.remembered_max], memory.lineage)
+        memory = Memory(memory.addresses[: self._state.settings.remembered_max], memory.lineage)
         known = self._memories.get(address, Memory())
         is_new = address not in self._memories
         if memory == known or (is_new and self._is_full(len(self._memories))):
@@ -236,7 +236,7 @@ class Bootstrap:
         return None
 
     def _unstable(self) -> str | None:
-        stable_s = self._ground.settings.seed_stable_s
+        stable_s = self._state.settings.seed_stable_s
         if self._resolved_at - self._changed_at >= stable_s:
             return None
         return f"the addresses of the seed names have not been stable for {stable_s:g} s yet"
@@ -265,11 +265,11 @@ class Bootstrap:
             for node, holder in self._holders.get(address, ())
         )
         contact = self._contacts.get(address)
-        if not is_inherited or contact is None or self._looks(contact, now):
+        if not is_inherited or contact is None or self._is_looking(contact, now):
             return False
         # If the state is only a copy, the original member gets time to reply.
         waited_s = now - contact.added_at
-        return self._is_vacant(address, now) or waited_s >= self._ground.settings.seed_stable_s
+        return self._is_vacant(address, now) or waited_s >= self._state.settings.seed_stable_s
 
     def _has_replied(self, address: Address, now: float) -> bool:
         """A request is not a reply: its sender may have bootstrapped since it was sent."""
@@ -284,7 +284,7 @@ class Bootstrap:
             return False
         return now - contact.refused_at <= self._valid_s
 
-    def _looks(self, contact: _Contact, now: float) -> bool:
+    def _is_looking(self, contact: _Contact, now: float) -> bool:
         return now - contact.heard_at <= self._valid_s and contact.heard_at >= contact.refused_at
 
 

@@ -13,9 +13,9 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 
-from gossip.ground import Ground
 from gossip.membership import NodeId, Status
 from gossip.messages import Head, ViewSeen, ViewSeenAck
+from gossip.state import GossipState
 
 REPORT_GAP_S = 0.001
 REPORT_GAP_MAX_S = 0.1
@@ -35,8 +35,8 @@ class _Report:
 class Convergence:
     """The peers' reports and ours. `version` grows whenever a result may have changed."""
 
-    def __init__(self, ground: Ground) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState) -> None:
+        self._state = state
         self.version = 0
         self._reports: dict[NodeId, _Report] = {}
         self._differs: dict[NodeId, float] = {}  # since when each view has differed from ours
@@ -60,7 +60,7 @@ class Convergence:
         self, sender: NodeId, head: Head, messages: tuple[object, ...], now: float
     ) -> None:
         """Record the digests in the head of a peer's frame."""
-        ground, table = self._ground, self._ground.table
+        state, table = self._state, self._state.table
         member = table.members.get(sender)
         if member is None or member.status >= Status.DOWN:
             return
@@ -77,17 +77,17 @@ class Convergence:
             if equal is not known.equal or known.seen_at_counter != table.counter:
                 self.version += 1
             known.counter, known.equal, known.seen_at_counter = head.counter, equal, table.counter
-        seen = self._have_seen()
+        seen = self._holders()
         if equal:
             seen.add(sender)
             self._unseen.discard(sender)
             self._differs.pop(sender, None)
             self._sync_rounds.pop(sender, None)
             if any(type(message) is ViewSeen for message in messages):
-                ground.send(sender, ViewSeenAck(head.counter))
+                state.send(sender, ViewSeenAck(head.counter))
         else:
             seen.discard(sender)
-            if member.counts and sender not in ground.unreachable:
+            if member.counts and sender not in state.unreachable:
                 self._unseen.add(sender)
             self._differs.setdefault(sender, now)
 
@@ -114,30 +114,30 @@ class Convergence:
 
     def follow(self) -> None:
         """Recompute the blocking members if the table or the unreachable set has changed."""
-        ground, table = self._ground, self._ground.table
+        state, table = self._state, self._state.table
         if self._differs_at_counter != table.counter:
             self._differs_at_counter = table.counter
             self._differs.clear()
-        state = (table.counter, table.roster, ground.unreachable)
-        if state == self._followed:
+        key = (table.counter, table.roster, state.unreachable)
+        if key == self._followed:
             return
-        self._followed = state
+        self._followed = key
         members = table.members
         if self._counting[0] != table.roster:
             counting = {node for node, member in members.items() if member.counts}
-            self._counting = (table.roster, counting - {ground.self_id})
-        self._unseen = self._counting[1] - ground.unreachable - self._have_seen()
+            self._counting = (table.roster, counting - {state.self_id})
+        self._unseen = self._counting[1] - state.unreachable - self._holders()
         self._undecided = tuple(
             sorted(
                 node
-                for node in ground.unreachable
-                if node != ground.self_id
+                for node in state.unreachable
+                if node != state.self_id
                 and members[node].status in (Status.UP, Status.WEAKLY_UP, Status.JOINING)
             )
         )
 
-    def _have_seen(self) -> set[NodeId]:
-        counter = self._ground.table.counter
+    def _holders(self) -> set[NodeId]:
+        counter = self._state.table.counter
         if self._seen[0] != counter:
             self._seen = (counter, set())
         return self._seen[1]
@@ -155,7 +155,7 @@ class Convergence:
     @property
     def seen_by(self) -> frozenset[NodeId]:
         """The members that have reported the current view since they were last unreachable."""
-        return frozenset(self._have_seen())
+        return frozenset(self._holders())
 
     @property
     def is_complete(self) -> bool:
@@ -178,29 +178,29 @@ class Convergence:
     @property
     def is_acked(self) -> bool:
         """True if the leader holds our current view."""
-        return self._acked_counter >= self._ground.table.counter
+        return self._acked_counter >= self._state.table.counter
 
     def plan_report(self, now: float) -> None:
         """Report a changed view to the leader now, or soon if we have just reported."""
-        ground = self._ground
-        if ground.leader in (None, ground.self_id):
+        state = self._state
+        if state.leader in (None, state.self_id):
             self._report_at = math.inf
-        elif self._reported_counter != ground.table.counter:
-            gap_s = min(REPORT_GAP_MAX_S, REPORT_GAP_S * len(ground.table.members))
+        elif self._reported_counter != state.table.counter:
+            gap_s = min(REPORT_GAP_MAX_S, REPORT_GAP_S * len(state.table.members))
             self._report_at = min(self._report_at, self._reported_at + gap_s)
             if now >= self._report_at:
                 self._report(now)
 
     def _report(self, now: float) -> None:
-        ground = self._ground
+        state = self._state
         self._report_at = math.inf
-        if ground.leader in (None, ground.self_id):
+        if state.leader in (None, state.self_id):
             return
         self._reported_at = now
-        self._reported_counter = ground.table.counter
+        self._reported_counter = state.table.counter
         if not self.is_acked:
-            self._report_at = now + ground.settings.gossip_interval_s
-        ground.send(ground.leader, ViewSeen(ground.table.counter))
+            self._report_at = now + state.settings.gossip_interval_s
+        state.send(state.leader, ViewSeen(state.table.counter))
 
     # time
 
@@ -216,7 +216,7 @@ class Convergence:
 
     @property
     def _sync_patience_s(self) -> float:
-        settings = self._ground.settings
+        settings = self._state.settings
         return settings.sync_after_ticks * settings.gossip_interval_s
 
     def tick(self, now: float) -> None:
@@ -229,17 +229,17 @@ class Convergence:
             self._sync(now)
 
     def _sync(self, now: float) -> None:
-        ground, settings = self._ground, self._ground.settings
-        self._sync_at = now + settings.sync_interval_s * ground.rng.uniform(0.8, 1.2)
+        state, settings = self._state, self._state.settings
+        self._sync_at = now + settings.sync_interval_s * state.rng.uniform(0.8, 1.2)
         ripe = []
         for node, since in list(self._differs.items()):
-            member = ground.table.members.get(node)
-            if member is None or member.status >= Status.DOWN or node in ground.unreachable:
+            member = state.table.members.get(node)
+            if member is None or member.status >= Status.DOWN or node in state.unreachable:
                 del self._differs[node]
             elif now >= since + self._sync_patience_s:
                 ripe.append(node)
         if ripe:
-            peer = ground.rng.choice(sorted(ripe))
+            peer = state.rng.choice(sorted(ripe))
             rounds = self._sync_rounds[peer] = self._sync_rounds.get(peer, 0) + 1
             whole = rounds >= WHOLE_VIEW_AFTER
-            ground.send(peer, ground.table.everything() if whole else ground.table.offer())
+            state.send(peer, state.table.everything() if whole else state.table.offer())

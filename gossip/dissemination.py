@@ -86,7 +86,7 @@ def _key_of(rumour: Rumour) -> RumourKey:
     return ("suspicion", rumour.subject, rumour.accuser)
 
 
-class _Class:
+class _RumourClass:
     """The rumours of one class, grouped by send count. The newest of each group is last."""
 
     def __init__(self) -> None:
@@ -114,9 +114,9 @@ class RumourQueue:
     """The rumours that are being spread, with one entry per subject."""
 
     def __init__(self, rumours_max: int = 32_768) -> None:
-        self._verdicts = _Class()
-        self._growth = _Class()
-        self._where: dict[RumourKey, tuple[_Class, int]] = {}
+        self._verdicts = _RumourClass()
+        self._growth = _RumourClass()
+        self._where: dict[RumourKey, tuple[_RumourClass, int]] = {}
         self._accusations: dict[NodeId, set[RumourKey]] = {}
         self._rumours_max = rumours_max
 
@@ -160,7 +160,7 @@ class RumourQueue:
                     self._forget(key)
         return _packet(rumours, floor)
 
-    def _put(self, key: RumourKey, rumour: Rumour, of_class: _Class, level: int) -> None:
+    def _put(self, key: RumourKey, rumour: Rumour, of_class: _RumourClass, level: int) -> None:
         of_class.put(key, rumour, level)
         self._where[key] = (of_class, level)
 

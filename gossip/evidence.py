@@ -13,10 +13,10 @@ import math
 from dataclasses import dataclass, field
 
 from gossip.events import Dial, Dialled, DialOutcome, WatchProcess
-from gossip.ground import Ground
 from gossip.membership import Member, NodeId, Status
 from gossip.messages import LinkAnswer, LinkQuestion
 from gossip.probing import Prober
+from gossip.state import GossipState
 
 CASE_S = 2.0
 REDIAL_GAP_S = 0.01
@@ -40,8 +40,8 @@ class _Case:
 class LinkEvidence:
     """Watches local processes and examines lost links."""
 
-    def __init__(self, ground: Ground, prober: Prober) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState, prober: Prober) -> None:
+        self._state = state
         self._prober = prober
         self._cases: dict[NodeId, _Case] = {}
         self._questions: dict[tuple[NodeId, int], tuple[NodeId, int]] = {}
@@ -61,12 +61,12 @@ class LinkEvidence:
 
     def member_appeared(self, member: Member) -> None:
         """Watch the member's process if it shares our kernel and pid namespace."""
-        ground = self._ground
-        me = ground.me
-        if ground.settings.crash_evidence == "never" or not member.boot_id:
+        state = self._state
+        me = state.me
+        if state.settings.crash_evidence == "never" or not member.boot_id:
             return
         if member.boot_id == me.boot_id and member.pid_ns == me.pid_ns and member.pid > 0:
-            ground.out.append(WatchProcess(member.id, member.pid, member.start_ticks))
+            state.out.append(WatchProcess(member.id, member.pid, member.start_ticks))
         else:
             self._unwatched.add(member.id)
 
@@ -87,22 +87,22 @@ class LinkEvidence:
 
     def link_lost(self, node: NodeId, now: float) -> None:
         """Redial a member whose established link has ended."""
-        member = self._ground.table.members.get(node)
+        member = self._state.table.members.get(node)
         if member is None or member.status >= Status.DOWN or node in self._cases:
             return
-        if not self._ground.settings.lifeguard:
+        if not self._state.settings.lifeguard:
             return
         if len(self._cases) >= CASES_MAX:
-            self._ground.counters["link-cases-dropped"] += 1
+            self._state.counters["link-cases-dropped"] += 1
             return
-        case = _Case(self._ground.next_seq(), now)
+        case = _Case(self._state.next_seq(), now)
         self._cases[node] = case
         self._dial(node, case)
 
     def _dial(self, node: NodeId, case: _Case) -> None:
         case.dial_at = math.inf
-        data_port = self._ground.table.members[node].data_port
-        self._ground.out.append(Dial(node, case.attempt, data_port))
+        data_port = self._state.table.members[node].data_port
+        self._state.out.append(Dial(node, case.attempt, data_port))
 
     def dialled(self, event: Dialled, now: float) -> bool:
         """Handle the result of a dial; return True if it proves that the process has exited."""
@@ -110,12 +110,12 @@ class LinkEvidence:
         if question is not None:
             asker, attempt = question
             refused = event.control is DialOutcome.REFUSED
-            self._ground.send(asker, LinkAnswer(event.peer, attempt, refused))
+            self._state.send(asker, LinkAnswer(event.peer, attempt, refused))
             return False
         case = self._cases.get(event.peer)
         if case is None or case.attempt != event.attempt:
             return False
-        gap_s = self._ground.settings.refusal_gap_s
+        gap_s = self._state.settings.refusal_gap_s
         if event.control is not DialOutcome.REFUSED:
             if event.control in TAKEN and now - case.lost_at < gap_s:
                 case.dial_at = now + REDIAL_GAP_S
@@ -129,7 +129,7 @@ class LinkEvidence:
             self._ask_others(event.peer, case)
         if event.data is DialOutcome.REFUSED:
             case.both_refused_at.append(now)
-        self._judge(event.peer, case, now)
+        self._conclude(event.peer, case, now)
         if self._is_proof(event.peer, case):
             return True
         if event.peer in self._cases:
@@ -137,10 +137,10 @@ class LinkEvidence:
         return False
 
     def _is_proof(self, node: NodeId, case: _Case) -> bool:
-        ground = self._ground
-        if ground.settings.crash_evidence == "never" or node not in self._unwatched:
+        state = self._state
+        if state.settings.crash_evidence == "never" or node not in self._unwatched:
             return False
-        me, member = ground.me, ground.table.members[node]
+        me, member = state.me, state.table.members[node]
         same_host = member.boot_id != "" and (member.boot_id, member.net_ns) == (
             me.boot_id,
             me.net_ns,
@@ -149,43 +149,43 @@ class LinkEvidence:
         return (
             same_host
             and len(refused) >= 2
-            and refused[-1] - refused[0] >= ground.settings.refusal_gap_s
+            and refused[-1] - refused[0] >= state.settings.refusal_gap_s
         )
 
     def _ask_others(self, node: NodeId, case: _Case) -> None:
-        ground = self._ground
-        others = [peer for peer in ground.reachable_peers() if peer != node]
-        case.asked = set(ground.sample(others, ground.settings.link_confirmations))
+        state = self._state
+        others = [peer for peer in state.reachable_peers() if peer != node]
+        case.asked = set(state.sample(others, state.settings.link_confirmations))
         for peer in sorted(case.asked):
-            ground.send(peer, LinkQuestion(node, case.attempt))
+            state.send(peer, LinkQuestion(node, case.attempt))
 
     def questioned(self, sender: NodeId, message: LinkQuestion) -> None:
         """Dial a member on behalf of a peer that has lost its link to it."""
-        ground = self._ground
-        member = ground.table.members.get(message.subject)
+        state = self._state
+        member = state.table.members.get(message.subject)
         if member is None or member.status >= Status.DOWN:
-            ground.send(sender, LinkAnswer(message.subject, message.attempt, refused=True))
+            state.send(sender, LinkAnswer(message.subject, message.attempt, refused=True))
             return
         if len(self._questions) >= CASES_MAX:
-            ground.counters["link-questions-dropped"] += 1
+            state.counters["link-questions-dropped"] += 1
             return
-        attempt = ground.next_seq()
+        attempt = state.next_seq()
         self._questions[(message.subject, attempt)] = (sender, message.attempt)
-        ground.out.append(Dial(message.subject, attempt))
+        state.out.append(Dial(message.subject, attempt))
 
     def answered(self, sender: NodeId, message: LinkAnswer, now: float) -> None:
         """Record the result of a dial that a peer made for us."""
         case = self._cases.get(message.subject)
         if case is None or case.attempt != message.attempt or sender not in case.asked:
-            self._ground.counters["link-answer-unasked"] += 1
+            self._state.counters["link-answer-unasked"] += 1
             return
         if message.refused:
             case.confirmed.add(sender)
-            self._judge(message.subject, case, now)
+            self._conclude(message.subject, case, now)
 
-    def _judge(self, node: NodeId, case: _Case, now: float) -> None:
+    def _conclude(self, node: NodeId, case: _Case, now: float) -> None:
         if case.refused_first_at < math.inf and case.confirmed >= case.asked:
-            member = self._ground.table.members[node]
+            member = self._state.table.members[node]
             self._prober.mark_unreachable(node, member.incarnation, now)
             if node not in self._unwatched:
                 self._cases.pop(node, None)

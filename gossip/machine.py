@@ -19,8 +19,8 @@ from dataclasses import replace
 
 from gossip.admission import GONE_EXIT, Admission
 from gossip.agreement import Agreement, Equivalent
-from gossip.authority import Authority, facts_of, flaw_of
 from gossip.convergence import Convergence
+from gossip.corroboration import VOICES, Claim, Corroborator, Departure, Promotion
 from gossip.dissemination import Rumour, RumourQueue
 from gossip.effects import Paused, Send
 from gossip.events import (
@@ -45,9 +45,9 @@ from gossip.events import (
     WatchRefused,
 )
 from gossip.evidence import LinkEvidence
-from gossip.ground import Ground
-from gossip.hearsay import VOICES, Claim, Departure, Hearsay, Promotion
-from gossip.leading import Patience, Step, converged_steps, impatient_steps
+from gossip.joining import Joiner
+from gossip.leader_steps import JoinTimers, Step, converged_steps, timeout_steps
+from gossip.member_list import MemberList
 from gossip.membership import (
     NUMBER_MAX,
     Cause,
@@ -86,10 +86,10 @@ from gossip.messages import (
 )
 from gossip.probing import Prober
 from gossip.reachability import Record
-from gossip.remembering import MemberList
-from gossip.seeking import Seeker
 from gossip.settings import GossipSettings
+from gossip.state import GossipState
 from gossip.survivors import SurvivorSearch
+from gossip.validation import Validator, facts_of, flaw_of
 
 CLOSE_DELAY_S = 1.0
 BLOCKED_REPEAT_S = 60.0
@@ -122,22 +122,22 @@ class GossipMachine:
         agreement: tuple[tuple[str, str], ...] = (),
         equivalent: Equivalent | None = None,
     ) -> None:
-        self._ground = ground = Ground(member, cluster_name, settings, rng)
+        self._state = state = GossipState(member, cluster_name, settings, rng)
         shared = Agreement(agreement, equivalent)
-        self._seeker = Seeker(ground, shared)
-        self._admission = Admission(ground, shared)
-        self._prober = Prober(ground)
-        self._evidence = LinkEvidence(ground, self._prober)
-        self._authority = Authority(ground)
-        self._hearsay = Hearsay(ground)
+        self._joiner = Joiner(state, shared)
+        self._admission = Admission(state, shared)
+        self._prober = Prober(state)
+        self._evidence = LinkEvidence(state, self._prober)
+        self._validator = Validator(state)
+        self._corroborator = Corroborator(state)
         self._verdicts: dict[NodeId, float] = {}  # peers that report us as gone, and since when
         self._verdict_asked_at = -math.inf
         self._dissolvers: set[NodeId] = set()
-        self._convergence = Convergence(ground)
-        self._patience = Patience(ground)
-        self._survivors = SurvivorSearch(ground)
-        self._told_gone: dict[NodeId, float] = {}
-        self._told_again: dict[NodeId, float] = {}
+        self._convergence = Convergence(state)
+        self._timers = JoinTimers(state)
+        self._survivors = SurvivorSearch(state)
+        self._notified_gone_at: dict[NodeId, float] = {}
+        self._corrected_at: dict[NodeId, float] = {}
         self._closing: dict[NodeId, float] = {}
         self._buried_at: dict[NodeId, float] = {}
         self._gossip_at = math.inf
@@ -154,7 +154,7 @@ class GossipMachine:
         self._view: MembershipView | None = None
         self._view_key: object = None
         self._view_version = 0
-        self._member_list = MemberList(ground)
+        self._member_list = MemberList(state)
         self._ended = False
         self._doomed: frozenset[NodeId] = frozenset()  # members that we have promised to down
         self._agreed_digest = 0  # the last member list that the leader announced as agreed
@@ -167,7 +167,7 @@ class GossipMachine:
             Paused: self._paused,
             Started: self._started,
             SeedsResolved: self._seeds_resolved,
-            BootstrapRequested: lambda event, now: self._seeker.force(now),
+            BootstrapRequested: lambda event, now: self._joiner.force(now),
             LeaveRequested: self._leave_requested,
             MembersDowned: self._members_downed,
             MembersDoomed: self._members_doomed,
@@ -193,7 +193,7 @@ class GossipMachine:
             JoinChallenge: self._admission.challenged,
             Invite: self._admission.invited,
             WhoAreYou: self._admission.asked_who,
-            IAm: self._told_who,
+            IAm: self._identified,
             Dissolve: self._dissolved,
             YouAreGone: self._told_we_are_gone,
             LinkQuestion: lambda sender, message, now: self._evidence.questioned(sender, message),
@@ -214,8 +214,8 @@ class GossipMachine:
         effects: list[object] = []
         for _ in range(TICK_PASSES_MAX):
             if not self._ended:
-                self._seeker.tick(now)
-                if self._ground.cluster_id:
+                self._joiner.tick(now)
+                if self._state.cluster_id:
                     self._member_tick(now)
                 self._settle(now)
             effects += self._take_out()
@@ -228,13 +228,13 @@ class GossipMachine:
         """When `tick` is due; `math.inf` when idle or stopped."""
         if self._ended:
             return math.inf
-        if not self._ground.cluster_id:
-            return self._seeker.deadline
+        if not self._state.cluster_id:
+            return self._joiner.deadline
         due = min(
             self._prober.deadline,
             self._evidence.deadline,
             self._admission.deadline,
-            self._hearsay.deadline,
+            self._corroborator.deadline,
             self._convergence.deadline,
             self._survivors.deadline,
             self._gossip_at,
@@ -246,8 +246,8 @@ class GossipMachine:
         return min(due, *self._closing.values()) if self._closing else due
 
     def _take_out(self) -> list[object]:
-        ground = self._ground
-        effects, ground.out = ground.out, []
+        state = self._state
+        effects, state.out = state.out, []
         if len(effects) == 1 and type(effects[0]) is Send:
             return effects  # the common case
         if any(type(effect) is Exit for effect in effects):
@@ -259,22 +259,22 @@ class GossipMachine:
     @property
     def self_id(self) -> NodeId:
         """Our id. It changes only if a cluster refuses the join because it has removed that uid."""
-        return self._ground.self_id
+        return self._state.self_id
 
     @property
     def roles(self) -> tuple[str, ...]:
         """Our own roles."""
-        return self._ground.me.roles
+        return self._state.me.roles
 
     @property
     def cluster_id(self) -> int:
         """The id of our cluster, or 0 while there is none."""
-        return self._ground.cluster_id
+        return self._state.cluster_id
 
     @property
     def head(self) -> Head:
         """The summary of our view for the head of each control frame."""
-        table, cluster_id = self._ground.table, self._ground.cluster_id
+        table, cluster_id = self._state.table, self._state.cluster_id
         head = self._head
         if head.counter != table.counter or head.cluster_id != cluster_id:
             head = self._head = Head(
@@ -290,7 +290,7 @@ class GossipMachine:
     @property
     def counters(self) -> dict[str, int]:
         """The numbers of dropped and ignored inputs, by reason."""
-        return {**self._ground.counters, "table-dropped": self._ground.table.dropped}
+        return {**self._state.counters, "table-dropped": self._state.table.dropped}
 
     @property
     def local_health(self) -> int:
@@ -300,16 +300,16 @@ class GossipMachine:
     def failing_links(self) -> list[tuple[NodeId, NodeId]]:
         """Return the sorted (observer, subject) pairs of all records and of our own failed
         links."""
-        own = self._ground.self_id
+        own = self._state.self_id
         failing = {(own, node) for node in self._prober.failing_links}
         return sorted(failing.union(self._standing_records()))
 
     def seen_by(self) -> frozenset[NodeId]:
         """Return the members that are known to hold our view, including this one."""
-        return self._convergence.seen_by | {self._ground.self_id}
+        return self._convergence.seen_by | {self._state.self_id}
 
     def _standing_records(self) -> tuple[tuple[NodeId, NodeId], ...]:
-        table = self._ground.table
+        table = self._state.table
         return tuple(
             sorted(
                 (observer, subject)
@@ -320,8 +320,8 @@ class GossipMachine:
 
     def explain(self, now: float) -> str:
         """Describe why there is no cluster yet, or what blocks convergence."""
-        if self._seeker.looking:
-            return self._seeker.waiting_for(now)
+        if self._joiner.looking:
+            return self._joiner.waiting_for(now)
         view = self._view
         if self._prober.is_isolated(now):
             return (
@@ -336,7 +336,7 @@ class GossipMachine:
         undecided = [node.address for node in blocked_by if node in view.unreachable]
         if undecided:
             by = "or the proof that the process ended"
-            if self._ground.settings.downing:
+            if self._state.settings.downing:
                 by = "the proof that the process ended, or by the downing strategy"
             return (
                 f"convergence waits for {', '.join(undecided)}, unreachable and not known to be "
@@ -347,7 +347,7 @@ class GossipMachine:
 
     def bootstrap_refusal(self, now: float) -> str | None:
         """Return why `BootstrapRequested` would be ignored now, or None if it would not be."""
-        return "this member is shutting down" if self._ended else self._seeker.force_refusal(now)
+        return "this member is shutting down" if self._ended else self._joiner.force_refusal(now)
 
     def accepts(self, sender: NodeId, head: Head) -> bool:
         """Return True if the frame's messages for other state machines may be delivered.
@@ -355,98 +355,98 @@ class GossipMachine:
         Removed members are accepted too, because a hand-over waits for their confirmation of a
         stop.
         """
-        ground = self._ground
-        if not ground.cluster_id or head.cluster_id != ground.cluster_id:
+        state = self._state
+        if not state.cluster_id or head.cluster_id != state.cluster_id:
             return False
-        return sender in ground.table.members or sender in ground.table.gone
+        return sender in state.table.members or sender in state.table.gone
 
     # events
 
     def _started(self, event: Started, now: float) -> None:
         self._member_list.start(event.lineage)
-        self._seeker.start(event, now)
+        self._joiner.start(event, now)
 
     def _seeds_resolved(self, event: SeedsResolved, now: float) -> None:
-        added = self._seeker.resolved(event, now)
-        if self._ground.cluster_id:
+        added = self._joiner.resolved(event, now)
+        if self._state.cluster_id:
             self._admission.ask_outside(added)
 
     def _peer_frame(self, event: PeerFrame, now: float) -> None:
-        sender, head, ground = event.sender, event.head, self._ground
-        if sender == ground.self_id:
+        sender, head, state = event.sender, event.head, self._state
+        if sender == state.self_id:
             self._count("frame-from-ourselves")
             return
         for message in event.messages:
             if type(message) in JOIN_MESSAGES:
                 self._join_message(sender, message, now)
-            elif self._is_fellow(sender, head, now):
-                self._authority.confirm(sender, sender)
-                self._hearsay.heard(sender)
+            elif self._is_peer(sender, head, now):
+                self._validator.confirm(sender, sender)
+                self._corroborator.heard(sender)
                 self._member_list.heard(sender)
                 self._prober.frame_came(now)
                 self._messages[type(message)](sender, message, now)
-            elif self._is_stranger(sender, head):
-                self._stranger_said(sender, message, now)
+            elif self._is_non_member(sender, head):
+                self._non_member_message(sender, message, now)
             elif isinstance(message, YouAreGone) and self._accuses_back(sender, head):
                 self._told_we_are_gone(sender, message, now)
-        if ground.cluster_id and head.cluster_id == ground.cluster_id:
+        if state.cluster_id and head.cluster_id == state.cluster_id:
             self._convergence.reported(sender, head, event.messages, now)
 
     def _join_message(self, sender: NodeId, message: object, now: float) -> None:
-        if self._ground.cluster_id:
+        if self._state.cluster_id:
             handler = self._messages.get(type(message))
             if handler is None:
                 self._count("join-message-to-member")
             else:
                 handler(sender, message, now)
             return
-        self._seeker.peer_message(sender, message, now)
-        if isinstance(message, Welcome) and 0 != message.cluster_id == self._ground.cluster_id:
+        self._joiner.peer_message(sender, message, now)
+        if isinstance(message, Welcome) and 0 != message.cluster_id == self._state.cluster_id:
             self._welcomed(sender, message.view, now)
-            told = next(m for m in message.view.members if m.id == self._ground.self_id)
-            if told.record_version != self._ground.me.record_version:
+            told = next(m for m in message.view.members if m.id == self._state.self_id)
+            if told.record_version != self._state.me.record_version:
                 # Our record has changed since the join request.
-                self._ground.originate(self._ground.me)
+                self._state.originate(self._state.me)
 
-    def _is_fellow(self, sender: NodeId, head: Head, now: float) -> bool:
+    def _is_peer(self, sender: NodeId, head: Head, now: float) -> bool:
         """Return True for a live member of our cluster. A member that is gone is notified."""
-        ground = self._ground
-        if not ground.cluster_id or head.cluster_id != ground.cluster_id:
+        state = self._state
+        if not state.cluster_id or head.cluster_id != state.cluster_id:
             self._count("foreign-cluster")
             return False
-        if self._authority.has_standing(sender):
+        if self._validator.is_live_member(sender):
             return True
-        member = ground.table.members.get(sender)
-        gone = ground.table.gone.get(sender)
+        member = state.table.members.get(sender)
+        gone = state.table.gone.get(sender)
         if gone is None and member is None:
             return False
-        if now - self._told_gone.get(sender, -math.inf) >= ground.settings.gossip_interval_s:
-            if len(self._told_gone) >= ground.settings.pending_joins_max:
-                self._told_gone.clear()
-            self._told_gone[sender] = now
+        if now - self._notified_gone_at.get(sender, -math.inf) >= state.settings.gossip_interval_s:
+            if len(self._notified_gone_at) >= state.settings.pending_joins_max:
+                self._notified_gone_at.clear()
+            self._notified_gone_at[sender] = now
             cause = gone if gone is not None else (member.cause if member else Cause.DOWNED)
-            ground.send(sender, YouAreGone(sender.uid, int(cause)))
+            state.send(sender, YouAreGone(sender.uid, int(cause)))
         self._count("frame-from-gone")
         return False
 
-    def _is_stranger(self, sender: NodeId, head: Head) -> bool:
+    def _is_non_member(self, sender: NodeId, head: Head) -> bool:
         """Return True for an unknown process that has our cluster id."""
-        ground = self._ground
+        state = self._state
         return (
-            ground.cluster_id != 0
-            and head.cluster_id == ground.cluster_id
-            and sender not in ground.table.members
-            and sender not in ground.table.gone
+            state.cluster_id != 0
+            and head.cluster_id == state.cluster_id
+            and sender not in state.table.members
+            and sender not in state.table.gone
         )
 
-    def _stranger_said(self, sender: NodeId, message: object, now: float) -> None:
+    def _non_member_message(self, sender: NodeId, message: object, now: float) -> None:
         """Merge nothing from a non-member, but answer its ping: others may have admitted it."""
         self._admission.met_stranger(sender, now)
         if isinstance(message, Ping):
             self._prober.pinged(sender, message)
             return
-        self._authority.refuse("no-standing", sender)
-        if isinstance(message, YouAreGone) and not self._ground.reachable_peers():
+        self._validator.refuse("no-standing", sender)
+        if isinstance(message, YouAreGone) and not self._state.reachable_peers():
             # It knows our uid, so all members were replaced while we were away.
             self._told_we_are_gone(sender, message, now)
 
@@ -455,37 +455,37 @@ class GossipMachine:
 
         This applies only without reachable peers, and if we were never up or are the younger one.
         """
-        ground, me = self._ground, self._ground.me
-        if head.cluster_id != ground.cluster_id or ground.reachable_peers():
+        state, me = self._state, self._state.me
+        if head.cluster_id != state.cluster_id or state.reachable_peers():
             return False
-        known = ground.table.members.get(sender)
+        known = state.table.members.get(sender)
         theirs = known.up_number if known is not None else 0
         return me.up_number == 0 or (theirs > 0 and (theirs, sender) < me.age_key)
 
     def _dialled(self, event: Dialled, now: float) -> None:
-        believed = self._hearsay.dialled(event)
-        if believed is not None:
-            self._believe(believed, now)
+        confirmed = self._corroborator.dialled(event)
+        if confirmed is not None:
+            self._believe(confirmed, now)
         elif self._prober.dialled(event, now):
             return
         elif event.attempt == 0:
-            self._seeker.dialled(event, now)
+            self._joiner.dialled(event, now)
         elif self._evidence.dialled(event, now):
             self._process_ended(ProcessEnded(event.peer), now)
 
     def _process_ended(self, event: ProcessEnded, now: float) -> None:
         """Down a member whose kernel proved its exit. If it had announced its leave, it has
         left."""
-        ground = self._ground
-        self._admission.free_tenant(event.peer)
-        stone = ground.table.tombstones.get(event.peer)
+        state = self._state
+        self._admission.free_address(event.peer)
+        stone = state.table.tombstones.get(event.peer)
         if stone is not None:
-            if stone.cause is not Cause.LEFT and ground.table.bury(
+            if stone.cause is not Cause.LEFT and state.table.bury(
                 replace(stone, cause=Cause.CRASHED)
             ):
-                ground.originate(ground.table.tombstones[event.peer])
+                state.originate(state.table.tombstones[event.peer])
             return
-        member = ground.table.members.get(event.peer)
+        member = state.table.members.get(event.peer)
         if member is not None and not (member.status is Status.DOWN and member.cause is Cause.LEFT):
             leaves = member.status in (Status.LEAVING, Status.EXITING)
             cause = Cause.LEFT if leaves else Cause.CRASHED
@@ -493,9 +493,9 @@ class GossipMachine:
 
     def _members_downed(self, event: MembersDowned, now: float) -> None:
         """Apply a downing decision at once, and notify all members."""
-        with self._noticing():
+        with self._notifying():
             for node in sorted(event.members):
-                member = self._ground.table.members.get(node)
+                member = self._state.table.members.get(node)
                 if member is not None and member.status < Status.DOWN:
                     self._move(member, Status.DOWN, now, cause=event.cause)
 
@@ -504,40 +504,40 @@ class GossipMachine:
 
     def _paused(self, event: Paused, now: float) -> None:
         self._convergence.void_all()
-        self._seeker.void(now)
+        self._joiner.void(now)
         self._prober.paused(event.gap_s, now)
-        self._hearsay.paused(now)
+        self._corroborator.paused(now)
 
     def _leave_requested(self, event: LeaveRequested, now: float) -> None:
-        if not self._ground.cluster_id:
-            self._ground.out.append(Exit(0, "stopped before a cluster was found"))
+        if not self._state.cluster_id:
+            self._state.out.append(Exit(0, "stopped before a cluster was found"))
         elif not self._must_stay_to_vote(now):
             self._announce_leave(now)
 
     def _must_stay_to_vote(self, now: float) -> bool:
         """Return True while a pending downing decision may need our vote, up to a timeout."""
-        if not self._ground.settings.downing or not self._convergence.undecided:
+        if not self._state.settings.downing or not self._convergence.undecided:
             return False
         if self._vote_by == math.inf:
-            self._vote_by = now + self._ground.settings.vote_timeout_s
+            self._vote_by = now + self._state.settings.vote_timeout_s
         return now < self._vote_by
 
     def _announce_leave(self, now: float) -> None:
-        ground = self._ground
-        if not ground.reachable_peers():
-            ground.out.append(Exit(0, "left; no other reachable member"))
+        state = self._state
+        if not state.reachable_peers():
+            state.out.append(Exit(0, "left; no other reachable member"))
             return
-        self._leave_by = now + ground.settings.leave_timeout_s
-        self._move(ground.me, Status.LEAVING, now)
-        peers = ground.reachable_peers()
-        if len(peers) <= ground.settings.notice_fanout_max:
+        self._leave_by = now + state.settings.leave_timeout_s
+        self._move(state.me, Status.LEAVING, now)
+        peers = state.reachable_peers()
+        if len(peers) <= state.settings.notice_fanout_max:
             # The peers relay it too, because we may exit before it has reached all of them.
-            news = Gossip(members=(ground.me,), floor=ground.table.floor)
+            news = Gossip(members=(state.me,), floor=state.table.floor)
             for peer in peers:
-                ground.send(peer, news)
+                state.send(peer, news)
 
     def _types_hosted(self, event: TypesHosted, now: float) -> None:
-        me = self._ground.me
+        me = self._state.me
         types = tuple(sorted(event.types))
         if types != me.types:
             self._take_member(
@@ -550,36 +550,38 @@ class GossipMachine:
     # messages
 
     def _acked(self, sender: NodeId, message: Ack, now: float) -> None:
-        if self._admission.acked(sender, message.seq) or self._hearsay.acked(sender, message.seq):
+        if self._admission.acked(sender, message.seq) or self._corroborator.acked(
+            sender, message.seq
+        ):
             return
         self._prober.acked(sender, message, now)
 
     def _join_confirmed(self, sender: NodeId, message: JoinConfirm, now: float) -> None:
         member = self._admission.confirmed(sender, message, now)
         if member is not None:
-            self._take_member(member, now, tell_on=False)
-            self._authority.vouch(member)
+            self._take_member(member, now, spread=False)
+            self._validator.vouch(member)
             self._admission.admitted(sender, now)
 
-    def _told_who(self, sender: NodeId, message: IAm, now: float) -> None:
-        if self._admission.told_who(sender, message, now):
+    def _identified(self, sender: NodeId, message: IAm, now: float) -> None:
+        if self._admission.identified(sender, message, now):
             self._member_list.add_rival(sender)
 
     def _dissolved(self, sender: NodeId, message: Dissolve, now: float) -> None:
         """Stop with the cluster if two peers or the leader say so; otherwise ask the other one."""
-        ground = self._ground
-        is_of_ours = message.other_member in ground.table.members
-        if message.other_cluster_id == ground.cluster_id and is_of_ours:
+        state = self._state
+        is_of_ours = message.other_member in state.table.members
+        if message.other_cluster_id == state.cluster_id and is_of_ours:
             return
         self._dissolvers.add(sender)
         if len(self._dissolvers) < VOICES and not self._has_authority(sender, now):
             self._admission.ask_who(message.other_member)
             return
         self._member_list.add_rival(message.other_member)
-        self._ground.out.append(Exit(GONE_EXIT, message.reason))
+        self._state.out.append(Exit(GONE_EXIT, message.reason))
 
     def _told_we_are_gone(self, sender: NodeId, message: YouAreGone, now: float) -> None:
-        if message.uid == self._ground.self_id.uid:
+        if message.uid == self._state.self_id.uid:
             how = f"told by {sender.address}: it was decided while this node was not reached"
             self._verdict(sender, message.cause, how, now)
 
@@ -590,164 +592,168 @@ class GossipMachine:
         are leaving anyway. Otherwise we ping other peers, which reply with `YouAreGone` if they
         agree.
         """
-        ground = self._ground
+        state = self._state
         self._verdicts = {
             node: at for node, at in self._verdicts.items() if now - at < VERDICT_VALID_S
         }
         self._verdicts.setdefault(sender, now)
-        others = [node for node in ground.reachable_peers() if node not in self._verdicts]
+        others = [node for node in state.reachable_peers() if node not in self._verdicts]
         if (
             self._leave_by < math.inf
             or len(self._verdicts) >= VOICES
             or not others
             or self._has_authority(sender, now)
         ):
-            self._we_are_gone(cause, how)
+            self._exit_as_gone(cause, how)
             return
         self._count("verdict-of-one")
-        if now - self._verdict_asked_at >= ground.settings.gossip_interval_s:
+        if now - self._verdict_asked_at >= state.settings.gossip_interval_s:
             self._verdict_asked_at = now
-            for node in ground.sample(others, VERDICT_ASKS):
+            for node in state.sample(others, VERDICT_ASKS):
                 self._prober.probe_soon(node, now)
 
-    def _we_are_gone(self, cause: int, how: str) -> None:
+    def _exit_as_gone(self, cause: int, how: str) -> None:
         known = Cause(cause) if cause in Cause.__members__.values() else Cause.NONE
         code, word = EXIT_BY_CAUSE.get(known, (GONE_EXIT, f"no longer a member ({known.name})"))
         if self._leave_by < math.inf:
             code, word = 0, "left"
-        self._ground.out.append(Exit(code, f"{word}: {how}"))
+        self._state.out.append(Exit(code, f"{word}: {how}"))
 
     # merging news
 
     def _welcomed(self, sender: NodeId, view: Gossip, now: float) -> None:
         """Adopt the view of the member that admitted us. None of it is relayed."""
-        ground = self._ground
+        state = self._state
         if 0 <= view.floor <= NUMBER_MAX:
-            ground.table.raise_floor(view.floor)
+            state.table.raise_floor(view.floor)
         for member in view.members:
             if flaw_of(member) is not None:
-                self._authority.refuse("status-impossible", sender)
-            elif member.id == ground.self_id:
+                self._validator.refuse("status-impossible", sender)
+            elif member.id == state.self_id:
                 if member.status < Status.LEAVING:
-                    ours = replace(ground.me, status=member.status, up_number=member.up_number)
+                    ours = replace(state.me, status=member.status, up_number=member.up_number)
                     self._take_member(ours, now)
             else:
-                limit = ground.table.incarnation_limit(member.id)
+                limit = state.table.incarnation_limit(member.id)
                 if member.incarnation > limit:
                     member = replace(member, incarnation=limit)
                 self._take_member(member, now)
         for stone in view.tombstones:
-            if stone.id != ground.self_id and 0 < stone.number <= NUMBER_MAX:
+            if stone.id != state.self_id and 0 < stone.number <= NUMBER_MAX:
                 self._take_tombstone(stone, now)
         for record in view.records:
-            self._take_record(sender, record, now)
-        ground.rumours = RumourQueue(ground.settings.rumours_max)
-        ground.verdict_heard = False
+            self._merge_record(sender, record, now)
+        state.rumours = RumourQueue(state.settings.rumours_max)
+        state.has_new_verdict = False
 
     def _noticed(self, sender: NodeId, message: Notice, now: float) -> None:
-        self._ground.tells_on = False
+        self._state.is_relaying = False
         self._apply(sender, message.news, now)
-        self._ground.tells_on = True
+        self._state.is_relaying = True
 
     def _apply(self, sender: NodeId, news: Gossip, now: float) -> None:
         """Merge the items of an update that the sender is entitled to report."""
-        ground, authority = self._ground, self._authority
-        if news.floor > ground.table.floor and authority.vet_floor(sender, news.floor):
-            ground.table.raise_floor(news.floor)
+        state, validator = self._state, self._validator
+        if news.floor > state.table.floor and validator.check_floor(sender, news.floor):
+            state.table.raise_floor(news.floor)
         for member in news.members:
-            if member.id == ground.self_id:
-                self._told_of_ourselves(sender, member, now)
-            elif member == ground.table.members.get(member.id) and member.id != sender:
-                authority.confirm(member.id, sender)
+            if member.id == state.self_id:
+                self._merge_own_member(sender, member, now)
+            elif member == state.table.members.get(member.id) and member.id != sender:
+                validator.confirm(member.id, sender)
                 self._prober.remind(sender, member.id, member.incarnation, now)
             else:
-                self._told_of_member(sender, member, now)
+                self._merge_member(sender, member, now)
         for stone in news.tombstones:
-            self._told_of_removal(sender, stone, now)
+            self._merge_tombstone(sender, stone, now)
         for record in news.records:
-            self._take_record(sender, record, now)
+            self._merge_record(sender, record, now)
         for suspicion in news.suspicions:
-            if suspicion.subject == ground.self_id:
+            if suspicion.subject == state.self_id:
                 self._refute(sender, suspicion.incarnation, now)
-            elif self._is_answered(suspicion):
-                accused = ground.table.members[suspicion.subject]
-                self._tell_again(sender, accused.id, accused, now)
-            elif suspicion.accuser == ground.self_id:
+            elif self._is_refuted(suspicion):
+                accused = state.table.members[suspicion.subject]
+                self._correct(sender, accused.id, accused, now)
+            elif suspicion.accuser == state.self_id:
                 continue  # an echo of our own suspicion, or a forgery
-            elif authority.vet_suspicion(sender, suspicion):
+            elif validator.check_suspicion(sender, suspicion):
                 self._prober.suspect(
-                    suspicion.subject, suspicion.incarnation, suspicion.accuser, now, voice=sender
+                    suspicion.subject,
+                    suspicion.incarnation,
+                    suspicion.accuser,
+                    now,
+                    reporter=sender,
                 )
 
-    def _is_answered(self, suspicion: Suspicion) -> bool:
+    def _is_refuted(self, suspicion: Suspicion) -> bool:
         """Return True if the suspect has already refuted the suspicion."""
-        member = self._ground.table.members.get(suspicion.subject)
+        member = self._state.table.members.get(suspicion.subject)
         return member is not None and member.incarnation > suspicion.incarnation
 
-    def _tell_again(self, sender: NodeId, key: NodeId, member: Member, now: float) -> None:
+    def _correct(self, sender: NodeId, key: NodeId, member: Member, now: float) -> None:
         """Correct the sender's stale record, at most once per gossip interval and key."""
-        ground = self._ground
-        interval_s = ground.settings.gossip_interval_s
-        if now - self._told_again.get(key, -math.inf) >= interval_s:
-            if len(self._told_again) >= ground.settings.pending_joins_max:
-                self._told_again.clear()
-            self._told_again[key] = now
-            ground.send(sender, Gossip(members=(member,), floor=ground.table.floor))
+        state = self._state
+        interval_s = state.settings.gossip_interval_s
+        if now - self._corrected_at.get(key, -math.inf) >= interval_s:
+            if len(self._corrected_at) >= state.settings.pending_joins_max:
+                self._corrected_at.clear()
+            self._corrected_at[key] = now
+            state.send(sender, Gossip(members=(member,), floor=state.table.floor))
 
-    def _take_record(self, sender: NodeId, record: Record, now: float) -> None:
-        ground = self._ground
-        if not self._authority.vet_record(sender, record):
+    def _merge_record(self, sender: NodeId, record: Record, now: float) -> None:
+        state = self._state
+        if not self._validator.check_record(sender, record):
             return
-        if record.observer == ground.self_id:
-            self._told_of_own_record(sender, record)
+        if record.observer == state.self_id:
+            self._merge_own_record(sender, record)
             return
-        if ground.table.put_record(record):
-            ground.relay(record)
-        if record.subject == ground.self_id and record.unreachable:
+        if state.table.put_record(record):
+            state.relay(record)
+        if record.subject == state.self_id and record.unreachable:
             self._refute(sender, record.subject_incarnation, now)
 
-    def _told_of_own_record(self, sender: NodeId, record: Record) -> None:
+    def _merge_own_record(self, sender: NodeId, record: Record) -> None:
         """Ignore the echo of a record of ours, and override a forged one."""
-        own = self._ground.table.records.get(record.key)
-        if record.subject not in self._ground.table.members or record == own:
+        own = self._state.table.records.get(record.key)
+        if record.subject not in self._state.table.members or record == own:
             return
         if own is None or record.version >= own.version:
-            self._authority.refuse("own-record-forged", sender)
+            self._validator.refuse("own-record-forged", sender)
             self._prober.reassert(record)
 
     def _refute(self, sender: NodeId, incarnation: int, now: float) -> None:
         """Refute an accusation against this node with a higher incarnation."""
-        me = self._ground.me
+        me = self._state.me
         if incarnation < me.incarnation:
-            self._tell_again(sender, sender, me, now)  # it missed our refutation
+            self._correct(sender, sender, me, now)  # it missed our refutation
             return
-        if not self._authority.can_answer(incarnation):
+        if not self._validator.can_refute(incarnation):
             # No honest member accepts an incarnation this far above ours.
-            self._authority.refuse("incarnation-forged", sender)
+            self._validator.refuse("incarnation-forged", sender)
             return
         self._prober.refuted_ourselves()
         # The new incarnation may bring records that were too high to refute into range.
         while incarnation >= me.incarnation:
             me = replace(me, incarnation=incarnation + 1)
-            self._ground.table.put_member(me)
-            incarnation = max(filter(self._authority.can_answer, self._accused_at()), default=-1)
-        self._ground.originate(me)
+            self._state.table.put_member(me)
+            incarnation = max(filter(self._validator.can_refute, self._accused_at()), default=-1)
+        self._state.originate(me)
 
     def _accused_at(self) -> list[int]:
         """Return the incarnations at which records mark this node unreachable."""
         return [
             record.subject_incarnation
-            for record in self._ground.table.records.values()
-            if record.subject == self._ground.self_id and record.unreachable
+            for record in self._state.table.records.values()
+            if record.subject == self._state.self_id and record.unreachable
         ]
 
-    def _told_of_ourselves(self, sender: NodeId, claim: Member, now: float) -> None:
+    def _merge_own_member(self, sender: NodeId, claim: Member, now: float) -> None:
         """Accept only promotion, the progress of our leave, and downing from a record about us."""
-        me = self._ground.me
+        me = self._state.me
         if flaw_of(claim) is not None:
-            self._authority.refuse("status-impossible", sender)
+            self._validator.refuse("status-impossible", sender)
             return
-        self._answer_forgery(sender, claim)
+        self._override_forgery(sender, claim)
         if claim.status is Status.DOWN:
             self._verdict(sender, int(claim.cause), "the members decided it", now)
             return
@@ -761,29 +767,29 @@ class GossipMachine:
             if me.status >= Status.LEAVING:
                 status = max(status, claim.status)
             else:
-                self._authority.refuse("leave-forged", sender)
+                self._validator.refuse("leave-forged", sender)
         up_number = claim.up_number if promoted else me.up_number
         self._take_member(replace(me, status=status, up_number=up_number), now)
 
-    def _answer_forgery(self, sender: NodeId, claim: Member) -> None:
+    def _override_forgery(self, sender: NodeId, claim: Member) -> None:
         """Override a record about us that we never wrote."""
-        ground, me = self._ground, self._ground.me
+        state, me = self._state, self._state.me
         if claim.record_version > me.record_version or (
             claim.record_version == me.record_version and claim.types != me.types
         ):
-            self._authority.refuse("own-record-forged", sender)
+            self._validator.refuse("own-record-forged", sender)
             version = min(claim.record_version + 1, NUMBER_MAX)
             later = replace(me, record_version=version)
-            ground.table.put_member(later, first_hand=True)
-            ground.originate(later)
+            state.table.put_member(later, first_hand=True)
+            state.originate(later)
         elif facts_of(claim) != facts_of(me):
-            self._authority.refuse("own-record-forged", sender)
-            ground.send(sender, Gossip(members=(me,), floor=ground.table.floor))
+            self._validator.refuse("own-record-forged", sender)
+            state.send(sender, Gossip(members=(me,), floor=state.table.floor))
 
-    def _told_of_member(self, sender: NodeId, told: Member, now: float) -> None:
+    def _merge_member(self, sender: NodeId, told: Member, now: float) -> None:
         """Merge another member's record, moving its status only as far as the sender may."""
-        table = self._ground.table
-        claim = self._authority.vet_member(sender, told, now)
+        table = self._state.table
+        claim = self._validator.check_member(sender, told, now)
         if claim is None:
             return
         self._prober.remind(sender, claim.id, claim.incarnation, now)
@@ -803,15 +809,15 @@ class GossipMachine:
             ends = status >= Status.LEAVING
             if ends or self._may_promote(sender, claim, now):
                 status, up_number = max(status, Status.UP), claim.up_number
-        own_word = sender == claim.id
+        first_hand = sender == claim.id
         if (claim.status, claim.up_number, claim.cause) != (status, up_number, cause):
             claim = replace(claim, status=status, up_number=up_number, cause=cause)
-        self._take_member(claim, now, first_hand=own_word)
-        if own_word and told.status < Status.LEAVING:
-            self._hearsay.stays(claim.id, now)
+        self._take_member(claim, now, first_hand=first_hand)
+        if first_hand and told.status < Status.LEAVING:
+            self._corroborator.stays(claim.id, now)
 
     def _may_promote(self, sender: NodeId, claim: Member, now: float) -> bool:
-        return self._has_authority(sender, now) or self._hearsay.promoted(
+        return self._has_authority(sender, now) or self._corroborator.promoted(
             sender, Promotion(claim.id, claim.up_number), now
         )
 
@@ -826,11 +832,9 @@ class GossipMachine:
             return claim.status is Status.DOWN or self._has_authority(sender, now)
         if ours.status >= Status.LEAVING:
             return True
-        return self._is_departure_believed(
-            sender, Departure(claim.id, claim.status, claim.cause), now
-        )
+        return self._accepts_departure(sender, Departure(claim.id, claim.status, claim.cause), now)
 
-    def _is_departure_believed(self, sender: NodeId, claim: Departure, now: float) -> bool:
+    def _accepts_departure(self, sender: NodeId, claim: Departure, now: float) -> bool:
         """Accept a departure on our own evidence, from the leader, or once it is corroborated."""
         node = claim.subject
         return (
@@ -838,21 +842,21 @@ class GossipMachine:
             or self._prober.doubts(node)
             or self._evidence.is_examining(node)
             or self._has_authority(sender, now)
-            or self._hearsay.departed(sender, claim, now)
+            or self._corroborator.departed(sender, claim, now)
         )
 
-    def _told_of_removal(self, sender: NodeId, stone: Tombstone, now: float) -> None:
-        ground, node = self._ground, stone.id
-        if node == ground.self_id:
+    def _merge_tombstone(self, sender: NodeId, stone: Tombstone, now: float) -> None:
+        state, node = self._state, stone.id
+        if node == state.self_id:
             self._verdict(sender, int(stone.cause), "removed from the cluster", now)
             return
-        if not self._authority.vet_tombstone(sender, stone):
+        if not self._validator.check_tombstone(sender, stone):
             return
-        ours = ground.table.members.get(node)
+        ours = state.table.members.get(node)
         if (
             ours is None
             or ours.status >= Status.LEAVING
-            or self._is_departure_believed(
+            or self._accepts_departure(
                 sender, Departure(node, Status.REMOVED, stone.cause, stone.number), now
             )
         ):
@@ -861,7 +865,7 @@ class GossipMachine:
     def _believe(self, claims: list[Claim], now: float) -> None:
         """Apply claims that have been confirmed."""
         for claim in claims:
-            ours = self._ground.table.members.get(claim.subject)
+            ours = self._state.table.members.get(claim.subject)
             if ours is None:
                 continue
             match claim:
@@ -883,78 +887,78 @@ class GossipMachine:
         """
         if sender != self._leader:
             return False
-        members = self._ground.table.members
-        settled_at = now - self._ground.settings.authority_after_s
+        members = self._state.table.members
+        settled_at = now - self._state.settings.authority_after_s
         return not any(
             node < sender
             and node in members
             and members[node].status in LEADS
-            and self._patience.unreachable_since(node, now) > settled_at
+            and self._timers.unreachable_since(node, now) > settled_at
             and not self._prober.doubts(node)
-            for node in self._ground.unreachable
+            for node in self._state.unreachable
         )
 
     def _take_member(
         self, member: Member, now: float, *, origin: bool = False, first_hand: bool = False,
-        tell_on: bool = True,
+        spread: bool = True,
     ) -> None:  # fmt: skip
         """Merge a validated member record, spread it, and act on a status change."""
-        ground = self._ground
-        before = ground.table.members.get(member.id)
-        if not ground.table.put_member(member, first_hand=first_hand):
+        state = self._state
+        before = state.table.members.get(member.id)
+        if not state.table.put_member(member, first_hand=first_hand):
             return
-        merged = ground.table.members[member.id]
-        if tell_on:
+        merged = state.table.members[member.id]
+        if spread:
             self._spread(merged, origin)
         if before is not None and merged.incarnation > before.incarnation:
             self._prober.refuted(member.id, merged.incarnation)
-            ground.verdict_heard |= tell_on  # a refutation is urgent too
+            state.has_new_verdict |= spread  # a refutation is urgent too
         if before is None or before.status is not merged.status:
-            ground.publish(MemberChanged(merged, before.status if before else None))
+            state.publish(MemberChanged(merged, before.status if before else None))
             self._status_moved(merged, before, now)
 
     def _status_moved(self, member: Member, before: Member | None, now: float) -> None:
-        ground, node = self._ground, member.id
-        if node == ground.self_id:
+        state, node = self._state, member.id
+        if node == state.self_id:
             return
         if member.status >= Status.LEAVING:
-            self._believe(self._hearsay.leaves(node), now)
+            self._believe(self._corroborator.leaves(node), now)
         if before is None:
             self._prober.add(node, now)
             self._evidence.member_appeared(member)
-        self._patience.status_moved(member, now)
+        self._timers.status_moved(member, now)
         if member.status is Status.DOWN:
-            self._admission.free_tenant(node)
+            self._admission.free_address(node)
             self._prober.remove(node)
             self._evidence.forget(node)
             self._convergence.void(node)
             if member.cause.is_proof:
-                ground.out.append(UnwatchProcess(node))
+                state.out.append(UnwatchProcess(node))
                 self._close_links(node, now)
 
     def _take_tombstone(self, tombstone: Tombstone, now: float, *, origin: bool = False) -> None:
-        ground, node = self._ground, tombstone.id
-        was_member = ground.table.members.get(node)
-        if not ground.table.bury(tombstone):
+        state, node = self._state, tombstone.id
+        was_member = state.table.members.get(node)
+        if not state.table.bury(tombstone):
             return
-        self._spread(ground.table.tombstones.get(node, tombstone), origin)
+        self._spread(state.table.tombstones.get(node, tombstone), origin)
         self._buried_at[node] = now
         if not tombstone.cause.is_proof:
             self._survivors.member_removed(now)
         if was_member is None:
             return
-        self._authority.forget(node)
-        self._hearsay.forget(node)
+        self._validator.forget(node)
+        self._corroborator.forget(node)
         self._prober.remove(node)
         self._evidence.forget(node)
         self._convergence.void(node)
-        self._patience.forget(node)
+        self._timers.forget(node)
         self._close_links(node, now)
         if tombstone.cause.is_proof:
-            ground.out.append(UnwatchProcess(node))
+            state.out.append(UnwatchProcess(node))
         if tombstone.cause is not Cause.LEFT:
             self._admission.removed(node, now)
-        ground.publish(MemberRemoved(node, tombstone.cause))
+        state.publish(MemberRemoved(node, tombstone.cause))
 
     def _close_links(self, node: NodeId, now: float) -> None:
         # The message that it is gone may still be queued.
@@ -962,9 +966,9 @@ class GossipMachine:
 
     def _spread(self, rumour: Rumour, origin: bool) -> None:
         if origin:
-            self._ground.originate(rumour)
+            self._state.originate(rumour)
         else:
-            self._ground.relay(rumour)
+            self._state.relay(rumour)
 
     def _move(
         self, member: Member, status: Status, now: float, *, up_number: int = 0,
@@ -984,52 +988,52 @@ class GossipMachine:
     def _view_seen_acked(self, sender: NodeId, message: ViewSeenAck, now: float) -> None:
         if sender != self._leader:
             return
-        if message.counter > self._ground.table.counter:
-            self._authority.refuse("number-impossible", sender)
+        if message.counter > self._state.table.counter:
+            self._validator.refuse("number-impossible", sender)
             return
         self._convergence.acked(message.counter)
 
     def _told_agreed(self, sender: NodeId, message: Agreed, now: float) -> None:
         if sender != self._leader:
             self._count("agreed-by-one-that-does-not-lead")
-        elif message.members_digest == self._ground.table.members_digest:
+        elif message.members_digest == self._state.table.members_digest:
             self._agreed_digest = message.members_digest
 
     def _note_agreed(self) -> None:
         """As the leader, announce a member list that all counted members have reported."""
-        ground = self._ground
-        digest = ground.table.members_digest
-        if not ground.settings.downing or self._agreed_digest == digest or not self._may_lead():
+        state = self._state
+        digest = state.table.members_digest
+        if not state.settings.downing or self._agreed_digest == digest or not self._may_lead():
             return
-        if self._convergence.is_complete and ground.is_sure:
+        if self._convergence.is_complete and state.is_confirmed:
             self._agreed_digest = digest
-            for peer in ground.reachable_peers():
-                ground.send(peer, Agreed(digest))
+            for peer in state.reachable_peers():
+                state.send(peer, Agreed(digest))
 
     def _sync_offered(self, sender: NodeId, message: SyncOffer, now: float) -> None:
-        table = self._ground.table
-        if message.floor > table.floor and self._authority.vet_floor(sender, message.floor):
+        table = self._state.table
+        if message.floor > table.floor and self._validator.check_floor(sender, message.floor):
             table.raise_floor(message.floor)
-        self._ground.send(sender, table.answer(message))
+        self._state.send(sender, table.answer(message))
 
     def _sync_replied(self, sender: NodeId, message: SyncReply, now: float) -> None:
         self._apply(sender, message.news, now)
-        wanted = self._ground.table.pick(
+        wanted = self._state.table.pick(
             message.want_members, message.want_tombstones, message.want_records
         )
         if wanted.members or wanted.tombstones or wanted.records:
-            self._ground.send(sender, wanted)
+            self._state.send(sender, wanted)
 
     # time
 
     def _member_tick(self, now: float) -> None:
-        ground = self._ground
+        state = self._state
         self._prober.tick(now)
         self._evidence.tick(now)
-        self._believe(self._hearsay.tick(now), now)
-        for tenant in self._admission.tick(now):
-            self._superseded(tenant, now)
-        self._admission.island_tick(self._seeker.outside_addresses, now)
+        self._believe(self._corroborator.tick(now), now)
+        for occupant in self._admission.tick(now):
+            self._superseded(occupant, now)
+        self._admission.island_tick(self._joiner.outside_addresses, now)
         for node in self._survivors.due(now):
             self._admission.ask_who(node)
         if now >= self._gossip_at:
@@ -1037,65 +1041,64 @@ class GossipMachine:
         self._convergence.tick(now)
         for node in sorted(n for n, at in self._closing.items() if now >= at):
             del self._closing[node]
-            ground.out.append(CloseLinks(node))
+            state.out.append(CloseLinks(node))
         if now >= self._blocked_at:
             self._blocked_at = now + BLOCKED_REPEAT_S
-            ground.publish(ConvergenceBlocked(self._convergence.undecided, self.explain(now)))
+            state.publish(ConvergenceBlocked(self._convergence.undecided, self.explain(now)))
         if now >= self._leave_by:
             if self._must_stay_to_vote(now):
-                self._leave_by = min(now + ground.settings.leave_timeout_s, self._vote_by)
+                self._leave_by = min(now + state.settings.leave_timeout_s, self._vote_by)
             else:
                 why = "left; the others did not acknowledge it in time"
-                ground.out.append(Exit(0, why))
+                state.out.append(Exit(0, why))
 
-    def _superseded(self, tenant: NodeId, now: float) -> None:
+    def _superseded(self, occupant: NodeId, now: float) -> None:
         """Handle a member that does not reply and whose address a joiner now has.
 
         This does not prove its exit: a hand-over keeps waiting, and with downing so does the
         joiner.
         """
-        member = self._ground.table.members.get(tenant)
+        member = self._state.table.members.get(occupant)
         if member is not None and member.status < Status.DOWN:
-            self._prober.mark_unreachable(tenant, member.incarnation, now)
-            if self._ground.settings.downing or not self._ground.is_sure:
+            self._prober.mark_unreachable(occupant, member.incarnation, now)
+            if self._state.settings.downing or not self._state.is_confirmed:
                 return
             self._move(member, Status.DOWN, now, cause=Cause.SUPERSEDED)
 
     def _gossip_tick(self, now: float) -> None:
-        ground, settings = self._ground, self._ground.settings
+        state, settings = self._state, self._state.settings
         self._gossip_at = math.inf
         self._gossiped_at = now
         self._gossip_gap_s = min(2 * self._gossip_gap_s, settings.gossip_interval_s)
-        for peer in ground.sample(ground.reachable_peers(), settings.gossip_fanout):
-            news = ground.take_rumours()
+        for peer in state.sample(state.reachable_peers(), settings.gossip_fanout):
+            news = state.take_rumours()
             if news is None:
                 break
-            ground.send(peer, news)
+            state.send(peer, news)
 
     def _plan_gossip(self, now: float) -> None:
         """Schedule a round if there are rumours. After a verdict, rounds start fast and back
         off."""
-        ground = self._ground
-        if ground.verdict_heard:
-            ground.verdict_heard = False
-            self._gossip_gap_s = ground.settings.hurry_s
-        if len(ground.rumours):
+        state = self._state
+        if state.has_new_verdict:
+            state.has_new_verdict = False
+            self._gossip_gap_s = state.settings.hurry_s
+        if len(state.rumours):
             due = max(now, self._gossiped_at + self._gossip_gap_s)
             self._gossip_at = min(self._gossip_at, due)
 
     # settling after each event
 
     def _settle(self, now: float) -> None:
-        ground = self._ground
-        if not ground.cluster_id:
-            ground.urgent.clear()
+        state = self._state
+        if not state.cluster_id:
+            state.urgent.clear()
             return
         if not self._settled:  # the process has just joined or bootstrapped
             self._admission.start_island_probe(now)
-        state = self._state()
-        if state != self._settled or now >= self._settle_by:
+        if self._inputs() != self._settled or now >= self._settle_by:
             for _ in range(SETTLE_STEPS_MAX):
-                self._look_again(now)
+                self._follow_table(now)
                 if not self._lead(now):
                     break
             else:
@@ -1104,14 +1107,14 @@ class GossipMachine:
             self._publish_view()
             self._note_blocked(now)
             self._member_list.update()
-            self._settled = self._state()
+            self._settled = self._inputs()
             self._settle_by = self._next_settling()
         waits = self._vote_by < math.inf and self._leave_by == math.inf
         if waits and not self._must_stay_to_vote(now):
             self._vote_by = math.inf
             self._announce_leave(now)
-        if ground.urgent:
-            ground.flush_urgent()
+        if state.urgent:
+            state.flush_urgent()
         self._convergence.plan_report(now)
         self._plan_gossip(now)
 
@@ -1119,61 +1122,61 @@ class GossipMachine:
         """Return when the leader has work to do even if nothing changes."""
         due = math.inf
         if self._may_lead():
-            due = min(due, self._patience.deadline)
+            due = min(due, self._timers.deadline)
             if self._convergence.is_complete:
                 oldest = next(iter(self._buried_at.values()), math.inf)
-                due = min(due, oldest + self._ground.settings.tombstone_ttl_s)
+                due = min(due, oldest + self._state.settings.tombstone_ttl_s)
         return due
 
-    def _state(self) -> tuple[object, ...]:
+    def _inputs(self) -> tuple[object, ...]:
         """Return everything, except time, that `_settle` depends on."""
-        ground = self._ground
+        state = self._state
         return (
-            ground.table.version, self._prober.version, self._convergence.version, ground.is_sure,
-            self._agreed_digest,
+            state.table.version, self._prober.version, self._convergence.version,
+            state.is_confirmed, self._agreed_digest,
         )  # fmt: skip
 
-    def _look_again(self, now: float) -> None:
+    def _follow_table(self, now: float) -> None:
         """Update the unreachable set, the leader and convergence from the table."""
-        ground, table = self._ground, self._ground.table
+        state, table = self._state, self._state.table
         if table.orphans:
             # Losing an accuser is not a sign of life.
             orphans, table.orphans = table.orphans, set()
-            for node in sorted(orphans - {ground.self_id}):
+            for node in sorted(orphans - {state.self_id}):
                 self._prober.take_over(node, now)
         unreachable = table.unreachable
-        if ground.self_id in unreachable:
-            unreachable -= {ground.self_id}
-        moved = unreachable != ground.unreachable
+        if state.self_id in unreachable:
+            unreachable -= {state.self_id}
+        moved = unreachable != state.unreachable
         if moved:
-            changed = unreachable ^ ground.unreachable
+            changed = unreachable ^ state.unreachable
             for node in sorted(changed):
-                self._patience.reachability_changed(node, node not in unreachable, now)
+                self._timers.reachability_changed(node, node not in unreachable, now)
                 if node in unreachable:
                     self._convergence.void(node)
                     # A new connection notices a healed partition at once, whereas the old one would
                     # wait for TCP to retransmit.
-                    ground.out.append(CloseLinks(node))
+                    state.out.append(CloseLinks(node))
                 if node in table.members:
-                    ground.publish(ReachabilityChanged(node, node not in unreachable))
-            ground.unreachable = unreachable
+                    state.publish(ReachabilityChanged(node, node not in unreachable))
+            state.unreachable = unreachable
             self._prober.reachability_changed(changed, now)
         if moved or self._roster != table.roster:
             self._roster = table.roster
             self._prober.roster_changed(now)
         leader = self._find_leader()
         if leader != self._leader:
-            self._leader = ground.leader = leader
+            self._leader = state.leader = leader
             self._convergence.leader_changed()
         self._convergence.follow()
-        if self._leave_by < math.inf and not ground.reachable_peers():
-            ground.out.append(Exit(0, "left; no other reachable member"))
+        if self._leave_by < math.inf and not state.reachable_peers():
+            state.out.append(Exit(0, "left; no other reachable member"))
 
     def _find_leader(self) -> NodeId | None:
-        ground = self._ground
-        members, unreachable = ground.table.members, ground.unreachable
+        state = self._state
+        members, unreachable = state.table.members, state.unreachable
         second: NodeId | None = None
-        for node in ground.table.nodes:
+        for node in state.table.nodes:
             status = members[node].status
             if status is Status.DOWN or node in unreachable:
                 continue
@@ -1184,35 +1187,35 @@ class GossipMachine:
 
     def _may_lead(self) -> bool:
         """Return True if this node leads. A joiner does so only if no counted member exists."""
-        ground = self._ground
-        return self._leader == ground.self_id and (ground.me.counts or ground.up_count() == 0)
+        state = self._state
+        return self._leader == state.self_id and (state.me.counts or state.up_count() == 0)
 
     def _lead(self, now: float) -> bool:
         """Make the leader's changes that are due; return True if the view has changed."""
-        ground = self._ground
+        state = self._state
         if not self._may_lead():
             return False
-        steps = impatient_steps(ground, self._patience, now)
-        if not steps and self._convergence.is_complete and ground.is_sure:
-            steps = converged_steps(ground, self._convergence.has_heard)
+        steps = timeout_steps(state, self._timers, now)
+        if not steps and self._convergence.is_complete and state.is_confirmed:
+            steps = converged_steps(state, self._convergence.has_heard)
             if not steps:
                 return self._prune(now)
         if steps:
-            with self._noticing():
+            with self._notifying():
                 for step in steps:
                     self._perform(step, now)
         return bool(steps)
 
     @contextmanager
-    def _noticing(self) -> Iterator[None]:
+    def _notifying(self) -> Iterator[None]:
         """Send the updates that originate in this block directly to all peers."""
-        ground = self._ground
-        notices = ground.notices = []
+        state = self._state
+        notices = state.notices = []
         try:
             yield
         finally:
-            ground.notices = None
-        ground.notify(notices)
+            state.notices = None
+        state.notify(notices)
 
     def _perform(self, step: Step, now: float) -> None:
         if step.status is Status.REMOVED:
@@ -1222,22 +1225,20 @@ class GossipMachine:
 
     def _remove(self, member: Member, now: float) -> None:
         cause = Cause.LEFT if member.status is Status.EXITING else member.cause
-        tombstone = Tombstone(member.id, self._ground.table.next_removal(), cause)
+        tombstone = Tombstone(member.id, self._state.table.next_removal(), cause)
         self._take_tombstone(tombstone, now, origin=True)
         # The removed member is no longer a peer, so rumours would not reach it.
-        self._ground.send(
-            member.id, Gossip(tombstones=(tombstone,), floor=self._ground.table.floor)
-        )
+        self._state.send(member.id, Gossip(tombstones=(tombstone,), floor=self._state.table.floor))
 
     def _prune(self, now: float) -> bool:
         """Raise the floor above old or excess tombstones; return True if it has risen."""
-        ground, table = self._ground, self._ground.table
+        state, table = self._state, self._state.table
         stones = sorted(table.tombstones.values(), key=lambda stone: stone.number)
-        excess = len(stones) - ground.settings.tombstones_max
+        excess = len(stones) - state.settings.tombstones_max
         floor = 0
         for index, stone in enumerate(stones):
             age_s = now - self._buried_at.get(stone.id, now)
-            if index >= excess and age_s < ground.settings.tombstone_ttl_s:
+            if index >= excess and age_s < state.settings.tombstone_ttl_s:
                 break
             floor = stone.number
             self._buried_at.pop(stone.id, None)
@@ -1246,16 +1247,16 @@ class GossipMachine:
     # publishing
 
     def _publish_view(self) -> None:
-        ground, table = self._ground, self._ground.table
+        state, table = self._state, self._state.table
         convergence = self._convergence
-        if self._leader == ground.self_id:
+        if self._leader == state.self_id:
             converged = convergence.is_complete
         else:
             converged = not convergence.undecided and convergence.is_acked
         suspects = self._prober.suspects
         unresponsive = self._prober.unresponsive & suspects
         key = (
-            table.version, ground.unreachable, suspects, unresponsive, self._leader, converged,
+            table.version, state.unreachable, suspects, unresponsive, self._leader, converged,
             convergence.undecided, self._agreed_digest == table.members_digest,
         )  # fmt: skip
         if key == self._view_key:
@@ -1263,10 +1264,10 @@ class GossipMachine:
         self._view_key = key
         self._view_version += 1
         self._view = MembershipView(
-            self_id=ground.self_id,
-            cluster_id=ground.cluster_id,
+            self_id=state.self_id,
+            cluster_id=state.cluster_id,
             members=tuple(table.members[node] for node in table.nodes),
-            unreachable=ground.unreachable,
+            unreachable=state.unreachable,
             suspects=suspects,
             unresponsive=unresponsive,
             gone=table.gone,
@@ -1278,16 +1279,16 @@ class GossipMachine:
             members_digest=table.members_digest,
             agreed=self._agreed_digest == table.members_digest,
             held=frozenset(
-                node for node in ground.unreachable if any(r.held for r in table.standing(node))
+                node for node in state.unreachable if any(r.held for r in table.standing(node))
             ),
         )
-        ground.publish(self._view)
+        state.publish(self._view)
 
     @property
     def blocked_by(self) -> tuple[NodeId, ...]:
         """The members that currently block convergence, sorted."""
         convergence = self._convergence
-        if self._leader != self._ground.self_id:
+        if self._leader != self._state.self_id:
             return convergence.undecided
         return tuple(sorted({*convergence.undecided, *convergence.silent}))
 
@@ -1295,7 +1296,7 @@ class GossipMachine:
         if not self._convergence.undecided:
             self._blocked_at = math.inf
         elif self._blocked_at == math.inf:
-            self._blocked_at = now + self._ground.settings.weakly_up_after_s
+            self._blocked_at = now + self._state.settings.weakly_up_after_s
 
     def _count(self, reason: str) -> None:
-        self._ground.counters[reason] += 1
+        self._state.counters[reason] += 1

@@ -10,8 +10,8 @@ from __future__ import annotations
 import math
 from bisect import bisect_right
 
-from gossip.ground import Ground
 from gossip.membership import NOBODY, NodeId
+from gossip.state import GossipState
 
 INTERVAL_S = 5.0
 PER_ROUND_MAX = 8
@@ -20,9 +20,9 @@ PER_ROUND_MAX = 8
 class SurvivorSearch:
     """Chooses the removed members to contact, a few per round and each in turn."""
 
-    def __init__(self, ground: Ground) -> None:
+    def __init__(self, state: GossipState) -> None:
         self.deadline = math.inf
-        self._ground = ground
+        self._state = state
         self._last = NOBODY
 
     def member_removed(self, now: float) -> None:
@@ -34,12 +34,12 @@ class SurvivorSearch:
         that reuses an address does not reply."""
         if now < self.deadline:
             return []
-        ground = self._ground
-        unproven = [node for node, cause in ground.table.gone.items() if not cause.is_proof]
+        state = self._state
+        unproven = [node for node, cause in state.table.gone.items() if not cause.is_proof]
         self.deadline = now + INTERVAL_S if unproven else math.inf
-        if ground.leader != ground.self_id:
+        if state.leader != state.self_id:
             return []
-        in_use = {node.address for node in ground.table.members}
+        in_use = {node.address for node in state.table.members}
         nodes = sorted(node for node in unproven if node.address not in in_use)
         start = bisect_right(nodes, self._last)
         chosen = [*nodes[start:], *nodes[:start]][:PER_ROUND_MAX]

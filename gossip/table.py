@@ -95,7 +95,7 @@ class MembershipTable:
                 for subject in self._records_by.get(member.id, ()):
                     self._observer_gone(subject)
         if ours is not None and ours.incarnation != merged.incarnation:
-            self._look_at(member.id)
+            self._update_unreachable(member.id)
         return True
 
     def bury(self, tombstone: Tombstone) -> bool:
@@ -142,7 +142,7 @@ class MembershipTable:
         self._records_of.setdefault(record.subject, {})[record.observer] = merged
         self._records_by.setdefault(record.observer, set()).add(record.subject)
         self._reach_moved(digest.record_hash(merged) - before)
-        self._look_at(record.subject)
+        self._update_unreachable(record.subject)
         return True
 
     def raise_floor(self, floor: int) -> bool:
@@ -184,11 +184,11 @@ class MembershipTable:
 
     def _observer_gone(self, subject: NodeId) -> None:
         was_unreachable = subject in self.unreachable
-        self._look_at(subject)
+        self._update_unreachable(subject)
         if was_unreachable and subject not in self.unreachable:
             self.orphans.add(subject)
 
-    def _look_at(self, subject: NodeId) -> None:
+    def _update_unreachable(self, subject: NodeId) -> None:
         is_unreachable = bool(self.standing(subject))
         if is_unreachable is not (subject in self.unreachable):
             self.unreachable ^= {subject}
@@ -198,12 +198,12 @@ class MembershipTable:
         heeded = [
             record
             for record in self._records_of.get(subject, {}).values()
-            if record.unreachable and self._is_heeded(record)
+            if record.unreachable and self._has_live_observer(record)
         ]
         is_held = sum(record.held for record in heeded) >= HOLDERS_MIN
         return [r for r in heeded if (is_held and r.held) or not self.is_void(r)]
 
-    def _is_heeded(self, record: Record) -> bool:
+    def _has_live_observer(self, record: Record) -> bool:
         return self.members[record.observer].status is not Status.DOWN
 
     def _members_moved(self, delta: int) -> None:
@@ -227,7 +227,7 @@ class MembershipTable:
         """Record an incarnation that the member has stated directly."""
         if node in self.members and incarnation > self._said_incarnations.get(node, 0):
             self._said_incarnations[node] = incarnation
-            self._look_at(node)
+            self._update_unreachable(node)
             self.version += 1
 
     def incarnation_limit(self, node: NodeId) -> int:
@@ -238,7 +238,7 @@ class MembershipTable:
         """Return True if the observer is down, or the record is refuted or cannot be refuted."""
         subject, incarnation = self.members[record.subject], record.subject_incarnation
         return (
-            not self._is_heeded(record)
+            not self._has_live_observer(record)
             or subject.incarnation > incarnation
             or incarnation > self.incarnation_limit(record.subject)
         )

@@ -39,7 +39,7 @@ class Watch:
         self._ring: list[RingKey] = []
         self._turn = 0
         self._histories: dict[NodeId, deque[bool]] = {}  # True for each missed probe
-        self._saved: dict[NodeId, int] = {}  # consecutive probes with only indirect acks
+        self._indirect_only: dict[NodeId, int] = {}  # consecutive probes with only indirect acks
         self._returned_at: dict[NodeId, float] = {}
         self._held: dict[NodeId, deque[bool]] = {}
 
@@ -56,7 +56,7 @@ class Watch:
             self._ring.remove(key)
         self._returned_at.pop(node, None)
         self._held.pop(node, None)
-        self._saved.pop(node, None)
+        self._indirect_only.pop(node, None)
         self._forget_history(node)
 
     def follow(self, self_id: NodeId, unreachable: Container[NodeId]) -> bool:
@@ -79,7 +79,7 @@ class Watch:
 
     def next_subject(self) -> NodeId | None:
         """Return the member to probe: one with a doubtful link or a missed probe, or the next."""
-        for node, count in self._saved.items():
+        for node, count in self._indirect_only.items():
             if count < SAVED_MIN:
                 return node
         for node in self.subjects:
@@ -95,18 +95,18 @@ class Watch:
 
     def linked(self, node: NodeId, directly: bool) -> bool | None:
         """Record an answered probe. Return whether our link works if that has changed, or None."""
-        before = self._saved.get(node, 0)
+        before = self._indirect_only.get(node, 0)
         if directly:
-            self._saved.pop(node, None)
+            self._indirect_only.pop(node, None)
             return True if before >= SAVED_MIN else None
-        if node in self._saved or len(self._saved) < SAVED_MAX:
-            self._saved[node] = before + 1
+        if node in self._indirect_only or len(self._indirect_only) < SAVED_MAX:
+            self._indirect_only[node] = before + 1
         return False if before + 1 == SAVED_MIN else None
 
     @property
     def failing_links(self) -> list[NodeId]:
         """The members that answer only indirect probes, sorted."""
-        return sorted(node for node, count in self._saved.items() if count >= SAVED_MIN)
+        return sorted(node for node, count in self._indirect_only.items() if count >= SAVED_MIN)
 
     def probed(self, node: NodeId, missed: bool, loss: float) -> bool:
         """Record a probe of a watched member; return True if it is alive but rarely replies.

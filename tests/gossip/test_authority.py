@@ -14,7 +14,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from gossip.authority import flaw_of
 from gossip.effects import Send
 from gossip.events import ClaimRefused, Exit, LeaveRequested, PeerFrame
 from gossip.membership import NUMBER_MAX, Cause, Member, MembershipView, NodeId, Status, Tombstone
@@ -39,6 +38,7 @@ from gossip.messages import (
 )
 from gossip.reachability import Record
 from gossip.settings import GossipSettings
+from gossip.validation import flaw_of
 from tests.conftest import HowMany
 from tests.gossip.cluster import Cluster, Node
 from tests.gossip.test_merge import members, records, tombstones
@@ -72,7 +72,7 @@ def view_of(cluster: Cluster, name: str) -> MembershipView:
 
 def record_of(cluster: Cluster, name: str, *, at: str) -> Member:
     """What `at` holds of `name`."""
-    return cluster.nodes[at].machine._ground.table.members[cluster.nodes[name].id]
+    return cluster.nodes[at].machine._state.table.members[cluster.nodes[name].id]
 
 
 def own_record(cluster: Cluster, name: str) -> Member:
@@ -261,7 +261,7 @@ def test_what_no_honest_process_writes_is_refused_from_everybody(
 
 def believed(subject: Subject) -> Member:
     """What is held of SUBJECT; a view is not published for an incarnation."""
-    return subject.machine._ground.table.members[SUBJECT]
+    return subject.machine._state.table.members[SUBJECT]
 
 
 def held_by(subject: Subject, **changes: object) -> Member:
@@ -340,7 +340,7 @@ def test_an_accusation_that_was_too_high_is_answered_when_it_no_longer_is() -> N
     """The record stays, and is no longer void once our own word has come near enough."""
     subject = Subject()
     subject.tell(Gossip(records=(Record(PEER, ME, True, 1, JUMP + 1),)))
-    held = subject.machine._ground.table.members
+    held = subject.machine._state.table.members
     assert held[ME].incarnation == 0
     subject.tell(Gossip(suspicions=(Suspicion(ME, 0, PEER),)))
     assert held[ME].incarnation == JUMP + 2
@@ -753,8 +753,8 @@ def test_one_voice_confirms_no_suspicion_under_many_names() -> None:
 def test_a_flood_of_unknown_ids_ends_at_its_bound(what: str) -> None:
     """I-78: one member, any number of names; another still brings up new ones."""
     subject = Subject()
-    bound = subject.machine._ground.settings.introductions_max
-    table = subject.machine._ground.table
+    bound = subject.machine._state.settings.introductions_max
+    table = subject.machine._state.table
     flood = [NodeId("10.9.0.1", 1, number) for number in range(1, bound + 501)]
     for start in range(0, len(flood), 100):
         part = flood[start : start + 100]
@@ -784,11 +784,11 @@ def test_tombstones_and_rumours_are_bounded_whoever_brings_them() -> None:
     subject = Subject(settings)
     stones = [Tombstone(NodeId("10.9.0.1", 1, n), 1, Cause.LEFT) for n in range(1, 101)]
     subject.tell(Gossip(tombstones=tuple(stones)), sender=OTHER)
-    ground = subject.machine._ground
-    assert len(ground.table.tombstones) == 20
+    state = subject.machine._state
+    assert len(state.table.tombstones) == 20
     ups = [Member(NodeId("10.9.0.2", 1, number)) for number in range(1, 101)]
     subject.tell(Gossip(members=tuple(ups)), sender=OTHER)
-    assert len(ground.rumours) <= 30
+    assert len(state.rumours) <= 30
     assert subject.machine.counters["table-dropped"] == 80
 
 

@@ -92,7 +92,7 @@ def test_a_whole_history_sent_once_more_changes_nothing(seed: int) -> None:
 
 def test_of_two_words_about_one_status_the_further_one_stands_in_either_order() -> None:
     """I-68: weakly up and up at once, from two who may say so, give one record everywhere."""
-    member = replace(Subject().machine._ground.table.members[OTHER], id=OTHER)
+    member = replace(Subject().machine._state.table.members[OTHER], id=OTHER)
     words = [
         replace(member, status=Status.WEAKLY_UP, up_number=0, incarnation=9),
         replace(member, status=Status.UP, up_number=4, incarnation=9),
@@ -102,7 +102,7 @@ def test_of_two_words_about_one_status_the_further_one_stands_in_either_order() 
         subject = Subject()
         for word in order:
             subject.tell(Gossip(members=(word,)))
-        held = subject.machine._ground.table.members[OTHER]
+        held = subject.machine._state.table.members[OTHER]
         assert (held.status, held.incarnation) == (Status.UP, 9)
         seen.append((held, subject.machine.head.members_digest))
     assert seen[0] == seen[1]
@@ -113,11 +113,11 @@ def test_a_promotion_leaves_our_own_incarnation_alone() -> None:
     subject = Subject()
     subject.tell(Gossip(suspicions=(Suspicion(ME, 0, OTHER),)))
     subject.tell(Gossip(suspicions=(Suspicion(ME, 1, OTHER),)))
-    mine = subject.machine._ground.me
+    mine = subject.machine._state.me
     assert mine.incarnation == 2
     promoted = replace(mine, status=Status.UP, up_number=5, incarnation=0)
     subject.tell(Gossip(members=(promoted,)), sender=PEER)
-    assert subject.machine._ground.me == replace(mine, status=Status.UP, up_number=5)
+    assert subject.machine._state.me == replace(mine, status=Status.UP, up_number=5)
 
 
 def test_whoever_comes_late_is_shown_the_members_as_they_are() -> None:

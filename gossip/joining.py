@@ -28,7 +28,6 @@ from gossip.events import (
     Started,
     TakeIdentity,
 )
-from gossip.ground import Ground
 from gossip.lineage import Memory
 from gossip.lineage import parse_address as parse_address
 from gossip.membership import NodeId, Status
@@ -44,25 +43,26 @@ from gossip.messages import (
     Welcome,
     WhoAreYou,
 )
+from gossip.state import GossipState
 
 REFUSED_EXIT = 3
 CONFIRM_WAIT_S = 1.0
 BLOCKED_REPEAT_S = 10.0
 
 
-class Seeker:
+class Joiner:
     """Looks for a cluster. It is idle (`deadline` is infinite) once the process is a member."""
 
-    def __init__(self, ground: Ground, agreement: Agreement) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState, agreement: Agreement) -> None:
+        self._state = state
         self._agreement = agreement
-        self._bootstrap = Bootstrap(ground)
+        self._bootstrap = Bootstrap(state)
         self._guides: dict[Address, float] = {}  # members that invited us, and until when we ask
         self._seeds: tuple[Address, ...] = ()
         self._remembered: tuple[Address, ...] = ()
         self._wall_offset_s = 0.0
         self._confirmed: tuple[NodeId, float] | None = None
-        self._retry_s = ground.settings.join_retry_s
+        self._retry_s = state.settings.join_retry_s
         self._explained = ""
         self._started_at = 0.0
         self._warn_at = math.inf
@@ -108,8 +108,8 @@ class Seeker:
 
     def force_refusal(self, now: float) -> str | None:
         """Return why a forced bootstrap is refused, or None if it is allowed."""
-        if self._ground.cluster_id:
-            return f"this member already belongs to cluster {self._ground.cluster_id:016x}"
+        if self._state.cluster_id:
+            return f"this member already belongs to cluster {self._state.cluster_id:016x}"
         if not self.looking:
             return "this member is still starting; try again in a moment"
         if self._bootstrap.has_heard_cluster(now):
@@ -119,27 +119,27 @@ class Seeker:
     # asking
 
     def _request(self) -> JoinRequest:
-        ground, (remembered, lineage) = self._ground, self._bootstrap.memory
+        state, (remembered, lineage) = self._state, self._bootstrap.memory
         is_seed = self._bootstrap.is_seed
         return JoinRequest(
-            ground.me, ground.cluster_name, self._agreement.pairs, remembered, lineage, is_seed
+            state.me, state.cluster_name, self._agreement.pairs, remembered, lineage, is_seed
         )
 
     def _ask(self, addresses: Iterable[Address]) -> None:
-        ground = self._ground
+        state = self._state
         for address in addresses:
             peer = NodeId(*address, 0)
-            ground.send(peer, self._request())
-            if address[0] == ground.self_id.host and self._bootstrap.knows(address):
+            state.send(peer, self._request())
+            if address[0] == state.self_id.host and self._bootstrap.knows(address):
                 # Only our own host's kernel can prove that no process listens there.
-                ground.out.append(Dial(peer, attempt=0))
+                state.out.append(Dial(peer, attempt=0))
 
     def _ask_all(self, now: float) -> None:
-        ground = self._ground
+        state = self._state
         self._guides = {a: until for a, until in self._guides.items() if until > now}
         self._ask(sorted({*self._bootstrap.contacts(now), *self._guides}))
-        self.deadline = now + self._retry_s * ground.rng.uniform(0.8, 1.2)
-        self._retry_s = min(self._retry_s * 1.5, ground.settings.join_retry_max_s)
+        self.deadline = now + self._retry_s * state.rng.uniform(0.8, 1.2)
+        self._retry_s = min(self._retry_s * 1.5, state.settings.join_retry_max_s)
 
     def tick(self, now: float) -> None:
         """Ask again when it is due."""
@@ -165,7 +165,7 @@ class Seeker:
 
     def peer_message(self, sender: NodeId, message: object, now: float) -> None:
         """Handle a message. Messages that are meant for members are counted and dropped."""
-        ground, bootstrap = self._ground, self._bootstrap
+        state, bootstrap = self._state, self._bootstrap
         match message:
             case JoinRequest() | LookingToo():
                 self._met_looking(sender, message, now)
@@ -175,34 +175,34 @@ class Seeker:
                 self._welcomed(sender, message, now)
             case JoinRefused():
                 self._refused(sender, message, now)
-            case WhoAreYou() if message.cluster_name == ground.cluster_name:
+            case WhoAreYou() if message.cluster_name == state.cluster_name:
                 bootstrap.heard_cluster(now)
-                ground.send(sender, IAm(ground.cluster_name, 0, 0, message.nonce))
-            case Invite() if message.cluster_name == ground.cluster_name:
+                state.send(sender, IAm(state.cluster_name, 0, 0, message.nonce))
+            case Invite() if message.cluster_name == state.cluster_name:
                 bootstrap.heard_cluster(now)
-                if len(self._guides) < ground.settings.remembered_max:
-                    self._guides[sender[:2]] = now + ground.settings.heard_cluster_hold_s
+                if len(self._guides) < state.settings.remembered_max:
+                    self._guides[sender[:2]] = now + state.settings.heard_cluster_hold_s
                 if self.looking:  # otherwise the application is still being set up
-                    ground.send(sender._replace(uid=0), self._request())
+                    state.send(sender._replace(uid=0), self._request())
             case _:
-                ground.counters["not-a-member-yet"] += 1
+                state.counters["not-a-member-yet"] += 1
         if self.looking:
             self._advance(now)
 
     def _met_looking(self, sender: NodeId, message: JoinRequest | LookingToo, now: float) -> None:
-        ground, bootstrap = self._ground, self._bootstrap
-        is_ours = message.cluster_name == ground.cluster_name
+        state, bootstrap = self._state, self._bootstrap
+        is_ours = message.cluster_name == state.cluster_name
         if not is_ours:
-            ground.counters["other-cluster-name"] += 1
-        elif not self.looking or sender[:2] == ground.self_id[:2]:
+            state.counters["other-cluster-name"] += 1
+        elif not self.looking or sender[:2] == state.self_id[:2]:
             return  # before `start` a reply would wrongly say that we remember nothing
         elif isinstance(message, JoinRequest):
             bootstrap.asked(sender[:2], message, now)
         else:
             bootstrap.replied(sender[:2], message, now)
         if isinstance(message, JoinRequest):
-            reply = LookingToo(ground.cluster_name, *bootstrap.memory, bootstrap.candidates(now))
-            ground.send(sender, reply)
+            reply = LookingToo(state.cluster_name, *bootstrap.memory, bootstrap.candidates(now))
+            state.send(sender, reply)
 
     def _challenged(self, sender: NodeId, message: JoinChallenge, now: float) -> None:
         self._bootstrap.heard_cluster(now)
@@ -212,40 +212,38 @@ class Seeker:
             if member != sender and now - at < CONFIRM_WAIT_S:
                 return
         self._confirmed = (sender, now)
-        self._ground.send(sender, JoinConfirm(message.nonce))
+        self._state.send(sender, JoinConfirm(message.nonce))
 
     def _welcomed(self, sender: NodeId, message: Welcome, now: float) -> None:
-        ground = self._ground
-        ours = any(member.id == ground.self_id for member in message.view.members)
+        state = self._state
+        ours = any(member.id == state.self_id for member in message.view.members)
         was_asked = self._bootstrap.knows(sender[:2]) or sender[:2] in self._guides
         # A valid welcome always follows the echo of a challenge.
         admitted = ours and self._confirmed is not None
         if not admitted or message.cluster_id == 0 or not was_asked:
-            ground.counters["welcome-ignored"] += 1
+            state.counters["welcome-ignored"] += 1
             return
         self._joined(message.cluster_id)
-        ground.publish(ClusterJoined(message.cluster_id, sender))
+        state.publish(ClusterJoined(message.cluster_id, sender))
 
     def _refused(self, sender: NodeId, message: JoinRefused, now: float) -> None:
         self._bootstrap.heard_cluster(now)
-        ground = self._ground
+        state = self._state
         if message.kind is RefusalKind.LATER:
             return
         if message.kind is RefusalKind.TOMBSTONE:
-            new_id = NodeId(
-                ground.self_id.host, ground.self_id.port, ground.rng.getrandbits(64) or 1
-            )
-            ground.take_identity(new_id)
-            ground.out.append(TakeIdentity(new_id))
+            new_id = NodeId(state.self_id.host, state.self_id.port, state.rng.getrandbits(64) or 1)
+            state.take_identity(new_id)
+            state.out.append(TakeIdentity(new_id))
             self._confirmed = None
             self.deadline = now
             return
         if message.kind is RefusalKind.AGREEMENT:
             adopted = self._agreement.adopt(message.reason)
             if adopted is not None:
-                ground.publish(SettingAdopted(*adopted))
+                state.publish(SettingAdopted(*adopted))
                 return  # the next join request carries the adopted value
-        ground.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {message.reason}"))
+        state.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {message.reason}"))
 
     # bootstrapping
 
@@ -256,23 +254,23 @@ class Seeker:
             self._ask(self._bootstrap.take_added())
 
     def _found(self, now: float) -> None:
-        ground = self._ground
+        state = self._state
         # The upper half is the time of the bootstrap, which decides between equal clusters.
         wall_s = round(self._wall_offset_s + now)
-        cluster_id = ((wall_s & 0xFFFFFFFF) << 32) | ground.rng.getrandbits(32) or 1
+        cluster_id = ((wall_s & 0xFFFFFFFF) << 32) | state.rng.getrandbits(32) or 1
         self._joined(cluster_id)
-        before = ground.me
+        before = state.me
         founder = replace(before, status=Status.UP, up_number=1)
-        ground.table.put_member(founder)
-        ground.publish(ClusterFounded(cluster_id))
-        ground.publish(MemberChanged(founder, before.status))
+        state.table.put_member(founder)
+        state.publish(ClusterFounded(cluster_id))
+        state.publish(MemberChanged(founder, before.status))
         for address in self._bootstrap.looking(now):
-            ground.send(NodeId(*address, 0), Invite(ground.cluster_name))
+            state.send(NodeId(*address, 0), Invite(state.cluster_name))
 
     def _joined(self, cluster_id: int) -> None:
         self.looking = False
         self.deadline = math.inf
-        self._ground.cluster_id = cluster_id
+        self._state.cluster_id = cluster_id
 
     # explaining
 
@@ -284,7 +282,10 @@ class Seeker:
         reason = self.waiting_for(now)
         if reason != self._explained:
             self._explained = reason
-            self._ground.publish(LookingFor(reason))
+            self._state.publish(LookingFor(reason))
         if now >= self._warn_at:
             self._warn_at = now + BLOCKED_REPEAT_S
-            self._ground.publish(BootstrapBlocked(reason, now - self._started_at))
+            self._state.publish(BootstrapBlocked(reason, now - self._started_at))
+
+
+Seeker = Joiner  # its name in release 0.1

@@ -19,7 +19,7 @@ from gossip.table import MembershipTable
 NOTICE_BYTES_MAX = 65_536
 
 
-class Ground:
+class GossipState:
     """The membership table, the rumour queue and the effects of the current step."""
 
     def __init__(
@@ -37,11 +37,11 @@ class Ground:
         self.counters: Counter[str] = Counter()
         self.unreachable: frozenset[NodeId] = frozenset()
         self.leader: NodeId | None = None
-        self.is_sure = True  # False after a pause, until a peer confirms that we are a member
+        self.is_confirmed = True  # False after a pause, until a peer confirms that we are a member
         self.urgent: list[Rumour] = []
         self.notices: list[Rumour] | None = None  # collects rumours inside `notifying`
-        self.tells_on = True  # False while a `Notice` is merged
-        self.verdict_heard = False  # a new failure or departure speeds up the next gossip round
+        self.is_relaying = True  # False while a `Notice` is merged
+        self.has_new_verdict = False  # a new failure or departure speeds up the next gossip round
         self._seq = 0
         self._peers: tuple[int, list[NodeId]] = (-1, [])
         self._side: tuple[object, tuple[int, tuple[int, NodeId]]] | None = None
@@ -93,13 +93,13 @@ class Ground:
 
     def relay(self, rumour: Rumour) -> None:
         """Spread an update received from a peer."""
-        if not self.tells_on:
+        if not self.is_relaying:
             return
         self.rumours.add(rumour)
         if isinstance(rumour, Record):
-            self.verdict_heard |= rumour.unreachable
+            self.has_new_verdict |= rumour.unreachable
         elif not isinstance(rumour, Suspicion):
-            self.verdict_heard |= is_verdict(rumour)
+            self.has_new_verdict |= is_verdict(rumour)
 
     def notify(self, rumours: list[Rumour], extra: Iterable[NodeId] = ()) -> None:
         """Send updates directly to every peer, which takes N frames instead of N log N.
@@ -169,17 +169,17 @@ class Ground:
         """Return the number of counted members, reachable or not."""
         return sum(member.counts for member in self.table.members.values())
 
-    def side_of_ours(self) -> tuple[int, tuple[int, NodeId]]:
+    def own_side(self) -> tuple[int, tuple[int, NodeId]]:
         """Return the number of reachable counted members, and the age key of the oldest."""
         table = self.table
-        state = (table.roster, self.unreachable)
-        if self._side is None or self._side[0] != state:
+        key = (table.roster, self.unreachable)
+        if self._side is None or self._side[0] != key:
             ages = [
                 member.age_key
                 for node, member in table.members.items()
                 if member.counts and node not in self.unreachable
             ]
-            self._side = (state, (len(ages), min(ages, default=(0, NOBODY))))
+            self._side = (key, (len(ages), min(ages, default=(0, NOBODY))))
         return self._side[1]
 
     def sample(self, nodes: Iterable[NodeId], count: int) -> list[NodeId]:
@@ -196,3 +196,6 @@ def _table_of(settings: GossipSettings) -> MembershipTable:
         2 * settings.tombstones_max,
         settings.incarnation_jump_max,
     )
+
+
+Ground = GossipState  # its name in release 0.1

@@ -18,15 +18,15 @@ from dataclasses import fields, replace
 from operator import attrgetter
 
 from gossip.events import ClaimRefused
-from gossip.ground import Ground
 from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status, Tombstone
 from gossip.messages import Suspicion
 from gossip.reachability import Record
+from gossip.state import GossipState
 
-_MOVING = {"status", "up_number", "incarnation", "record_version", "types", "cause"}
+_MUTABLE = {"status", "up_number", "incarnation", "record_version", "types", "cause"}
 
 facts_of: Callable[[Member], tuple[object, ...]] = attrgetter(
-    *(field.name for field in fields(Member) if field.name not in _MOVING)
+    *(field.name for field in fields(Member) if field.name not in _MUTABLE)
 )
 """Return the fields of a member record that never change during the life of its process."""
 
@@ -54,13 +54,13 @@ REASONS = (
 )  # fmt: skip
 
 
-class Authority:
+class Validator:
     """Checks the claims of peers, and counts those that it rejects."""
 
-    def __init__(self, ground: Ground) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState) -> None:
+        self._state = state
         # so that an alert sees the first increase
-        ground.counters.update(dict.fromkeys(REASONS, 0))
+        state.counters.update(dict.fromkeys(REASONS, 0))
         self._vouched: set[NodeId] = set()  # members that stated their own immutable fields
         self._introducers: dict[NodeId, NodeId] = {}  # by id, until a second member confirms it
         self._introductions: Counter[NodeId] = Counter()
@@ -69,14 +69,14 @@ class Authority:
 
     def refuse(self, reason: str, sender: NodeId) -> None:
         """Count a rejected claim, and publish the first one for each reason."""
-        self._ground.counters[reason] += 1
+        self._state.counters[reason] += 1
         if reason not in self._published:
             self._published.add(reason)
-            self._ground.publish(ClaimRefused(sender, reason))
+            self._state.publish(ClaimRefused(sender, reason))
 
-    def has_standing(self, sender: NodeId) -> bool:
+    def is_live_member(self, sender: NodeId) -> bool:
         """Return True if the sender is a member that is not down. Only its updates are merged."""
-        member = self._ground.table.members.get(sender)
+        member = self._state.table.members.get(sender)
         return member is not None and member.status < Status.DOWN
 
     def confirm(self, node: NodeId, sender: NodeId) -> None:
@@ -92,7 +92,7 @@ class Authority:
         """Limit the unconfirmed ids that one member may introduce, to stop a flood."""
         if node in self._introducers:
             return True
-        if self._introductions[sender] >= self._ground.settings.introductions_max:
+        if self._introductions[sender] >= self._state.settings.introductions_max:
             self.refuse("introductions-too-many", sender)
             return False
         self._introducers[node] = sender
@@ -108,30 +108,30 @@ class Authority:
 
     def is_plausible_incarnation(self, node: NodeId, incarnation: int) -> bool:
         """Return True if the member could still refute an accusation at this incarnation."""
-        if node == self._ground.self_id:
-            return self.can_answer(incarnation)
-        return 0 <= incarnation <= self._ground.table.incarnation_limit(node)
+        if node == self._state.self_id:
+            return self.can_refute(incarnation)
+        return 0 <= incarnation <= self._state.table.incarnation_limit(node)
 
-    def can_answer(self, incarnation: int) -> bool:
+    def can_refute(self, incarnation: int) -> bool:
         """Return True if honest members may accuse us at this incarnation."""
-        ours = self._ground.me.incarnation
-        return 0 <= incarnation <= ours + self._ground.settings.incarnation_jump_max
+        ours = self._state.me.incarnation
+        return 0 <= incarnation <= ours + self._state.settings.incarnation_jump_max
 
     # claims
 
-    def vet_member(self, sender: NodeId, claim: Member, now: float) -> Member | None:
+    def check_member(self, sender: NodeId, claim: Member, now: float) -> Member | None:
         """Return the acceptable part of a claim, or None. The caller checks its status.
 
         If a relay contradicts us on fields that only the member writes, those fields are ignored.
         The rest is kept, because the relay may be the only remaining source of a status change.
         """
-        ours = self._ground.table.members.get(claim.id)
+        ours = self._state.table.members.get(claim.id)
         flaw = flaw_of(claim)
         if flaw is not None:
             self.refuse(flaw, sender)
             return None
         if sender == claim.id:
-            return self._vet_own(claim, ours, sender)
+            return self._check_own(claim, ours, sender)
         if ours is None:
             if not self._may_introduce(sender, claim.id):
                 return None
@@ -139,21 +139,21 @@ class Authority:
             self.confirm(claim.id, sender)
         if not self.is_plausible_incarnation(claim.id, claim.incarnation):
             self.refuse("incarnation-forged", sender)
-            limit = self._ground.table.incarnation_limit(claim.id)
+            limit = self._state.table.incarnation_limit(claim.id)
             claim = replace(claim, incarnation=limit if ours is None else ours.incarnation)
         if ours is None:
             return claim
         if facts_of(claim) != facts_of(ours):
             self.refuse("facts-forged", sender)
-            self._ask_itself(claim.id, now)
+            self._ask_member(claim.id, now)
             claim = self._with_own_part_of(ours, claim)
         elif claim.record_version == ours.record_version and claim.types != ours.types:
             self.refuse("types-forged", sender)  # either this copy or ours is forged
-            self._ask_itself(claim.id, now)
+            self._ask_member(claim.id, now)
             claim = self._with_own_part_of(ours, claim)
         return claim
 
-    def _vet_own(self, claim: Member, ours: Member | None, sender: NodeId) -> Member | None:
+    def _check_own(self, claim: Member, ours: Member | None, sender: NodeId) -> Member | None:
         """Validate a member's claim about itself. The caller checks its age and status."""
         if ours is None:
             return None
@@ -161,7 +161,7 @@ class Authority:
             self.refuse("facts-forged", sender)
             return None
         self._vouched.add(sender)
-        self._ground.table.said_incarnation(sender, claim.incarnation)
+        self._state.table.said_incarnation(sender, claim.incarnation)
         if claim.record_version < ours.record_version:
             # The claim is stale, or ours is forged. Its immutable fields are valid either way.
             claim = replace(claim, record_version=ours.record_version, types=ours.types)
@@ -181,14 +181,14 @@ class Authority:
             cause=claim.cause,
         )
 
-    def _ask_itself(self, node: NodeId, now: float) -> None:
+    def _ask_member(self, node: NodeId, now: float) -> None:
         """Resolve conflicting reports by asking the member, at most once per gossip interval."""
-        interval_s = self._ground.settings.gossip_interval_s
+        interval_s = self._state.settings.gossip_interval_s
         if now - self._asked_at.get(node, -interval_s) >= interval_s:
             self._asked_at[node] = now
-            self._ground.ask_records((node,), of=node)
+            self._state.ask_records((node,), of=node)
 
-    def vet_record(self, sender: NodeId, record: Record) -> bool:
+    def check_record(self, sender: NodeId, record: Record) -> bool:
         """Return True if an honest observer can have written this reachability record.
 
         A record at an incarnation that its subject could not refute is kept, but is void.
@@ -201,9 +201,9 @@ class Authority:
         self.refuse("number-impossible", sender)
         return False
 
-    def vet_suspicion(self, sender: NodeId, suspicion: Suspicion) -> bool:
+    def check_suspicion(self, sender: NodeId, suspicion: Suspicion) -> bool:
         """Return True if the accuser is a member and the suspect could refute the suspicion."""
-        if suspicion.accuser not in self._ground.table.members:
+        if suspicion.accuser not in self._state.table.members:
             self.refuse("accuser-unknown", sender)
             return False
         if not self.is_plausible_incarnation(suspicion.subject, suspicion.incarnation):
@@ -211,9 +211,9 @@ class Authority:
             return False
         return True
 
-    def vet_tombstone(self, sender: NodeId, stone: Tombstone) -> bool:
+    def check_tombstone(self, sender: NodeId, stone: Tombstone) -> bool:
         """Return True if the tombstone is plausible and the sender may introduce its id."""
-        table = self._ground.table
+        table = self._state.table
         if stone.cause is Cause.NONE:
             self.refuse("status-impossible", sender)
             return False
@@ -225,9 +225,12 @@ class Authority:
             return True
         return stone.number <= table.floor or self._may_introduce(sender, stone.id)
 
-    def vet_floor(self, sender: NodeId, floor: int) -> bool:
+    def check_floor(self, sender: NodeId, floor: int) -> bool:
         """Return True if a pruning floor is plausible: only tombstones that all hold are pruned."""
-        if 0 <= floor < min(self._ground.table.next_removal(), NUMBER_MAX):
+        if 0 <= floor < min(self._state.table.next_removal(), NUMBER_MAX):
             return True
         self.refuse("floor-forged", sender)
         return False
+
+
+Authority = Validator  # its name in release 0.1

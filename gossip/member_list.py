@@ -7,16 +7,16 @@ changing when the member itself is removed, so two members never both forget eac
 from __future__ import annotations
 
 from gossip.events import Exit, Remember
-from gossip.ground import Ground
 from gossip.lineage import FORMER_MAX, Lineage, Memory
 from gossip.membership import NodeId
+from gossip.state import GossipState
 
 
 class MemberList:
     """Emits `Remember` whenever a member is added or removed."""
 
-    def __init__(self, ground: Ground) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState) -> None:
+        self._state = state
         self._former: dict[NodeId, None] = {}
         self._stored = Memory()
         self._roster = -1
@@ -34,22 +34,22 @@ class MemberList:
 
     def update(self) -> None:
         """Store the list if it has changed."""
-        ground, table = self._ground, self._ground.table
-        if self._roster == table.roster or any(type(effect) is Exit for effect in ground.out):
+        state, table = self._state, self._state.table
+        if self._roster == table.roster or any(type(effect) is Exit for effect in state.out):
             return
         self._roster = table.roster
-        nodes = table.nodes[: ground.settings.remembered_max]
+        nodes = table.nodes[: state.settings.remembered_max]
         lineage = Lineage(
-            ground.cluster_id,
+            state.cluster_id,
             table.next_removal() - 1,
             tuple(node.uid for node in nodes),
-            (ground.self_id, *self._former)[:FORMER_MAX],
+            (state.self_id, *self._former)[:FORMER_MAX],
         )
         self._store(Memory(tuple(node.address for node in nodes), lineage))
 
     def add_rival(self, member: NodeId) -> None:
         """Remember a member of the larger cluster for which ours stops, to join it next time."""
-        nodes = [member, *self._stored.members()][: self._ground.settings.remembered_max]
+        nodes = [member, *self._stored.members()][: self._state.settings.remembered_max]
         uids = tuple(node.uid for node in nodes)
         lineage = Lineage(uids=uids, former=self._stored.lineage.former)
         self._store(Memory(tuple(node.address for node in nodes), lineage))
@@ -57,4 +57,4 @@ class MemberList:
     def _store(self, memory: Memory) -> None:
         if memory != self._stored:
             self._stored = memory
-            self._ground.out.append(Remember(*memory))
+            self._state.out.append(Remember(*memory))

@@ -9,8 +9,8 @@ import math
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from gossip.ground import Ground
 from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status
+from gossip.state import GossipState
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,11 +23,11 @@ class Step:
     cause: Cause = Cause.NONE
 
 
-class Patience:
+class JoinTimers:
     """Tracks how long joiners have waited and how long members have been unreachable."""
 
-    def __init__(self, ground: Ground) -> None:
-        self._ground = ground
+    def __init__(self, state: GossipState) -> None:
+        self._state = state
         self._joined_at: dict[NodeId, float] = {}
         self._unreachable_since: dict[NodeId, float] = {}
 
@@ -55,21 +55,21 @@ class Patience:
 
     def ends_at(self, node: NodeId) -> float:
         """Return when a waiting joiner becomes weakly up, or is downed if it is unreachable."""
-        ground = self._ground
+        state = self._state
         if node not in self._joined_at:
             return math.inf
-        patience_s = ground.settings.weakly_up_after_s
-        if node in ground.unreachable:
-            return self._unreachable_since.get(node, math.inf) + patience_s
-        member = ground.table.members.get(node)
+        wait_s = state.settings.weakly_up_after_s
+        if node in state.unreachable:
+            return self._unreachable_since.get(node, math.inf) + wait_s
+        member = state.table.members.get(node)
         if member is None or member.status is not Status.JOINING:
             return math.inf
-        return self._joined_at[node] + patience_s
+        return self._joined_at[node] + wait_s
 
     @property
     def joiners(self) -> list[NodeId]:
         """The members that have never been up."""
-        return [node for node in self._joined_at if node in self._ground.table.members]
+        return [node for node in self._joined_at if node in self._state.table.members]
 
     @property
     def deadline(self) -> float:
@@ -77,14 +77,14 @@ class Patience:
         return min(map(self.ends_at, self._joined_at), default=math.inf)
 
 
-def impatient_steps(ground: Ground, patience: Patience, now: float) -> list[Step]:
+def timeout_steps(state: GossipState, timers: JoinTimers, now: float) -> list[Step]:
     """Return the changes that are due without convergence."""
     steps = []
-    members = ground.table.members
-    for node in sorted({*patience.joiners, *ground.unreachable}):
+    members = state.table.members
+    for node in sorted({*timers.joiners, *state.unreachable}):
         member = members[node]
-        is_lost = node in ground.unreachable
-        if now >= patience.ends_at(node):
+        is_lost = node in state.unreachable
+        if now >= timers.ends_at(node):
             if is_lost:
                 steps.append(Step(member, Status.DOWN, cause=Cause.NEVER_UP))
             else:
@@ -95,15 +95,15 @@ def impatient_steps(ground: Ground, patience: Patience, now: float) -> list[Step
     return steps
 
 
-def converged_steps(ground: Ground, has_heard: Callable[[NodeId], bool]) -> list[Step]:
+def converged_steps(state: GossipState, has_heard: Callable[[NodeId], bool]) -> list[Step]:
     """Return the changes that a converged view allows. A joiner must satisfy `has_heard`."""
     steps = []
-    members = [ground.table.members[node] for node in ground.table.nodes]
+    members = [state.table.members[node] for node in state.table.nodes]
     number = max((member.up_number for member in members), default=0)
     for member in _in_order_of_joining(members):
-        if member.id in ground.unreachable and member.status < Status.LEAVING:
+        if member.id in state.unreachable and member.status < Status.LEAVING:
             continue
-        is_self = member.id == ground.self_id
+        is_self = member.id == state.self_id
         match member.status:
             case Status.JOINING | Status.WEAKLY_UP if is_self or has_heard(member.id):
                 number = min(number + 1, NUMBER_MAX)
@@ -118,3 +118,6 @@ def converged_steps(ground: Ground, has_heard: Callable[[NodeId], bool]) -> list
 def _in_order_of_joining(members: Iterable[Member]) -> list[Member]:
     """Weakly up members have waited longer than joining ones, so they become older."""
     return sorted(members, key=lambda member: (-member.status, member.id))
+
+
+Patience, impatient_steps = JoinTimers, timeout_steps  # their names in release 0.1
