@@ -121,11 +121,11 @@ class LinkEvidence:
                 case.dial_at = now + REDIAL_GAP_S
             else:
                 del self._cases[event.peer]
-                self._prober.probe_soon(event.peer, now)
+                self._prober.ping(event.peer, now)
             return False
         if case.refused_first_at == math.inf:
             case.refused_first_at = now
-            self._prober.suspect_at_minimum(event.peer, now)
+            self._prober.suspicions.suspect_at_minimum(event.peer, now)
             self._ask_others(event.peer, case)
         if event.data is DialOutcome.REFUSED:
             case.both_refused_at.append(now)
@@ -186,7 +186,7 @@ class LinkEvidence:
     def _conclude(self, node: NodeId, case: _Case, now: float) -> None:
         if case.refused_first_at < math.inf and case.confirmed >= case.asked:
             member = self._state.table.members[node]
-            self._prober.mark_unreachable(node, member.incarnation, now)
+            self._prober.unreachable.mark(node, member.incarnation, now)
             if node not in self._unwatched:
                 self._cases.pop(node, None)
 

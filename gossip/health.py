@@ -26,6 +26,11 @@ class LocalHealth:
         """The multiplier of the probe interval and the ack timeout."""
         return self.score + 1
 
+    @property
+    def is_good(self) -> bool:
+        """True if this node is healthy enough to quarantine others."""
+        return self.score <= 1
+
     def better(self) -> None:
         """Record a successful probe."""
         self.score = max(0, self.score - 1)

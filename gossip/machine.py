@@ -48,15 +48,7 @@ from gossip.evidence import LinkEvidence
 from gossip.joining import Joiner
 from gossip.leader_steps import JoinTimers, Step, converged_steps, timeout_steps
 from gossip.member_list import MemberList
-from gossip.membership import (
-    NUMBER_MAX,
-    Cause,
-    Member,
-    MembershipView,
-    NodeId,
-    Status,
-    Tombstone,
-)
+from gossip.membership import NUMBER_MAX, Cause, Member, MembershipView, NodeId, Status, Tombstone
 from gossip.messages import (
     JOIN_MESSAGES,
     Ack,
@@ -323,10 +315,10 @@ class GossipMachine:
         if self._joiner.looking:
             return self._joiner.waiting_for(now)
         view = self._view
-        if self._prober.is_isolated(now):
+        if self._prober.suspicions.is_isolated(now):
             return (
-                f"no member has said anything for {self._prober.silent_s(now):.0f} s: most likely "
-                f"this node is cut off"
+                f"no member has said anything for {self._prober.suspicions.silent_s(now):.0f} s: "
+                f"most likely this node is cut off"
             )
         if view is None or view.converged:
             return "converged"
@@ -466,7 +458,7 @@ class GossipMachine:
         confirmed = self._corroborator.dialled(event)
         if confirmed is not None:
             self._believe(confirmed, now)
-        elif self._prober.dialled(event, now):
+        elif self._prober.suspicions.dialled(event, now):
             return
         elif event.attempt == 0:
             self._joiner.dialled(event, now)
@@ -610,7 +602,7 @@ class GossipMachine:
         if now - self._verdict_asked_at >= state.settings.gossip_interval_s:
             self._verdict_asked_at = now
             for node in state.sample(others, VERDICT_ASKS):
-                self._prober.probe_soon(node, now)
+                self._prober.ping(node, now)
 
     def _exit_as_gone(self, cause: int, how: str) -> None:
         known = Cause(cause) if cause in Cause.__members__.values() else Cause.NONE
@@ -661,7 +653,7 @@ class GossipMachine:
                 self._merge_own_member(sender, member, now)
             elif member == state.table.members.get(member.id) and member.id != sender:
                 validator.confirm(member.id, sender)
-                self._prober.remind(sender, member.id, member.incarnation, now)
+                self._prober.suspicions.remind(sender, member.id, member.incarnation, now)
             else:
                 self._merge_member(sender, member, now)
         for stone in news.tombstones:
@@ -677,7 +669,7 @@ class GossipMachine:
             elif suspicion.accuser == state.self_id:
                 continue  # an echo of our own suspicion, or a forgery
             elif validator.check_suspicion(sender, suspicion):
-                self._prober.suspect(
+                self._prober.suspicions.suspect(
                     suspicion.subject,
                     suspicion.incarnation,
                     suspicion.accuser,
@@ -719,7 +711,7 @@ class GossipMachine:
             return
         if own is None or record.version >= own.version:
             self._validator.refuse("own-record-forged", sender)
-            self._prober.reassert(record)
+            self._prober.unreachable.reassert(record)
 
     def _refute(self, sender: NodeId, incarnation: int, now: float) -> None:
         """Refute an accusation against this node with a higher incarnation."""
@@ -792,7 +784,7 @@ class GossipMachine:
         claim = self._validator.check_member(sender, told, now)
         if claim is None:
             return
-        self._prober.remind(sender, claim.id, claim.incarnation, now)
+        self._prober.suspicions.remind(sender, claim.id, claim.incarnation, now)
         ours = table.members.get(claim.id)
         status, up_number, cause = (
             (Status.JOINING, 0, Cause.NONE)
@@ -839,7 +831,7 @@ class GossipMachine:
         node = claim.subject
         return (
             node in self._doomed
-            or self._prober.doubts(node)
+            or self._prober.unreachable.doubts(node)
             or self._evidence.is_examining(node)
             or self._has_authority(sender, now)
             or self._corroborator.departed(sender, claim, now)
@@ -894,7 +886,7 @@ class GossipMachine:
             and node in members
             and members[node].status in LEADS
             and self._timers.unreachable_since(node, now) > settled_at
-            and not self._prober.doubts(node)
+            and not self._prober.unreachable.doubts(node)
             for node in self._state.unreachable
         )
 
@@ -911,7 +903,7 @@ class GossipMachine:
         if spread:
             self._spread(merged, origin)
         if before is not None and merged.incarnation > before.incarnation:
-            self._prober.refuted(member.id, merged.incarnation)
+            self._prober.suspicions.refuted(member.id, merged.incarnation)
             state.has_new_verdict |= spread  # a refutation is urgent too
         if before is None or before.status is not merged.status:
             state.publish(MemberChanged(merged, before.status if before else None))
@@ -1060,7 +1052,7 @@ class GossipMachine:
         """
         member = self._state.table.members.get(occupant)
         if member is not None and member.status < Status.DOWN:
-            self._prober.mark_unreachable(occupant, member.incarnation, now)
+            self._prober.unreachable.mark(occupant, member.incarnation, now)
             if self._state.settings.downing or not self._state.is_confirmed:
                 return
             self._move(member, Status.DOWN, now, cause=Cause.SUPERSEDED)
@@ -1132,7 +1124,7 @@ class GossipMachine:
         """Return everything, except time, that `_settle` depends on."""
         state = self._state
         return (
-            state.table.version, self._prober.version, self._convergence.version,
+            state.table.version, self._prober.suspicions.version, self._convergence.version,
             state.is_confirmed, self._agreed_digest,
         )  # fmt: skip
 
@@ -1143,7 +1135,7 @@ class GossipMachine:
             # Losing an accuser is not a sign of life.
             orphans, table.orphans = table.orphans, set()
             for node in sorted(orphans - {state.self_id}):
-                self._prober.take_over(node, now)
+                self._prober.unreachable.take_over(node, now)
         unreachable = table.unreachable
         if state.self_id in unreachable:
             unreachable -= {state.self_id}
@@ -1253,8 +1245,8 @@ class GossipMachine:
             converged = convergence.is_complete
         else:
             converged = not convergence.undecided and convergence.is_acked
-        suspects = self._prober.suspects
-        unresponsive = self._prober.unresponsive & suspects
+        suspects = self._prober.suspicions.suspects
+        unresponsive = self._prober.suspicions.unresponsive & suspects
         key = (
             table.version, state.unreachable, suspects, unresponsive, self._leader, converged,
             convergence.undecided, self._agreed_digest == table.members_digest,
