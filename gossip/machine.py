@@ -13,15 +13,14 @@ from __future__ import annotations
 
 import math
 import random
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from dataclasses import replace
 
 from gossip.admission import GONE_EXIT, Admission
 from gossip.agreement import Agreement, Equivalent
 from gossip.convergence import Convergence
-from gossip.corroboration import VOICES, Claim, Corroborator, Departure, Promotion
-from gossip.dissemination import Rumour, RumourQueue
+from gossip.corroboration import VOICES, Corroborator, Departure, Promotion
+from gossip.dissemination import RumourQueue
 from gossip.effects import Paused, Send
 from gossip.events import (
     BootstrapRequested,
@@ -31,8 +30,6 @@ from gossip.events import (
     Exit,
     LeaveRequested,
     LinkLost,
-    MemberChanged,
-    MemberRemoved,
     MembersDoomed,
     MembersDowned,
     PeerFrame,
@@ -41,12 +38,12 @@ from gossip.events import (
     SeedsResolved,
     Started,
     TypesHosted,
-    UnwatchProcess,
     WatchRefused,
 )
 from gossip.evidence import LinkEvidence
 from gossip.joining import Joiner
-from gossip.leader_steps import JoinTimers, Step, converged_steps, timeout_steps
+from gossip.leader_steps import JoinTimers
+from gossip.leadership import LEADS, Leadership  # noqa: F401
 from gossip.member_list import MemberList
 from gossip.membership import NUMBER_MAX, Cause, Member, MembershipView, NodeId, Status, Tombstone
 from gossip.messages import (
@@ -78,16 +75,15 @@ from gossip.messages import (
 )
 from gossip.probing import Prober
 from gossip.reachability import Record
+from gossip.roster import CLOSE_DELAY_S, Roster  # noqa: F401
 from gossip.settings import GossipSettings
 from gossip.state import GossipState
 from gossip.survivors import SurvivorSearch
 from gossip.validation import Validator, facts_of, flaw_of
 
-CLOSE_DELAY_S = 1.0
 BLOCKED_REPEAT_S = 60.0
 SETTLE_STEPS_MAX = 64
 TICK_PASSES_MAX = 4
-LEADS = (Status.UP, Status.LEAVING)
 VERDICT_VALID_S = 10.0
 VERDICT_ASKS = 3
 EXIT_BY_CAUSE = {
@@ -130,40 +126,41 @@ class GossipMachine:
         self._survivors = SurvivorSearch(state)
         self._notified_gone_at: dict[NodeId, float] = {}
         self._corrected_at: dict[NodeId, float] = {}
-        self._closing: dict[NodeId, float] = {}
-        self._buried_at: dict[NodeId, float] = {}
         self._gossip_at = math.inf
         self._gossip_gap_s = settings.gossip_interval_s
         self._gossiped_at = -math.inf
         self._head = Head(counter=-1)
         self._settled: tuple[object, ...] = ()  # the `_inputs` of the last settling
         self._settle_by = math.inf
-        self._roster = -1
+        self._followed_roster = -1
         self._leave_by = math.inf
         self._vote_by = math.inf  # a requested leave waits for downing until then
         self._blocked_at = math.inf  # when to publish `ConvergenceBlocked`
-        self._leader: NodeId | None = None
         self._view: MembershipView | None = None
         self._view_key: object = None
         self._view_version = 0
+        self._roster = roster = Roster(
+            state, self._prober, self._evidence, self._admission, self._validator,
+            self._corroborator, self._convergence, self._timers, self._survivors,
+        )  # fmt: skip
+        self._leadership = Leadership(state, roster, self._convergence, self._timers, self._prober)
         self._member_list = MemberList(state)
         self._ended = False
         self._doomed: frozenset[NodeId] = frozenset()  # members that we have promised to down
-        self._agreed_digest = 0  # the last member list that the leader announced as agreed
         self._handlers: dict[type, Callable[..., None]] = {
             PeerFrame: self._peer_frame,
             LinkLost: lambda event, now: self._evidence.link_lost(event.peer, now),
             Dialled: self._dialled,
-            ProcessEnded: self._process_ended,
+            ProcessEnded: self._roster.process_ended,
             WatchRefused: lambda event, now: self._evidence.watch_refused(event.peer),
             Paused: self._paused,
             Started: self._started,
             SeedsResolved: self._seeds_resolved,
             BootstrapRequested: lambda event, now: self._joiner.force(now),
             LeaveRequested: self._leave_requested,
-            MembersDowned: self._members_downed,
+            MembersDowned: self._roster.members_downed,
             MembersDoomed: self._members_doomed,
-            TypesHosted: self._types_hosted,
+            TypesHosted: self._roster.types_hosted,
         }
         self._messages = self._message_handlers()
 
@@ -177,7 +174,7 @@ class GossipMachine:
             Notice: self._noticed,
             ViewSeen: lambda sender, message, now: None,
             ViewSeenAck: self._view_seen_acked,
-            Agreed: self._told_agreed,
+            Agreed: self._leadership.agreed,
             SyncOffer: self._sync_offered,
             SyncReply: self._sync_replied,
             JoinRequest: self._admission.requested,
@@ -222,7 +219,7 @@ class GossipMachine:
             return math.inf
         if not self._state.cluster_id:
             return self._joiner.deadline
-        due = min(
+        return min(
             self._prober.deadline,
             self._evidence.deadline,
             self._admission.deadline,
@@ -233,9 +230,9 @@ class GossipMachine:
             self._leave_by,
             self._vote_by if self._leave_by == math.inf else math.inf,
             self._blocked_at,
+            self._roster.deadline,
             self._settle_by,
         )
-        return min(due, *self._closing.values()) if self._closing else due
 
     def _take_out(self) -> list[object]:
         state = self._state
@@ -457,39 +454,13 @@ class GossipMachine:
     def _dialled(self, event: Dialled, now: float) -> None:
         confirmed = self._corroborator.dialled(event)
         if confirmed is not None:
-            self._believe(confirmed, now)
+            self._roster.apply_claims(confirmed, now)
         elif self._prober.suspicions.dialled(event, now):
             return
         elif event.attempt == 0:
             self._joiner.dialled(event, now)
         elif self._evidence.dialled(event, now):
-            self._process_ended(ProcessEnded(event.peer), now)
-
-    def _process_ended(self, event: ProcessEnded, now: float) -> None:
-        """Down a member whose kernel proved its exit. If it had announced its leave, it has
-        left."""
-        state = self._state
-        self._admission.free_address(event.peer)
-        stone = state.table.tombstones.get(event.peer)
-        if stone is not None:
-            if stone.cause is not Cause.LEFT and state.table.bury(
-                replace(stone, cause=Cause.CRASHED)
-            ):
-                state.originate(state.table.tombstones[event.peer])
-            return
-        member = state.table.members.get(event.peer)
-        if member is not None and not (member.status is Status.DOWN and member.cause is Cause.LEFT):
-            leaves = member.status in (Status.LEAVING, Status.EXITING)
-            cause = Cause.LEFT if leaves else Cause.CRASHED
-            self._move(member, Status.DOWN, now, cause=cause)
-
-    def _members_downed(self, event: MembersDowned, now: float) -> None:
-        """Apply a downing decision at once, and notify all members."""
-        with self._notifying():
-            for node in sorted(event.members):
-                member = self._state.table.members.get(node)
-                if member is not None and member.status < Status.DOWN:
-                    self._move(member, Status.DOWN, now, cause=event.cause)
+            self._roster.process_ended(ProcessEnded(event.peer), now)
 
     def _members_doomed(self, event: MembersDoomed, now: float) -> None:
         self._doomed = event.members
@@ -520,24 +491,13 @@ class GossipMachine:
             state.out.append(Exit(0, "left; no other reachable member"))
             return
         self._leave_by = now + state.settings.leave_timeout_s
-        self._move(state.me, Status.LEAVING, now)
+        self._roster.move(state.me, Status.LEAVING, now)
         peers = state.reachable_peers()
         if len(peers) <= state.settings.notice_fanout_max:
             # The peers relay it too, because we may exit before it has reached all of them.
             news = Gossip(members=(state.me,), floor=state.table.floor)
             for peer in peers:
                 state.send(peer, news)
-
-    def _types_hosted(self, event: TypesHosted, now: float) -> None:
-        me = self._state.me
-        types = tuple(sorted(event.types))
-        if types != me.types:
-            self._take_member(
-                replace(me, types=types, record_version=min(me.record_version + 1, NUMBER_MAX)),
-                now,
-                origin=True,
-                first_hand=True,
-            )
 
     # messages
 
@@ -551,7 +511,7 @@ class GossipMachine:
     def _join_confirmed(self, sender: NodeId, message: JoinConfirm, now: float) -> None:
         member = self._admission.confirmed(sender, message, now)
         if member is not None:
-            self._take_member(member, now, spread=False)
+            self._roster.take_member(member, now, spread=False)
             self._validator.vouch(member)
             self._admission.admitted(sender, now)
 
@@ -566,7 +526,7 @@ class GossipMachine:
         if message.other_cluster_id == state.cluster_id and is_of_ours:
             return
         self._dissolvers.add(sender)
-        if len(self._dissolvers) < VOICES and not self._has_authority(sender, now):
+        if len(self._dissolvers) < VOICES and not self._leadership.is_trusted(sender, now):
             self._admission.ask_who(message.other_member)
             return
         self._member_list.add_rival(message.other_member)
@@ -594,7 +554,7 @@ class GossipMachine:
             self._leave_by < math.inf
             or len(self._verdicts) >= VOICES
             or not others
-            or self._has_authority(sender, now)
+            or self._leadership.is_trusted(sender, now)
         ):
             self._exit_as_gone(cause, how)
             return
@@ -624,15 +584,15 @@ class GossipMachine:
             elif member.id == state.self_id:
                 if member.status < Status.LEAVING:
                     ours = replace(state.me, status=member.status, up_number=member.up_number)
-                    self._take_member(ours, now)
+                    self._roster.take_member(ours, now)
             else:
                 limit = state.table.incarnation_limit(member.id)
                 if member.incarnation > limit:
                     member = replace(member, incarnation=limit)
-                self._take_member(member, now)
+                self._roster.take_member(member, now)
         for stone in view.tombstones:
             if stone.id != state.self_id and 0 < stone.number <= NUMBER_MAX:
-                self._take_tombstone(stone, now)
+                self._roster.take_tombstone(stone, now)
         for record in view.records:
             self._merge_record(sender, record, now)
         state.rumours = RumourQueue(state.settings.rumours_max)
@@ -761,7 +721,7 @@ class GossipMachine:
             else:
                 self._validator.refuse("leave-forged", sender)
         up_number = claim.up_number if promoted else me.up_number
-        self._take_member(replace(me, status=status, up_number=up_number), now)
+        self._roster.take_member(replace(me, status=status, up_number=up_number), now)
 
     def _override_forgery(self, sender: NodeId, claim: Member) -> None:
         """Override a record about us that we never wrote."""
@@ -804,12 +764,12 @@ class GossipMachine:
         first_hand = sender == claim.id
         if (claim.status, claim.up_number, claim.cause) != (status, up_number, cause):
             claim = replace(claim, status=status, up_number=up_number, cause=cause)
-        self._take_member(claim, now, first_hand=first_hand)
+        self._roster.take_member(claim, now, first_hand=first_hand)
         if first_hand and told.status < Status.LEAVING:
             self._corroborator.stays(claim.id, now)
 
     def _may_promote(self, sender: NodeId, claim: Member, now: float) -> bool:
-        return self._has_authority(sender, now) or self._corroborator.promoted(
+        return self._leadership.is_trusted(sender, now) or self._corroborator.promoted(
             sender, Promotion(claim.id, claim.up_number), now
         )
 
@@ -821,7 +781,7 @@ class GossipMachine:
             return claim.status is not Status.DOWN
         if ours is None:
             # An unknown member that is down is harmless, but a leaving one could become the leader.
-            return claim.status is Status.DOWN or self._has_authority(sender, now)
+            return claim.status is Status.DOWN or self._leadership.is_trusted(sender, now)
         if ours.status >= Status.LEAVING:
             return True
         return self._accepts_departure(sender, Departure(claim.id, claim.status, claim.cause), now)
@@ -833,7 +793,7 @@ class GossipMachine:
             node in self._doomed
             or self._prober.unreachable.doubts(node)
             or self._evidence.is_examining(node)
-            or self._has_authority(sender, now)
+            or self._leadership.is_trusted(sender, now)
             or self._corroborator.departed(sender, claim, now)
         )
 
@@ -852,155 +812,17 @@ class GossipMachine:
                 sender, Departure(node, Status.REMOVED, stone.cause, stone.number), now
             )
         ):
-            self._take_tombstone(stone, now)
-
-    def _believe(self, claims: list[Claim], now: float) -> None:
-        """Apply claims that have been confirmed."""
-        for claim in claims:
-            ours = self._state.table.members.get(claim.subject)
-            if ours is None:
-                continue
-            match claim:
-                case Promotion():
-                    up_number = min(claim.up_number, ours.up_number or claim.up_number)
-                    status = max(ours.status, Status.UP)
-                    self._take_member(replace(ours, status=status, up_number=up_number), now)
-                case Departure(status=Status.REMOVED):
-                    self._take_tombstone(Tombstone(ours.id, claim.number, claim.cause), now)
-                case Departure():
-                    status, cause = max(ours.status, claim.status), max(ours.cause, claim.cause)
-                    self._take_member(replace(ours, status=status, cause=cause), now)
-
-    def _has_authority(self, sender: NodeId, now: float) -> bool:
-        """Return True if the sender is the leader and may promote and remove members.
-
-        A member that leads only because others report all lower members unreachable must wait: the
-        reports may be forged, and those members need time to refute them.
-        """
-        if sender != self._leader:
-            return False
-        members = self._state.table.members
-        settled_at = now - self._state.settings.authority_after_s
-        return not any(
-            node < sender
-            and node in members
-            and members[node].status in LEADS
-            and self._timers.unreachable_since(node, now) > settled_at
-            and not self._prober.unreachable.doubts(node)
-            for node in self._state.unreachable
-        )
-
-    def _take_member(
-        self, member: Member, now: float, *, origin: bool = False, first_hand: bool = False,
-        spread: bool = True,
-    ) -> None:  # fmt: skip
-        """Merge a validated member record, spread it, and act on a status change."""
-        state = self._state
-        before = state.table.members.get(member.id)
-        if not state.table.put_member(member, first_hand=first_hand):
-            return
-        merged = state.table.members[member.id]
-        if spread:
-            self._spread(merged, origin)
-        if before is not None and merged.incarnation > before.incarnation:
-            self._prober.suspicions.refuted(member.id, merged.incarnation)
-            state.has_new_verdict |= spread  # a refutation is urgent too
-        if before is None or before.status is not merged.status:
-            state.publish(MemberChanged(merged, before.status if before else None))
-            self._status_moved(merged, before, now)
-
-    def _status_moved(self, member: Member, before: Member | None, now: float) -> None:
-        state, node = self._state, member.id
-        if node == state.self_id:
-            return
-        if member.status >= Status.LEAVING:
-            self._believe(self._corroborator.leaves(node), now)
-        if before is None:
-            self._prober.add(node, now)
-            self._evidence.member_appeared(member)
-        self._timers.status_moved(member, now)
-        if member.status is Status.DOWN:
-            self._admission.free_address(node)
-            self._prober.remove(node)
-            self._evidence.forget(node)
-            self._convergence.void(node)
-            if member.cause.is_proof:
-                state.out.append(UnwatchProcess(node))
-                self._close_links(node, now)
-
-    def _take_tombstone(self, tombstone: Tombstone, now: float, *, origin: bool = False) -> None:
-        state, node = self._state, tombstone.id
-        was_member = state.table.members.get(node)
-        if not state.table.bury(tombstone):
-            return
-        self._spread(state.table.tombstones.get(node, tombstone), origin)
-        self._buried_at[node] = now
-        if not tombstone.cause.is_proof:
-            self._survivors.member_removed(now)
-        if was_member is None:
-            return
-        self._validator.forget(node)
-        self._corroborator.forget(node)
-        self._prober.remove(node)
-        self._evidence.forget(node)
-        self._convergence.void(node)
-        self._timers.forget(node)
-        self._close_links(node, now)
-        if tombstone.cause.is_proof:
-            state.out.append(UnwatchProcess(node))
-        if tombstone.cause is not Cause.LEFT:
-            self._admission.removed(node, now)
-        state.publish(MemberRemoved(node, tombstone.cause))
-
-    def _close_links(self, node: NodeId, now: float) -> None:
-        # The message that it is gone may still be queued.
-        self._closing.setdefault(node, now + CLOSE_DELAY_S)
-
-    def _spread(self, rumour: Rumour, origin: bool) -> None:
-        if origin:
-            self._state.originate(rumour)
-        else:
-            self._state.relay(rumour)
-
-    def _move(
-        self, member: Member, status: Status, now: float, *, up_number: int = 0,
-        cause: Cause = Cause.NONE,
-    ) -> None:  # fmt: skip
-        """Change a member's status on our own authority, and spread the change."""
-        moved = replace(
-            member,
-            status=max(member.status, status),
-            up_number=member.up_number or up_number,
-            cause=max(member.cause, cause),
-        )
-        self._take_member(moved, now, origin=True)
+            self._roster.take_tombstone(stone, now)
 
     # comparing views
 
     def _view_seen_acked(self, sender: NodeId, message: ViewSeenAck, now: float) -> None:
-        if sender != self._leader:
+        if sender != self._state.leader:
             return
         if message.counter > self._state.table.counter:
             self._validator.refuse("number-impossible", sender)
             return
         self._convergence.acked(message.counter)
-
-    def _told_agreed(self, sender: NodeId, message: Agreed, now: float) -> None:
-        if sender != self._leader:
-            self._count("agreed-by-one-that-does-not-lead")
-        elif message.members_digest == self._state.table.members_digest:
-            self._agreed_digest = message.members_digest
-
-    def _note_agreed(self) -> None:
-        """As the leader, announce a member list that all counted members have reported."""
-        state = self._state
-        digest = state.table.members_digest
-        if not state.settings.downing or self._agreed_digest == digest or not self._may_lead():
-            return
-        if self._convergence.is_complete and state.is_confirmed:
-            self._agreed_digest = digest
-            for peer in state.reachable_peers():
-                state.send(peer, Agreed(digest))
 
     def _sync_offered(self, sender: NodeId, message: SyncOffer, now: float) -> None:
         table = self._state.table
@@ -1022,18 +844,16 @@ class GossipMachine:
         state = self._state
         self._prober.tick(now)
         self._evidence.tick(now)
-        self._believe(self._corroborator.tick(now), now)
+        self._roster.apply_claims(self._corroborator.tick(now), now)
         for occupant in self._admission.tick(now):
-            self._superseded(occupant, now)
+            self._roster.superseded(occupant, now)
         self._admission.island_tick(self._joiner.outside_addresses, now)
         for node in self._survivors.due(now):
             self._admission.ask_who(node)
         if now >= self._gossip_at:
             self._gossip_tick(now)
         self._convergence.tick(now)
-        for node in sorted(n for n, at in self._closing.items() if now >= at):
-            del self._closing[node]
-            state.out.append(CloseLinks(node))
+        self._roster.close_links_due(now)
         if now >= self._blocked_at:
             self._blocked_at = now + BLOCKED_REPEAT_S
             state.publish(ConvergenceBlocked(self._convergence.undecided, self.explain(now)))
@@ -1043,19 +863,6 @@ class GossipMachine:
             else:
                 why = "left; the others did not acknowledge it in time"
                 state.out.append(Exit(0, why))
-
-    def _superseded(self, occupant: NodeId, now: float) -> None:
-        """Handle a member that does not reply and whose address a joiner now has.
-
-        This does not prove its exit: a hand-over keeps waiting, and with downing so does the
-        joiner.
-        """
-        member = self._state.table.members.get(occupant)
-        if member is not None and member.status < Status.DOWN:
-            self._prober.unreachable.mark(occupant, member.incarnation, now)
-            if self._state.settings.downing or not self._state.is_confirmed:
-                return
-            self._move(member, Status.DOWN, now, cause=Cause.SUPERSEDED)
 
     def _gossip_tick(self, now: float) -> None:
         state, settings = self._state, self._state.settings
@@ -1091,16 +898,16 @@ class GossipMachine:
         if self._inputs() != self._settled or now >= self._settle_by:
             for _ in range(SETTLE_STEPS_MAX):
                 self._follow_table(now)
-                if not self._lead(now):
+                if not self._leadership.lead(now):
                     break
             else:
                 raise AssertionError("leader actions do not come to rest")
-            self._note_agreed()
+            self._leadership.announce_agreed()
             self._publish_view()
             self._note_blocked(now)
             self._member_list.update()
             self._settled = self._inputs()
-            self._settle_by = self._next_settling()
+            self._settle_by = self._leadership.next_action_at()
         waits = self._vote_by < math.inf and self._leave_by == math.inf
         if waits and not self._must_stay_to_vote(now):
             self._vote_by = math.inf
@@ -1110,22 +917,12 @@ class GossipMachine:
         self._convergence.plan_report(now)
         self._plan_gossip(now)
 
-    def _next_settling(self) -> float:
-        """Return when the leader has work to do even if nothing changes."""
-        due = math.inf
-        if self._may_lead():
-            due = min(due, self._timers.deadline)
-            if self._convergence.is_complete:
-                oldest = next(iter(self._buried_at.values()), math.inf)
-                due = min(due, oldest + self._state.settings.tombstone_ttl_s)
-        return due
-
     def _inputs(self) -> tuple[object, ...]:
         """Return everything, except time, that `_settle` depends on."""
         state = self._state
         return (
             state.table.version, self._prober.suspicions.version, self._convergence.version,
-            state.is_confirmed, self._agreed_digest,
+            state.is_confirmed, self._leadership.agreed_digest,
         )  # fmt: skip
 
     def _follow_table(self, now: float) -> None:
@@ -1153,103 +950,28 @@ class GossipMachine:
                     state.publish(ReachabilityChanged(node, node not in unreachable))
             state.unreachable = unreachable
             self._prober.reachability_changed(changed, now)
-        if moved or self._roster != table.roster:
-            self._roster = table.roster
+        if moved or self._followed_roster != table.roster:
+            self._followed_roster = table.roster
             self._prober.roster_changed(now)
-        leader = self._find_leader()
-        if leader != self._leader:
-            self._leader = state.leader = leader
-            self._convergence.leader_changed()
+        self._leadership.update()
         self._convergence.follow()
         if self._leave_by < math.inf and not state.reachable_peers():
             state.out.append(Exit(0, "left; no other reachable member"))
-
-    def _find_leader(self) -> NodeId | None:
-        state = self._state
-        members, unreachable = state.table.members, state.unreachable
-        second: NodeId | None = None
-        for node in state.table.nodes:
-            status = members[node].status
-            if status is Status.DOWN or node in unreachable:
-                continue
-            if status in LEADS:
-                return node
-            second = second or node
-        return second
-
-    def _may_lead(self) -> bool:
-        """Return True if this node leads. A joiner does so only if no counted member exists."""
-        state = self._state
-        return self._leader == state.self_id and (state.me.counts or state.up_count() == 0)
-
-    def _lead(self, now: float) -> bool:
-        """Make the leader's changes that are due; return True if the view has changed."""
-        state = self._state
-        if not self._may_lead():
-            return False
-        steps = timeout_steps(state, self._timers, now)
-        if not steps and self._convergence.is_complete and state.is_confirmed:
-            steps = converged_steps(state, self._convergence.has_heard)
-            if not steps:
-                return self._prune(now)
-        if steps:
-            with self._notifying():
-                for step in steps:
-                    self._perform(step, now)
-        return bool(steps)
-
-    @contextmanager
-    def _notifying(self) -> Iterator[None]:
-        """Send the updates that originate in this block directly to all peers."""
-        state = self._state
-        notices = state.notices = []
-        try:
-            yield
-        finally:
-            state.notices = None
-        state.notify(notices)
-
-    def _perform(self, step: Step, now: float) -> None:
-        if step.status is Status.REMOVED:
-            self._remove(step.member, now)
-        else:
-            self._move(step.member, step.status, now, up_number=step.up_number, cause=step.cause)
-
-    def _remove(self, member: Member, now: float) -> None:
-        cause = Cause.LEFT if member.status is Status.EXITING else member.cause
-        tombstone = Tombstone(member.id, self._state.table.next_removal(), cause)
-        self._take_tombstone(tombstone, now, origin=True)
-        # The removed member is no longer a peer, so rumours would not reach it.
-        self._state.send(member.id, Gossip(tombstones=(tombstone,), floor=self._state.table.floor))
-
-    def _prune(self, now: float) -> bool:
-        """Raise the floor above old or excess tombstones; return True if it has risen."""
-        state, table = self._state, self._state.table
-        stones = sorted(table.tombstones.values(), key=lambda stone: stone.number)
-        excess = len(stones) - state.settings.tombstones_max
-        floor = 0
-        for index, stone in enumerate(stones):
-            age_s = now - self._buried_at.get(stone.id, now)
-            if index >= excess and age_s < state.settings.tombstone_ttl_s:
-                break
-            floor = stone.number
-            self._buried_at.pop(stone.id, None)
-        return table.raise_floor(floor)
 
     # publishing
 
     def _publish_view(self) -> None:
         state, table = self._state, self._state.table
         convergence = self._convergence
-        if self._leader == state.self_id:
+        if self._state.leader == state.self_id:
             converged = convergence.is_complete
         else:
             converged = not convergence.undecided and convergence.is_acked
         suspects = self._prober.suspicions.suspects
         unresponsive = self._prober.suspicions.unresponsive & suspects
         key = (
-            table.version, state.unreachable, suspects, unresponsive, self._leader, converged,
-            convergence.undecided, self._agreed_digest == table.members_digest,
+            table.version, state.unreachable, suspects, unresponsive, self._state.leader, converged,
+            convergence.undecided, self._leadership.agreed_digest == table.members_digest,
         )  # fmt: skip
         if key == self._view_key:
             return
@@ -1263,13 +985,13 @@ class GossipMachine:
             suspects=suspects,
             unresponsive=unresponsive,
             gone=table.gone,
-            leader=self._leader,
+            leader=self._state.leader,
             converged=converged,
             blocked_by=self.blocked_by,
             version=self._view_version,
             records=self._standing_records(),
             members_digest=table.members_digest,
-            agreed=self._agreed_digest == table.members_digest,
+            agreed=self._leadership.agreed_digest == table.members_digest,
             held=frozenset(
                 node for node in state.unreachable if any(r.held for r in table.standing(node))
             ),
@@ -1280,7 +1002,7 @@ class GossipMachine:
     def blocked_by(self) -> tuple[NodeId, ...]:
         """The members that currently block convergence, sorted."""
         convergence = self._convergence
-        if self._leader != self._state.self_id:
+        if self._state.leader != self._state.self_id:
             return convergence.undecided
         return tuple(sorted({*convergence.undecided, *convergence.silent}))
 

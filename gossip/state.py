@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 
 from gossip.dissemination import Rumour, RumourQueue, is_verdict, packets, sends_max
@@ -39,7 +40,7 @@ class GossipState:
         self.leader: NodeId | None = None
         self.is_confirmed = True  # False after a pause, until a peer confirms that we are a member
         self.urgent: list[Rumour] = []
-        self.notices: list[Rumour] | None = None  # collects rumours inside `notifying`
+        self._notices: list[Rumour] | None = None  # collects rumours inside `notifying`
         self.is_relaying = True  # False while a `Notice` is merged
         self.has_new_verdict = False  # a new failure or departure speeds up the next gossip round
         self._seq = 0
@@ -85,8 +86,8 @@ class GossipState:
 
     def originate(self, rumour: Rumour) -> None:
         """Spread an update of our own, and send it to up to `status_fanout` members at once."""
-        if self.notices is not None:
-            self.notices.append(rumour)
+        if self._notices is not None:
+            self._notices.append(rumour)
             return
         self.rumours.add(rumour)
         self.urgent.append(rumour)
@@ -100,6 +101,16 @@ class GossipState:
             self.has_new_verdict |= rumour.unreachable
         elif not isinstance(rumour, Suspicion):
             self.has_new_verdict |= is_verdict(rumour)
+
+    @contextmanager
+    def notifying(self) -> Iterator[None]:
+        """Send the updates that originate in this block directly to all peers."""
+        notices = self._notices = []
+        try:
+            yield
+        finally:
+            self._notices = None
+        self.notify(notices)
 
     def notify(self, rumours: list[Rumour], extra: Iterable[NodeId] = ()) -> None:
         """Send updates directly to every peer, which takes N frames instead of N log N.
