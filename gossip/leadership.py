@@ -11,10 +11,7 @@ import math
 from gossip.convergence import Convergence
 from gossip.leader_steps import JoinTimers, Step, converged_steps, timeout_steps
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
-from gossip.messages import (
-    Agreed,
-    Gossip,
-)
+from gossip.messages import Agreed, Gossip
 from gossip.probing import Prober
 from gossip.roster import Roster
 from gossip.state import GossipState

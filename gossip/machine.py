@@ -14,13 +14,11 @@ from __future__ import annotations
 import math
 import random
 from collections.abc import Callable
-from dataclasses import replace
 
 from gossip.admission import GONE_EXIT, Admission
 from gossip.agreement import Agreement, Equivalent
 from gossip.convergence import Convergence
-from gossip.corroboration import VOICES, Corroborator, Departure, Promotion
-from gossip.dissemination import RumourQueue
+from gossip.corroboration import VOICES, Corroborator
 from gossip.effects import Paused, Send
 from gossip.events import (
     BootstrapRequested,
@@ -44,8 +42,10 @@ from gossip.evidence import LinkEvidence
 from gossip.joining import Joiner
 from gossip.leader_steps import JoinTimers
 from gossip.leadership import LEADS, Leadership  # noqa: F401
+from gossip.leaving import EXIT_BY_CAUSE, VERDICT_ASKS, VERDICT_VALID_S, Leaving  # noqa: F401
 from gossip.member_list import MemberList
-from gossip.membership import NUMBER_MAX, Cause, Member, MembershipView, NodeId, Status, Tombstone
+from gossip.membership import Cause, Member, MembershipView, NodeId
+from gossip.merging import UpdateMerger
 from gossip.messages import (
     JOIN_MESSAGES,
     Ack,
@@ -64,7 +64,6 @@ from gossip.messages import (
     Notice,
     Ping,
     PingRequest,
-    Suspicion,
     SyncOffer,
     SyncReply,
     ViewSeen,
@@ -74,23 +73,15 @@ from gossip.messages import (
     YouAreGone,
 )
 from gossip.probing import Prober
-from gossip.reachability import Record
 from gossip.roster import CLOSE_DELAY_S, Roster  # noqa: F401
 from gossip.settings import GossipSettings
 from gossip.state import GossipState
 from gossip.survivors import SurvivorSearch
-from gossip.validation import Validator, facts_of, flaw_of
+from gossip.validation import Validator
 
 BLOCKED_REPEAT_S = 60.0
 SETTLE_STEPS_MAX = 64
 TICK_PASSES_MAX = 4
-VERDICT_VALID_S = 10.0
-VERDICT_ASKS = 3
-EXIT_BY_CAUSE = {
-    Cause.LEFT: (0, "left"),
-    Cause.DOWNED: (10, "downed"),
-    Cause.ORDERED: (11, "downed by an operator's order"),
-}
 
 
 class GossipMachine:
@@ -118,14 +109,11 @@ class GossipMachine:
         self._evidence = LinkEvidence(state, self._prober)
         self._validator = Validator(state)
         self._corroborator = Corroborator(state)
-        self._verdicts: dict[NodeId, float] = {}  # peers that report us as gone, and since when
-        self._verdict_asked_at = -math.inf
         self._dissolvers: set[NodeId] = set()
         self._convergence = Convergence(state)
         self._timers = JoinTimers(state)
         self._survivors = SurvivorSearch(state)
         self._notified_gone_at: dict[NodeId, float] = {}
-        self._corrected_at: dict[NodeId, float] = {}
         self._gossip_at = math.inf
         self._gossip_gap_s = settings.gossip_interval_s
         self._gossiped_at = -math.inf
@@ -133,8 +121,6 @@ class GossipMachine:
         self._settled: tuple[object, ...] = ()  # the `_inputs` of the last settling
         self._settle_by = math.inf
         self._followed_roster = -1
-        self._leave_by = math.inf
-        self._vote_by = math.inf  # a requested leave waits for downing until then
         self._blocked_at = math.inf  # when to publish `ConvergenceBlocked`
         self._view: MembershipView | None = None
         self._view_key: object = None
@@ -144,9 +130,13 @@ class GossipMachine:
             self._corroborator, self._convergence, self._timers, self._survivors,
         )  # fmt: skip
         self._leadership = Leadership(state, roster, self._convergence, self._timers, self._prober)
+        self._leaving = Leaving(state, roster, self._leadership, self._convergence, self._prober)
+        self._merger = UpdateMerger(
+            state, roster, self._validator, self._corroborator, self._prober, self._evidence,
+            self._leadership, self._leaving,
+        )  # fmt: skip
         self._member_list = MemberList(state)
         self._ended = False
-        self._doomed: frozenset[NodeId] = frozenset()  # members that we have promised to down
         self._handlers: dict[type, Callable[..., None]] = {
             PeerFrame: self._peer_frame,
             LinkLost: lambda event, now: self._evidence.link_lost(event.peer, now),
@@ -157,9 +147,9 @@ class GossipMachine:
             Started: self._started,
             SeedsResolved: self._seeds_resolved,
             BootstrapRequested: lambda event, now: self._joiner.force(now),
-            LeaveRequested: self._leave_requested,
+            LeaveRequested: self._leaving.requested,
             MembersDowned: self._roster.members_downed,
-            MembersDoomed: self._members_doomed,
+            MembersDoomed: self._merger.members_doomed,
             TypesHosted: self._roster.types_hosted,
         }
         self._messages = self._message_handlers()
@@ -170,13 +160,13 @@ class GossipMachine:
             Ack: self._acked,
             PingRequest: self._prober.ping_requested,
             Nack: self._prober.nacked,
-            Gossip: self._apply,
-            Notice: self._noticed,
+            Gossip: self._merger.merge,
+            Notice: self._merger.noticed,
             ViewSeen: lambda sender, message, now: None,
             ViewSeenAck: self._view_seen_acked,
             Agreed: self._leadership.agreed,
-            SyncOffer: self._sync_offered,
-            SyncReply: self._sync_replied,
+            SyncOffer: self._merger.sync_offered,
+            SyncReply: self._merger.sync_replied,
             JoinRequest: self._admission.requested,
             JoinConfirm: self._join_confirmed,
             JoinChallenge: self._admission.challenged,
@@ -184,7 +174,7 @@ class GossipMachine:
             WhoAreYou: self._admission.asked_who,
             IAm: self._identified,
             Dissolve: self._dissolved,
-            YouAreGone: self._told_we_are_gone,
+            YouAreGone: self._leaving.you_are_gone,
             LinkQuestion: lambda sender, message, now: self._evidence.questioned(sender, message),
             LinkAnswer: self._evidence.answered,
         }
@@ -227,8 +217,7 @@ class GossipMachine:
             self._convergence.deadline,
             self._survivors.deadline,
             self._gossip_at,
-            self._leave_by,
-            self._vote_by if self._leave_by == math.inf else math.inf,
+            self._leaving.deadline,
             self._blocked_at,
             self._roster.deadline,
             self._settle_by,
@@ -377,7 +366,7 @@ class GossipMachine:
             elif self._is_non_member(sender, head):
                 self._non_member_message(sender, message, now)
             elif isinstance(message, YouAreGone) and self._accuses_back(sender, head):
-                self._told_we_are_gone(sender, message, now)
+                self._leaving.you_are_gone(sender, message, now)
         if state.cluster_id and head.cluster_id == state.cluster_id:
             self._convergence.reported(sender, head, event.messages, now)
 
@@ -391,7 +380,7 @@ class GossipMachine:
             return
         self._joiner.peer_message(sender, message, now)
         if isinstance(message, Welcome) and 0 != message.cluster_id == self._state.cluster_id:
-            self._welcomed(sender, message.view, now)
+            self._merger.welcomed(sender, message.view, now)
             told = next(m for m in message.view.members if m.id == self._state.self_id)
             if told.record_version != self._state.me.record_version:
                 # Our record has changed since the join request.
@@ -437,7 +426,7 @@ class GossipMachine:
         self._validator.refuse("no-standing", sender)
         if isinstance(message, YouAreGone) and not self._state.reachable_peers():
             # It knows our uid, so all members were replaced while we were away.
-            self._told_we_are_gone(sender, message, now)
+            self._leaving.you_are_gone(sender, message, now)
 
     def _accuses_back(self, sender: NodeId, head: Head) -> bool:
         """Return True if we must yield to a removed member that considers us gone in turn.
@@ -462,42 +451,11 @@ class GossipMachine:
         elif self._evidence.dialled(event, now):
             self._roster.process_ended(ProcessEnded(event.peer), now)
 
-    def _members_doomed(self, event: MembersDoomed, now: float) -> None:
-        self._doomed = event.members
-
     def _paused(self, event: Paused, now: float) -> None:
         self._convergence.void_all()
         self._joiner.void(now)
         self._prober.paused(event.gap_s, now)
         self._corroborator.paused(now)
-
-    def _leave_requested(self, event: LeaveRequested, now: float) -> None:
-        if not self._state.cluster_id:
-            self._state.out.append(Exit(0, "stopped before a cluster was found"))
-        elif not self._must_stay_to_vote(now):
-            self._announce_leave(now)
-
-    def _must_stay_to_vote(self, now: float) -> bool:
-        """Return True while a pending downing decision may need our vote, up to a timeout."""
-        if not self._state.settings.downing or not self._convergence.undecided:
-            return False
-        if self._vote_by == math.inf:
-            self._vote_by = now + self._state.settings.vote_timeout_s
-        return now < self._vote_by
-
-    def _announce_leave(self, now: float) -> None:
-        state = self._state
-        if not state.reachable_peers():
-            state.out.append(Exit(0, "left; no other reachable member"))
-            return
-        self._leave_by = now + state.settings.leave_timeout_s
-        self._roster.move(state.me, Status.LEAVING, now)
-        peers = state.reachable_peers()
-        if len(peers) <= state.settings.notice_fanout_max:
-            # The peers relay it too, because we may exit before it has reached all of them.
-            news = Gossip(members=(state.me,), floor=state.table.floor)
-            for peer in peers:
-                state.send(peer, news)
 
     # messages
 
@@ -532,290 +490,6 @@ class GossipMachine:
         self._member_list.add_rival(message.other_member)
         self._state.out.append(Exit(GONE_EXIT, message.reason))
 
-    def _told_we_are_gone(self, sender: NodeId, message: YouAreGone, now: float) -> None:
-        if message.uid == self._state.self_id.uid:
-            how = f"told by {sender.address}: it was decided while this node was not reached"
-            self._verdict(sender, message.cause, how, now)
-
-    def _verdict(self, sender: NodeId, cause: int, how: str, now: float) -> None:
-        """Handle a peer's report that we are down or removed.
-
-        We exit if it comes from the leader or two members, if no other peer is reachable, or if we
-        are leaving anyway. Otherwise we ping other peers, which reply with `YouAreGone` if they
-        agree.
-        """
-        state = self._state
-        self._verdicts = {
-            node: at for node, at in self._verdicts.items() if now - at < VERDICT_VALID_S
-        }
-        self._verdicts.setdefault(sender, now)
-        others = [node for node in state.reachable_peers() if node not in self._verdicts]
-        if (
-            self._leave_by < math.inf
-            or len(self._verdicts) >= VOICES
-            or not others
-            or self._leadership.is_trusted(sender, now)
-        ):
-            self._exit_as_gone(cause, how)
-            return
-        self._count("verdict-of-one")
-        if now - self._verdict_asked_at >= state.settings.gossip_interval_s:
-            self._verdict_asked_at = now
-            for node in state.sample(others, VERDICT_ASKS):
-                self._prober.ping(node, now)
-
-    def _exit_as_gone(self, cause: int, how: str) -> None:
-        known = Cause(cause) if cause in Cause.__members__.values() else Cause.NONE
-        code, word = EXIT_BY_CAUSE.get(known, (GONE_EXIT, f"no longer a member ({known.name})"))
-        if self._leave_by < math.inf:
-            code, word = 0, "left"
-        self._state.out.append(Exit(code, f"{word}: {how}"))
-
-    # merging news
-
-    def _welcomed(self, sender: NodeId, view: Gossip, now: float) -> None:
-        """Adopt the view of the member that admitted us. None of it is relayed."""
-        state = self._state
-        if 0 <= view.floor <= NUMBER_MAX:
-            state.table.raise_floor(view.floor)
-        for member in view.members:
-            if flaw_of(member) is not None:
-                self._validator.refuse("status-impossible", sender)
-            elif member.id == state.self_id:
-                if member.status < Status.LEAVING:
-                    ours = replace(state.me, status=member.status, up_number=member.up_number)
-                    self._roster.take_member(ours, now)
-            else:
-                limit = state.table.incarnation_limit(member.id)
-                if member.incarnation > limit:
-                    member = replace(member, incarnation=limit)
-                self._roster.take_member(member, now)
-        for stone in view.tombstones:
-            if stone.id != state.self_id and 0 < stone.number <= NUMBER_MAX:
-                self._roster.take_tombstone(stone, now)
-        for record in view.records:
-            self._merge_record(sender, record, now)
-        state.rumours = RumourQueue(state.settings.rumours_max)
-        state.has_new_verdict = False
-
-    def _noticed(self, sender: NodeId, message: Notice, now: float) -> None:
-        self._state.is_relaying = False
-        self._apply(sender, message.news, now)
-        self._state.is_relaying = True
-
-    def _apply(self, sender: NodeId, news: Gossip, now: float) -> None:
-        """Merge the items of an update that the sender is entitled to report."""
-        state, validator = self._state, self._validator
-        if news.floor > state.table.floor and validator.check_floor(sender, news.floor):
-            state.table.raise_floor(news.floor)
-        for member in news.members:
-            if member.id == state.self_id:
-                self._merge_own_member(sender, member, now)
-            elif member == state.table.members.get(member.id) and member.id != sender:
-                validator.confirm(member.id, sender)
-                self._prober.suspicions.remind(sender, member.id, member.incarnation, now)
-            else:
-                self._merge_member(sender, member, now)
-        for stone in news.tombstones:
-            self._merge_tombstone(sender, stone, now)
-        for record in news.records:
-            self._merge_record(sender, record, now)
-        for suspicion in news.suspicions:
-            if suspicion.subject == state.self_id:
-                self._refute(sender, suspicion.incarnation, now)
-            elif self._is_refuted(suspicion):
-                accused = state.table.members[suspicion.subject]
-                self._correct(sender, accused.id, accused, now)
-            elif suspicion.accuser == state.self_id:
-                continue  # an echo of our own suspicion, or a forgery
-            elif validator.check_suspicion(sender, suspicion):
-                self._prober.suspicions.suspect(
-                    suspicion.subject,
-                    suspicion.incarnation,
-                    suspicion.accuser,
-                    now,
-                    reporter=sender,
-                )
-
-    def _is_refuted(self, suspicion: Suspicion) -> bool:
-        """Return True if the suspect has already refuted the suspicion."""
-        member = self._state.table.members.get(suspicion.subject)
-        return member is not None and member.incarnation > suspicion.incarnation
-
-    def _correct(self, sender: NodeId, key: NodeId, member: Member, now: float) -> None:
-        """Correct the sender's stale record, at most once per gossip interval and key."""
-        state = self._state
-        interval_s = state.settings.gossip_interval_s
-        if now - self._corrected_at.get(key, -math.inf) >= interval_s:
-            if len(self._corrected_at) >= state.settings.pending_joins_max:
-                self._corrected_at.clear()
-            self._corrected_at[key] = now
-            state.send(sender, Gossip(members=(member,), floor=state.table.floor))
-
-    def _merge_record(self, sender: NodeId, record: Record, now: float) -> None:
-        state = self._state
-        if not self._validator.check_record(sender, record):
-            return
-        if record.observer == state.self_id:
-            self._merge_own_record(sender, record)
-            return
-        if state.table.put_record(record):
-            state.relay(record)
-        if record.subject == state.self_id and record.unreachable:
-            self._refute(sender, record.subject_incarnation, now)
-
-    def _merge_own_record(self, sender: NodeId, record: Record) -> None:
-        """Ignore the echo of a record of ours, and override a forged one."""
-        own = self._state.table.records.get(record.key)
-        if record.subject not in self._state.table.members or record == own:
-            return
-        if own is None or record.version >= own.version:
-            self._validator.refuse("own-record-forged", sender)
-            self._prober.unreachable.reassert(record)
-
-    def _refute(self, sender: NodeId, incarnation: int, now: float) -> None:
-        """Refute an accusation against this node with a higher incarnation."""
-        me = self._state.me
-        if incarnation < me.incarnation:
-            self._correct(sender, sender, me, now)  # it missed our refutation
-            return
-        if not self._validator.can_refute(incarnation):
-            # No honest member accepts an incarnation this far above ours.
-            self._validator.refuse("incarnation-forged", sender)
-            return
-        self._prober.refuted_ourselves()
-        # The new incarnation may bring records that were too high to refute into range.
-        while incarnation >= me.incarnation:
-            me = replace(me, incarnation=incarnation + 1)
-            self._state.table.put_member(me)
-            incarnation = max(filter(self._validator.can_refute, self._accused_at()), default=-1)
-        self._state.originate(me)
-
-    def _accused_at(self) -> list[int]:
-        """Return the incarnations at which records mark this node unreachable."""
-        return [
-            record.subject_incarnation
-            for record in self._state.table.records.values()
-            if record.subject == self._state.self_id and record.unreachable
-        ]
-
-    def _merge_own_member(self, sender: NodeId, claim: Member, now: float) -> None:
-        """Accept only promotion, the progress of our leave, and downing from a record about us."""
-        me = self._state.me
-        if flaw_of(claim) is not None:
-            self._validator.refuse("status-impossible", sender)
-            return
-        self._override_forgery(sender, claim)
-        if claim.status is Status.DOWN:
-            self._verdict(sender, int(claim.cause), "the members decided it", now)
-            return
-        promoted = claim.up_number > 0 and (
-            me.up_number == 0 or claim.up_number < me.up_number
-        ) and self._may_promote(sender, claim, now)  # fmt: skip
-        status = me.status
-        if claim.status is Status.WEAKLY_UP or (promoted and status < Status.UP):
-            status = max(status, min(claim.status, Status.UP))
-        if claim.status in (Status.LEAVING, Status.EXITING):
-            if me.status >= Status.LEAVING:
-                status = max(status, claim.status)
-            else:
-                self._validator.refuse("leave-forged", sender)
-        up_number = claim.up_number if promoted else me.up_number
-        self._roster.take_member(replace(me, status=status, up_number=up_number), now)
-
-    def _override_forgery(self, sender: NodeId, claim: Member) -> None:
-        """Override a record about us that we never wrote."""
-        state, me = self._state, self._state.me
-        if claim.record_version > me.record_version or (
-            claim.record_version == me.record_version and claim.types != me.types
-        ):
-            self._validator.refuse("own-record-forged", sender)
-            version = min(claim.record_version + 1, NUMBER_MAX)
-            later = replace(me, record_version=version)
-            state.table.put_member(later, first_hand=True)
-            state.originate(later)
-        elif facts_of(claim) != facts_of(me):
-            self._validator.refuse("own-record-forged", sender)
-            state.send(sender, Gossip(members=(me,), floor=state.table.floor))
-
-    def _merge_member(self, sender: NodeId, told: Member, now: float) -> None:
-        """Merge another member's record, moving its status only as far as the sender may."""
-        table = self._state.table
-        claim = self._validator.check_member(sender, told, now)
-        if claim is None:
-            return
-        self._prober.suspicions.remind(sender, claim.id, claim.incarnation, now)
-        ours = table.members.get(claim.id)
-        status, up_number, cause = (
-            (Status.JOINING, 0, Cause.NONE)
-            if ours is None
-            else (ours.status, ours.up_number, ours.cause)
-        )
-        if claim.status >= Status.LEAVING:
-            if self._may_depart(sender, claim, ours, now):
-                status, cause = max(status, claim.status), max(cause, claim.cause)
-        elif claim.status is Status.WEAKLY_UP:
-            status = max(status, claim.status)
-        if claim.up_number > 0 and (up_number == 0 or claim.up_number < up_number):
-            # The age of a leaving member no longer matters.
-            ends = status >= Status.LEAVING
-            if ends or self._may_promote(sender, claim, now):
-                status, up_number = max(status, Status.UP), claim.up_number
-        first_hand = sender == claim.id
-        if (claim.status, claim.up_number, claim.cause) != (status, up_number, cause):
-            claim = replace(claim, status=status, up_number=up_number, cause=cause)
-        self._roster.take_member(claim, now, first_hand=first_hand)
-        if first_hand and told.status < Status.LEAVING:
-            self._corroborator.stays(claim.id, now)
-
-    def _may_promote(self, sender: NodeId, claim: Member, now: float) -> bool:
-        return self._leadership.is_trusted(sender, now) or self._corroborator.promoted(
-            sender, Promotion(claim.id, claim.up_number), now
-        )
-
-    def _may_depart(
-        self, sender: NodeId, claim: Member, ours: Member | None, now: float
-    ) -> bool:  # fmt: skip
-        """Return True if this report is enough to consider the member leaving or gone."""
-        if sender == claim.id:
-            return claim.status is not Status.DOWN
-        if ours is None:
-            # An unknown member that is down is harmless, but a leaving one could become the leader.
-            return claim.status is Status.DOWN or self._leadership.is_trusted(sender, now)
-        if ours.status >= Status.LEAVING:
-            return True
-        return self._accepts_departure(sender, Departure(claim.id, claim.status, claim.cause), now)
-
-    def _accepts_departure(self, sender: NodeId, claim: Departure, now: float) -> bool:
-        """Accept a departure on our own evidence, from the leader, or once it is corroborated."""
-        node = claim.subject
-        return (
-            node in self._doomed
-            or self._prober.unreachable.doubts(node)
-            or self._evidence.is_examining(node)
-            or self._leadership.is_trusted(sender, now)
-            or self._corroborator.departed(sender, claim, now)
-        )
-
-    def _merge_tombstone(self, sender: NodeId, stone: Tombstone, now: float) -> None:
-        state, node = self._state, stone.id
-        if node == state.self_id:
-            self._verdict(sender, int(stone.cause), "removed from the cluster", now)
-            return
-        if not self._validator.check_tombstone(sender, stone):
-            return
-        ours = state.table.members.get(node)
-        if (
-            ours is None
-            or ours.status >= Status.LEAVING
-            or self._accepts_departure(
-                sender, Departure(node, Status.REMOVED, stone.cause, stone.number), now
-            )
-        ):
-            self._roster.take_tombstone(stone, now)
-
-    # comparing views
-
     def _view_seen_acked(self, sender: NodeId, message: ViewSeenAck, now: float) -> None:
         if sender != self._state.leader:
             return
@@ -823,20 +497,6 @@ class GossipMachine:
             self._validator.refuse("number-impossible", sender)
             return
         self._convergence.acked(message.counter)
-
-    def _sync_offered(self, sender: NodeId, message: SyncOffer, now: float) -> None:
-        table = self._state.table
-        if message.floor > table.floor and self._validator.check_floor(sender, message.floor):
-            table.raise_floor(message.floor)
-        self._state.send(sender, table.answer(message))
-
-    def _sync_replied(self, sender: NodeId, message: SyncReply, now: float) -> None:
-        self._apply(sender, message.news, now)
-        wanted = self._state.table.pick(
-            message.want_members, message.want_tombstones, message.want_records
-        )
-        if wanted.members or wanted.tombstones or wanted.records:
-            self._state.send(sender, wanted)
 
     # time
 
@@ -857,12 +517,7 @@ class GossipMachine:
         if now >= self._blocked_at:
             self._blocked_at = now + BLOCKED_REPEAT_S
             state.publish(ConvergenceBlocked(self._convergence.undecided, self.explain(now)))
-        if now >= self._leave_by:
-            if self._must_stay_to_vote(now):
-                self._leave_by = min(now + state.settings.leave_timeout_s, self._vote_by)
-            else:
-                why = "left; the others did not acknowledge it in time"
-                state.out.append(Exit(0, why))
+        self._leaving.tick(now)
 
     def _gossip_tick(self, now: float) -> None:
         state, settings = self._state, self._state.settings
@@ -908,10 +563,7 @@ class GossipMachine:
             self._member_list.update()
             self._settled = self._inputs()
             self._settle_by = self._leadership.next_action_at()
-        waits = self._vote_by < math.inf and self._leave_by == math.inf
-        if waits and not self._must_stay_to_vote(now):
-            self._vote_by = math.inf
-            self._announce_leave(now)
+        self._leaving.resume(now)
         if state.urgent:
             state.flush_urgent()
         self._convergence.plan_report(now)
@@ -955,10 +607,7 @@ class GossipMachine:
             self._prober.roster_changed(now)
         self._leadership.update()
         self._convergence.follow()
-        if self._leave_by < math.inf and not state.reachable_peers():
-            state.out.append(Exit(0, "left; no other reachable member"))
-
-    # publishing
+        self._leaving.exit_if_alone()
 
     def _publish_view(self) -> None:
         state, table = self._state, self._state.table

@@ -1,0 +1,145 @@
+"""End this node's membership: by a graceful leave, or because peers report it as gone."""
+
+from __future__ import annotations
+
+import math
+
+from gossip.admission import GONE_EXIT
+from gossip.convergence import Convergence
+from gossip.corroboration import VOICES
+from gossip.events import (
+    Exit,
+    LeaveRequested,
+)
+from gossip.leadership import Leadership
+from gossip.membership import Cause, NodeId, Status
+from gossip.messages import (
+    Gossip,
+    YouAreGone,
+)
+from gossip.probing import Prober
+from gossip.roster import Roster
+from gossip.state import GossipState
+
+VERDICT_VALID_S = 10.0
+VERDICT_ASKS = 3
+EXIT_BY_CAUSE = {
+    Cause.LEFT: (0, "left"),
+    Cause.DOWNED: (10, "downed"),
+    Cause.ORDERED: (11, "downed by an operator's order"),
+}
+
+
+class Leaving:
+    """Announces our leave, and decides when to emit `Exit`."""
+
+    def __init__(
+        self, state: GossipState, roster: Roster, leadership: Leadership, convergence: Convergence,
+        prober: Prober,
+    ) -> None:  # fmt: skip
+        self._state = state
+        self._roster = roster
+        self._leadership = leadership
+        self._convergence = convergence
+        self._prober = prober
+        self._leave_by = math.inf
+        self._vote_by = math.inf  # a requested leave waits for downing until then
+        self._verdicts: dict[NodeId, float] = {}  # peers that report us as gone, and since when
+        self._verdict_asked_at = -math.inf
+
+    @property
+    def deadline(self) -> float:
+        """When `tick` or `resume` is due."""
+        return self._vote_by if self._leave_by == math.inf else self._leave_by
+
+    def requested(self, event: LeaveRequested, now: float) -> None:
+        """Start leaving, unless a pending downing decision needs our vote first."""
+        if not self._state.cluster_id:
+            self._state.out.append(Exit(0, "stopped before a cluster was found"))
+        elif not self._must_stay_to_vote(now):
+            self._announce_leave(now)
+
+    def resume(self, now: float) -> None:
+        """Announce a postponed leave once our vote is no longer needed."""
+        waits = self._vote_by < math.inf and self._leave_by == math.inf
+        if waits and not self._must_stay_to_vote(now):
+            self._vote_by = math.inf
+            self._announce_leave(now)
+
+    def _must_stay_to_vote(self, now: float) -> bool:
+        """Return True while a pending downing decision may need our vote, up to a timeout."""
+        if not self._state.settings.downing or not self._convergence.undecided:
+            return False
+        if self._vote_by == math.inf:
+            self._vote_by = now + self._state.settings.vote_timeout_s
+        return now < self._vote_by
+
+    def _announce_leave(self, now: float) -> None:
+        state = self._state
+        if not state.reachable_peers():
+            state.out.append(Exit(0, "left; no other reachable member"))
+            return
+        self._leave_by = now + state.settings.leave_timeout_s
+        self._roster.move(state.me, Status.LEAVING, now)
+        peers = state.reachable_peers()
+        if len(peers) <= state.settings.notice_fanout_max:
+            # The peers relay it too, because we may exit before it has reached all of them.
+            news = Gossip(members=(state.me,), floor=state.table.floor)
+            for peer in peers:
+                state.send(peer, news)
+
+    def tick(self, now: float) -> None:
+        """Exit if the leave has not been acknowledged in time."""
+        if now >= self._leave_by:
+            if self._must_stay_to_vote(now):
+                self._leave_by = min(now + self._state.settings.leave_timeout_s, self._vote_by)
+            else:
+                why = "left; the others did not acknowledge it in time"
+                self._state.out.append(Exit(0, why))
+
+    def exit_if_alone(self) -> None:
+        """Exit if we are leaving and no peer is left to acknowledge it."""
+        if self._leave_by < math.inf and not self._state.reachable_peers():
+            self._state.out.append(Exit(0, "left; no other reachable member"))
+
+    # publishing
+
+    def you_are_gone(self, sender: NodeId, message: YouAreGone, now: float) -> None:
+        """Handle `YouAreGone`, unless it is meant for an earlier process at this address."""
+        if message.uid == self._state.self_id.uid:
+            how = f"told by {sender.address}: it was decided while this node was not reached"
+            self.reported_gone(sender, message.cause, how, now)
+
+    def reported_gone(self, sender: NodeId, cause: int, how: str, now: float) -> None:
+        """Handle a peer's report that we are down or removed.
+
+        We exit if it comes from the leader or two members, if no other peer is reachable, or if we
+        are leaving anyway. Otherwise we ping other peers, which reply with `YouAreGone` if they
+        agree.
+        """
+        state = self._state
+        self._verdicts = {
+            node: at for node, at in self._verdicts.items() if now - at < VERDICT_VALID_S
+        }
+        self._verdicts.setdefault(sender, now)
+        others = [node for node in state.reachable_peers() if node not in self._verdicts]
+        if (
+            self._leave_by < math.inf
+            or len(self._verdicts) >= VOICES
+            or not others
+            or self._leadership.is_trusted(sender, now)
+        ):
+            self._exit_as_gone(cause, how)
+            return
+        state.counters["verdict-of-one"] += 1
+        if now - self._verdict_asked_at >= state.settings.gossip_interval_s:
+            self._verdict_asked_at = now
+            for node in state.sample(others, VERDICT_ASKS):
+                self._prober.ping(node, now)
+
+    def _exit_as_gone(self, cause: int, how: str) -> None:
+        known = Cause(cause) if cause in Cause.__members__.values() else Cause.NONE
+        code, outcome = EXIT_BY_CAUSE.get(known, (GONE_EXIT, f"no longer a member ({known.name})"))
+        if self._leave_by < math.inf:
+            code, outcome = 0, "left"
+        self._state.out.append(Exit(code, f"{outcome}: {how}"))
