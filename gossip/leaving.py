@@ -7,16 +7,10 @@ import math
 from gossip.admission import GONE_EXIT
 from gossip.convergence import Convergence
 from gossip.corroboration import VOICES
-from gossip.events import (
-    Exit,
-    LeaveRequested,
-)
+from gossip.events import Exit, LeaveRequested
 from gossip.leadership import Leadership
 from gossip.membership import Cause, NodeId, Status
-from gossip.messages import (
-    Gossip,
-    YouAreGone,
-)
+from gossip.messages import Gossip, YouAreGone
 from gossip.probing import Prober
 from gossip.roster import Roster
 from gossip.state import GossipState
@@ -101,8 +95,6 @@ class Leaving:
         """Exit if we are leaving and no peer is left to acknowledge it."""
         if self._leave_by < math.inf and not self._state.reachable_peers():
             self._state.out.append(Exit(0, "left; no other reachable member"))
-
-    # publishing
 
     def you_are_gone(self, sender: NodeId, message: YouAreGone, now: float) -> None:
         """Handle `YouAreGone`, unless it is meant for an earlier process at this address."""

@@ -23,7 +23,6 @@ from gossip.effects import Paused, Send
 from gossip.events import (
     BootstrapRequested,
     CloseLinks,
-    ConvergenceBlocked,
     Dialled,
     Exit,
     LeaveRequested,
@@ -78,10 +77,11 @@ from gossip.settings import GossipSettings
 from gossip.state import GossipState
 from gossip.survivors import SurvivorSearch
 from gossip.validation import Validator
+from gossip.views import BLOCKED_REPEAT_S, ViewPublisher  # noqa: F401
 
-BLOCKED_REPEAT_S = 60.0
 SETTLE_STEPS_MAX = 64
 TICK_PASSES_MAX = 4
+REMEMBER_LEFT_S = 600.0  # unused; release 0.1 defined it here, like the unused imports above
 
 
 class GossipMachine:
@@ -121,10 +121,6 @@ class GossipMachine:
         self._settled: tuple[object, ...] = ()  # the `_inputs` of the last settling
         self._settle_by = math.inf
         self._followed_roster = -1
-        self._blocked_at = math.inf  # when to publish `ConvergenceBlocked`
-        self._view: MembershipView | None = None
-        self._view_key: object = None
-        self._view_version = 0
         self._roster = roster = Roster(
             state, self._prober, self._evidence, self._admission, self._validator,
             self._corroborator, self._convergence, self._timers, self._survivors,
@@ -135,6 +131,9 @@ class GossipMachine:
             state, roster, self._validator, self._corroborator, self._prober, self._evidence,
             self._leadership, self._leaving,
         )  # fmt: skip
+        self._views = ViewPublisher(
+            state, self._convergence, self._prober.suspicions, self._leadership
+        )
         self._member_list = MemberList(state)
         self._ended = False
         self._handlers: dict[type, Callable[..., None]] = {
@@ -218,7 +217,7 @@ class GossipMachine:
             self._survivors.deadline,
             self._gossip_at,
             self._leaving.deadline,
-            self._blocked_at,
+            self._views.deadline,
             self._roster.deadline,
             self._settle_by,
         )
@@ -263,7 +262,7 @@ class GossipMachine:
     @property
     def view(self) -> MembershipView | None:
         """The last published view, or None while there is no cluster."""
-        return self._view
+        return self._views.view
 
     @property
     def counters(self) -> dict[str, int]:
@@ -275,53 +274,27 @@ class GossipMachine:
         """The local health score. 0 is healthy, and each point lengthens probes by one interval."""
         return self._prober.health_score
 
+    @property
+    def blocked_by(self) -> tuple[NodeId, ...]:
+        """The members that currently block convergence, sorted."""
+        return self._views.blocked_by
+
     def failing_links(self) -> list[tuple[NodeId, NodeId]]:
         """Return the sorted (observer, subject) pairs of all records and of our own failed
         links."""
         own = self._state.self_id
         failing = {(own, node) for node in self._prober.failing_links}
-        return sorted(failing.union(self._standing_records()))
+        return sorted(failing.union(self._views.records()))
 
     def seen_by(self) -> frozenset[NodeId]:
         """Return the members that are known to hold our view, including this one."""
         return self._convergence.seen_by | {self._state.self_id}
 
-    def _standing_records(self) -> tuple[tuple[NodeId, NodeId], ...]:
-        table = self._state.table
-        return tuple(
-            sorted(
-                (observer, subject)
-                for subject in table.unreachable
-                for observer in table.accusers(subject)
-            )
-        )
-
     def explain(self, now: float) -> str:
         """Describe why there is no cluster yet, or what blocks convergence."""
         if self._joiner.looking:
             return self._joiner.waiting_for(now)
-        view = self._view
-        if self._prober.suspicions.is_isolated(now):
-            return (
-                f"no member has said anything for {self._prober.suspicions.silent_s(now):.0f} s: "
-                f"most likely this node is cut off"
-            )
-        if view is None or view.converged:
-            return "converged"
-        blocked_by = self.blocked_by
-        if not blocked_by:
-            return "waiting for the leader to acknowledge this view"
-        undecided = [node.address for node in blocked_by if node in view.unreachable]
-        if undecided:
-            by = "or the proof that the process ended"
-            if self._state.settings.downing:
-                by = "the proof that the process ended, or by the downing strategy"
-            return (
-                f"convergence waits for {', '.join(undecided)}, unreachable and not known to be "
-                f"gone: settled by a return, a restart, {by}"
-            )
-        silent = ", ".join(node.address for node in blocked_by)
-        return f"convergence waits for the report of {silent}"
+        return self._views.explain(now)
 
     def bootstrap_refusal(self, now: float) -> str | None:
         """Return why `BootstrapRequested` would be ignored now, or None if it would not be."""
@@ -514,9 +487,7 @@ class GossipMachine:
             self._gossip_tick(now)
         self._convergence.tick(now)
         self._roster.close_links_due(now)
-        if now >= self._blocked_at:
-            self._blocked_at = now + BLOCKED_REPEAT_S
-            state.publish(ConvergenceBlocked(self._convergence.undecided, self.explain(now)))
+        self._views.tick(now)
         self._leaving.tick(now)
 
     def _gossip_tick(self, now: float) -> None:
@@ -558,8 +529,7 @@ class GossipMachine:
             else:
                 raise AssertionError("leader actions do not come to rest")
             self._leadership.announce_agreed()
-            self._publish_view()
-            self._note_blocked(now)
+            self._views.publish(now)
             self._member_list.update()
             self._settled = self._inputs()
             self._settle_by = self._leadership.next_action_at()
@@ -608,58 +578,6 @@ class GossipMachine:
         self._leadership.update()
         self._convergence.follow()
         self._leaving.exit_if_alone()
-
-    def _publish_view(self) -> None:
-        state, table = self._state, self._state.table
-        convergence = self._convergence
-        if self._state.leader == state.self_id:
-            converged = convergence.is_complete
-        else:
-            converged = not convergence.undecided and convergence.is_acked
-        suspects = self._prober.suspicions.suspects
-        unresponsive = self._prober.suspicions.unresponsive & suspects
-        key = (
-            table.version, state.unreachable, suspects, unresponsive, self._state.leader, converged,
-            convergence.undecided, self._leadership.agreed_digest == table.members_digest,
-        )  # fmt: skip
-        if key == self._view_key:
-            return
-        self._view_key = key
-        self._view_version += 1
-        self._view = MembershipView(
-            self_id=state.self_id,
-            cluster_id=state.cluster_id,
-            members=tuple(table.members[node] for node in table.nodes),
-            unreachable=state.unreachable,
-            suspects=suspects,
-            unresponsive=unresponsive,
-            gone=table.gone,
-            leader=self._state.leader,
-            converged=converged,
-            blocked_by=self.blocked_by,
-            version=self._view_version,
-            records=self._standing_records(),
-            members_digest=table.members_digest,
-            agreed=self._leadership.agreed_digest == table.members_digest,
-            held=frozenset(
-                node for node in state.unreachable if any(r.held for r in table.standing(node))
-            ),
-        )
-        state.publish(self._view)
-
-    @property
-    def blocked_by(self) -> tuple[NodeId, ...]:
-        """The members that currently block convergence, sorted."""
-        convergence = self._convergence
-        if self._state.leader != self._state.self_id:
-            return convergence.undecided
-        return tuple(sorted({*convergence.undecided, *convergence.silent}))
-
-    def _note_blocked(self, now: float) -> None:
-        if not self._convergence.undecided:
-            self._blocked_at = math.inf
-        elif self._blocked_at == math.inf:
-            self._blocked_at = now + self._state.settings.weakly_up_after_s
 
     def _count(self, reason: str) -> None:
         self._state.counters[reason] += 1

@@ -11,20 +11,12 @@ from dataclasses import replace
 
 from gossip.corroboration import Corroborator, Departure, Promotion
 from gossip.dissemination import RumourQueue
-from gossip.events import (
-    MembersDoomed,
-)
+from gossip.events import MembersDoomed
 from gossip.evidence import LinkEvidence
 from gossip.leadership import Leadership
 from gossip.leaving import Leaving
 from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status, Tombstone
-from gossip.messages import (
-    Gossip,
-    Notice,
-    Suspicion,
-    SyncOffer,
-    SyncReply,
-)
+from gossip.messages import Gossip, Notice, Suspicion, SyncOffer, SyncReply
 from gossip.probing import Prober
 from gossip.reachability import Record
 from gossip.roster import Roster

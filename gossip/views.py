@@ -1,0 +1,123 @@
+"""Publish the membership view, and explain what keeps it from converging."""
+
+from __future__ import annotations
+
+import math
+
+from gossip.convergence import Convergence
+from gossip.events import (
+    ConvergenceBlocked,
+)
+from gossip.leadership import Leadership
+from gossip.membership import MembershipView, NodeId
+from gossip.state import GossipState
+from gossip.suspicion import Suspicions
+
+BLOCKED_REPEAT_S = 60.0
+
+
+class ViewPublisher:
+    """Publishes a `MembershipView` whenever its contents change."""
+
+    def __init__(
+        self, state: GossipState, convergence: Convergence, suspicions: Suspicions,
+        leadership: Leadership,
+    ) -> None:  # fmt: skip
+        self._state = state
+        self._convergence = convergence
+        self._suspicions = suspicions
+        self._leadership = leadership
+        self.view: MembershipView | None = None
+        self._view_key: object = None
+        self._view_version = 0
+        self.deadline = math.inf  # when to publish `ConvergenceBlocked`
+
+    def publish(self, now: float) -> None:
+        """Publish the view if it has changed, and schedule the warning if it is blocked."""
+        state, table = self._state, self._state.table
+        convergence = self._convergence
+        if not convergence.undecided:
+            self.deadline = math.inf
+        elif self.deadline == math.inf:
+            self.deadline = now + state.settings.weakly_up_after_s
+        if self._state.leader == state.self_id:
+            converged = convergence.is_complete
+        else:
+            converged = not convergence.undecided and convergence.is_acked
+        suspects = self._suspicions.suspects
+        unresponsive = self._suspicions.unresponsive & suspects
+        agreed = self._leadership.agreed_digest == table.members_digest
+        key = (
+            table.version, state.unreachable, suspects, unresponsive, state.leader, converged,
+            convergence.undecided, agreed,
+        )  # fmt: skip
+        if key == self._view_key:
+            return
+        self._view_key = key
+        self._view_version += 1
+        self.view = MembershipView(
+            self_id=state.self_id,
+            cluster_id=state.cluster_id,
+            members=tuple(table.members[node] for node in table.nodes),
+            unreachable=state.unreachable,
+            suspects=suspects,
+            unresponsive=unresponsive,
+            gone=table.gone,
+            leader=self._state.leader,
+            converged=converged,
+            blocked_by=self.blocked_by,
+            version=self._view_version,
+            records=self.records(),
+            members_digest=table.members_digest,
+            agreed=agreed,
+            held=frozenset(
+                node for node in state.unreachable if any(r.held for r in table.standing(node))
+            ),
+        )
+        state.publish(self.view)
+
+    @property
+    def blocked_by(self) -> tuple[NodeId, ...]:
+        """The members that currently block convergence, sorted."""
+        convergence = self._convergence
+        if self._state.leader != self._state.self_id:
+            return convergence.undecided
+        return tuple(sorted({*convergence.undecided, *convergence.silent}))
+
+    def records(self) -> tuple[tuple[NodeId, NodeId], ...]:
+        """Return the (observer, subject) pairs that make members unreachable, sorted."""
+        table = self._state.table
+        return tuple(
+            sorted((by, node) for node in table.unreachable for by in table.accusers(node))
+        )
+
+    def tick(self, now: float) -> None:
+        """Publish `ConvergenceBlocked` if it is due."""
+        if now >= self.deadline:
+            self.deadline = now + BLOCKED_REPEAT_S
+            self._state.publish(ConvergenceBlocked(self._convergence.undecided, self.explain(now)))
+
+    def explain(self, now: float) -> str:
+        """Describe what blocks convergence."""
+        view = self.view
+        if self._suspicions.is_isolated(now):
+            return (
+                f"no member has said anything for {self._suspicions.silent_s(now):.0f} s: "
+                f"most likely this node is cut off"
+            )
+        if view is None or view.converged:
+            return "converged"
+        blocked_by = self.blocked_by
+        if not blocked_by:
+            return "waiting for the leader to acknowledge this view"
+        undecided = [node.address for node in blocked_by if node in view.unreachable]
+        if undecided:
+            by = "or the proof that the process ended"
+            if self._state.settings.downing:
+                by = "the proof that the process ended, or by the downing strategy"
+            return (
+                f"convergence waits for {', '.join(undecided)}, unreachable and not known to be "
+                f"gone: settled by a return, a restart, {by}"
+            )
+        silent = ", ".join(node.address for node in blocked_by)
+        return f"convergence waits for the report of {silent}"
