@@ -29,7 +29,7 @@ from gossip.messages import (
     WhoAreYou,
     YouAreGone,
 )
-from gossip.state import GossipState
+from gossip.state import GossipState, Throttle
 
 GONE_EXIT = 12
 GUEST_S = 2.0
@@ -57,7 +57,7 @@ class Admission:
         self._pending: dict[NodeId, _Pending] = {}
         self._asked: dict[Address, int] = {}  # nonce of the last WhoAreYou per address
         self._mutual_strangers: dict[NodeId, float] = {}  # unknown to each other since then
-        self._asked_back: dict[Address, float] = {}  # when we last returned an address's question
+        self._ask_back = Throttle(state.settings.island_probe_s, state.settings.pending_joins_max)
         self._strangers: dict[NodeId, float] = {}  # non-members with our cluster id: met or invited
         self._newcomers: dict[NodeId, None] = {}  # admitted here and not yet announced
         self._welcomed: dict[NodeId, float] = {}  # recently welcomed; they get notices until then
@@ -86,8 +86,7 @@ class Admission:
         if refusal is not None:
             state.send(sender, refusal)
             return
-        known = state.table.members.get(sender)
-        if known is not None:
+        if sender in state.table.members:
             self._welcome(sender)
             return
         pending = self._pending.get(sender)
@@ -200,8 +199,6 @@ class Admission:
 
     def acked(self, sender: NodeId, seq: int) -> bool:
         """Return True if the ack is from an address's occupant, and refuse the joiner if so."""
-        if not self._pending:
-            return False
         for node, pending in list(self._pending.items()):
             if pending.occupant == sender and pending.occupant_seq == seq:
                 del self._pending[node]
@@ -275,12 +272,7 @@ class Admission:
     def invited(self, sender: NodeId, message: Invite, now: float) -> None:
         """Introduce ourselves to a peer that does not know us."""
         state = self._state
-        known = state.table.members.get(sender)
-        if (
-            known is None
-            or known.status >= Status.DOWN
-            or message.cluster_name != state.cluster_name
-        ):
+        if not state.table.live(sender) or message.cluster_name != state.cluster_name:
             state.counters["invite-ignored"] += 1
             return
         if len(self._asked_again) >= state.settings.pending_joins_max:
@@ -313,12 +305,12 @@ class Admission:
         self._rearm()
         lost = [node for node in state.peers() if node in state.unreachable]
         asked = state.sample(lost, 1)  # one is enough, because every member asks
-        self.ask_outside([*addresses, *((node.host, node.port) for node in asked)])
+        self.ask_outside([*addresses, *(node[:2] for node in asked)])
 
     def ask_outside(self, addresses: list[Address]) -> None:
         """Ask each of these addresses which cluster it is in, unless a reachable member has it."""
         state = self._state
-        within = {(node.host, node.port) for node in (state.self_id, *state.reachable_peers())}
+        within = {node[:2] for node in (state.self_id, *state.reachable_peers())}
         for address in dict.fromkeys(addresses):
             if address not in within:
                 self.ask_who(NodeId(*address, 0))
@@ -338,25 +330,16 @@ class Admission:
         if not self._removed:
             return
         self._removed_at = now + state.settings.redial_interval_s
-        within = {(node.host, node.port) for node in state.reachable_peers()}
+        within = {node[:2] for node in state.reachable_peers()}
         for node in state.sample(list(self._removed), state.settings.redials_per_s_max):
-            if (node.host, node.port) not in within:
+            if node[:2] not in within:
                 self.ask_who(NodeId(node.host, node.port, 0))
-
-    def _asked_recently(self, address: Address, now: float) -> bool:
-        at = self._asked_back.get(address, -math.inf)
-        if now - at < self._state.settings.island_probe_s:
-            return True
-        if len(self._asked_back) >= self._state.settings.pending_joins_max:
-            self._asked_back.clear()
-        self._asked_back[address] = now
-        return False
 
     def ask_who(self, peer: NodeId) -> None:
         """Ask a process which cluster it is in."""
         state = self._state
         nonce = state.rng.getrandbits(62)
-        address = (peer.host, peer.port)
+        address = peer[:2]
         if address not in self._asked and len(self._asked) >= state.settings.pending_joins_max:
             self._asked.clear()
         self._asked[address] = nonce
@@ -377,11 +360,8 @@ class Admission:
         answer = IAm(state.cluster_name, state.cluster_id, size, message.nonce, *oldest, you_are)
         state.send(sender, answer)
         is_other = message.cluster_id != state.cluster_id or sender not in state.table.members
-        if (
-            is_other
-            and message.cluster_name == state.cluster_name
-            and not self._asked_recently((sender.host, sender.port), now)
-        ):
+        is_same_name = message.cluster_name == state.cluster_name
+        if is_other and is_same_name and self._ask_back.allows(sender[:2], now):
             self.ask_who(sender)
 
     def identified(self, sender: NodeId, message: IAm, now: float) -> bool:
@@ -391,7 +371,7 @@ class Admission:
         smaller stops. In a tie, the later cluster or the part with the younger oldest member does.
         """
         state = self._state
-        if self._asked.pop((sender.host, sender.port), None) != message.nonce:
+        if self._asked.pop(sender[:2], None) != message.nonce:
             state.counters["island-answer-unasked"] += 1
             return False
         if message.cluster_name != state.cluster_name:
@@ -453,20 +433,12 @@ class Admission:
             self._state.publish(SurvivorMet(sender.address, cause, size, we_stop))
 
     def _rearm(self) -> None:
-        timeout_s = self._state.settings.ack_timeout_s
-        self.deadline = min(
-            (
-                pending.at
-                + (
-                    timeout_s
-                    if pending.occupant is not None
-                    else self._state.settings.answer_valid_s
-                )
-                for pending in self._pending.values()
-            ),
-            default=math.inf,
+        settings = self._state.settings
+        expiries = (
+            pending.at + (settings.ack_timeout_s if pending.occupant else settings.answer_valid_s)
+            for pending in self._pending.values()
         )
-        self.deadline = min(self.deadline, self._island_at, self._notice_at, self._removed_at)
+        self.deadline = min(self._island_at, self._notice_at, self._removed_at, *expiries)
 
 
 def _wait_for(occupant: NodeId) -> JoinRefused:

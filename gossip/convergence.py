@@ -46,7 +46,7 @@ class Convergence:
         # the members that hold our view, by counter
         self._seen: tuple[int, set[NodeId]] = (-1, set())
         self._counting: tuple[int, set[NodeId]] = (-1, set())  # the counted peers, by roster
-        self._undecided: tuple[NodeId, ...] = ()
+        self.undecided: tuple[NodeId, ...] = ()  # unreachable, and neither leaving nor down
         self._followed: tuple[object, ...] = ()
         self._differs_at_counter = -1
         self._acked_counter = -1
@@ -61,8 +61,8 @@ class Convergence:
     ) -> None:
         """Record the digests in the head of a peer's frame."""
         state, table = self._state, self._state.table
-        member = table.members.get(sender)
-        if member is None or member.status >= Status.DOWN:
+        member = table.live(sender)
+        if member is None:
             return
         known = self._reports.get(sender)
         if known is not None and head.counter < known.counter:
@@ -127,25 +127,14 @@ class Convergence:
             counting = {node for node, member in members.items() if member.counts}
             self._counting = (table.roster, counting - {state.self_id})
         self._unseen = self._counting[1] - state.unreachable - self._holders()
-        self._undecided = tuple(
-            sorted(
-                node
-                for node in state.unreachable
-                if node != state.self_id
-                and members[node].status in (Status.UP, Status.WEAKLY_UP, Status.JOINING)
-            )
-        )
+        undecided = (node for node in state.unreachable if members[node].status < Status.LEAVING)
+        self.undecided = tuple(sorted(undecided))
 
     def _holders(self) -> set[NodeId]:
         counter = self._state.table.counter
         if self._seen[0] != counter:
             self._seen = (counter, set())
         return self._seen[1]
-
-    @property
-    def undecided(self) -> tuple[NodeId, ...]:
-        """The unreachable members that are neither leaving nor down, sorted."""
-        return self._undecided
 
     @property
     def silent(self) -> tuple[NodeId, ...]:
@@ -160,7 +149,7 @@ class Convergence:
     @property
     def is_complete(self) -> bool:
         """True if every counted member has reported our view and none is undecided."""
-        return not self._unseen and not self._undecided
+        return not self._unseen and not self.undecided
 
     # our reports to the leader
 
@@ -233,8 +222,7 @@ class Convergence:
         self._sync_at = now + settings.sync_interval_s * state.rng.uniform(0.8, 1.2)
         ripe = []
         for node, since in list(self._differs.items()):
-            member = state.table.members.get(node)
-            if member is None or member.status >= Status.DOWN or node in state.unreachable:
+            if not state.table.live(node) or node in state.unreachable:
                 del self._differs[node]
             elif now >= since + self._sync_patience_s:
                 ripe.append(node)

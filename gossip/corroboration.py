@@ -181,9 +181,7 @@ class Corroborator:
         self._claims.pop(node, None)
 
     def _take_departures(self, node: NodeId) -> list[Claim]:
-        found: list[Claim] = [
-            claim for claim in self._claims.get(node, ()) if isinstance(claim, Departure)
-        ]
+        found: list[Claim] = [c for c in self._claims.get(node, ()) if isinstance(c, Departure)]
         for claim in found:
             self._drop(claim)
         return found
@@ -205,41 +203,31 @@ class Corroborator:
                 self._deny(subject, now)
             else:
                 confirmed += self._take_departures(subject)
-        held_s = self._state.settings.weakly_up_after_s
-        leader = self._state.leader
+        state = self._state
+        held_s, leader = state.settings.weakly_up_after_s, state.leader
         of_leader: list[NodeId] = []
         for claim, pending in [pair for claims in self._claims.values() for pair in claims.items()]:
             if now >= pending.ask_at:
                 pending.ask_at = math.inf
-                if not pending.asked_leader and leader not in (
-                    None, self._state.self_id, claim.subject,
-                ):  # fmt: skip
+                if not pending.asked_leader and leader not in (None, state.self_id, claim.subject):
                     pending.asked_leader = True
-                    pending.ask_at = now + self._state.settings.gossip_interval_s
+                    pending.ask_at = now + state.settings.gossip_interval_s
                     of_leader.append(claim.subject)
-                elif claim.subject != self._state.self_id:
-                    self._state.ask_records((claim.subject,), of=claim.subject)
+                elif claim.subject != state.self_id:
+                    state.ask_records((claim.subject,), of=claim.subject)
             if now >= pending.since + held_s:
                 self._drop(claim)
                 if self._is_safe_unconfirmed(claim, pending):
                     confirmed.append(claim)
         if of_leader and leader is not None:
-            self._state.ask_records(of_leader, of=leader)
+            state.ask_records(of_leader, of=leader)
         self._rearm(held_s)
         return confirmed
 
     def _rearm(self, held_s: float) -> None:
-        self.deadline = min(
-            min((check.ends_at for check in self._checks.values()), default=math.inf),
-            min(
-                (
-                    min(pending.ask_at, pending.since + held_s)
-                    for claims in self._claims.values()
-                    for pending in claims.values()
-                ),
-                default=math.inf,
-            ),
-        )
+        pending = (each for claims in self._claims.values() for each in claims.values())
+        due = [min(each.ask_at, each.since + held_s) for each in pending]
+        self.deadline = min([*due, *(c.ends_at for c in self._checks.values())], default=math.inf)
 
     def _is_safe_unconfirmed(self, claim: Claim, pending: _PendingClaim) -> bool:
         """Accept a lone report in the end if little is at risk: the leader may have notified only

@@ -39,9 +39,7 @@ def rumour_bytes(rumour: Rumour) -> int:
 
 def is_verdict(rumour: Rumour) -> bool:
     """Return True if the rumour is about a failure, a recovery or a departure."""
-    if isinstance(rumour, Member):
-        return rumour.status >= Status.LEAVING
-    return True
+    return not isinstance(rumour, Member) or rumour.status >= Status.LEAVING
 
 
 def packets(rumours: Iterable[Rumour], floor: int, bytes_max: int) -> list[Gossip]:
@@ -61,21 +59,13 @@ def packets(rumours: Iterable[Rumour], floor: int, bytes_max: int) -> list[Gossi
 
 
 def _packet(rumours: list[Rumour], floor: int) -> Gossip:
-    members: list[Member] = []
-    tombstones: list[Tombstone] = []
-    records: list[Record] = []
-    suspicions: list[Suspicion] = []
-    for rumour in rumours:
-        match rumour:
-            case Member():
-                members.append(rumour)
-            case Tombstone():
-                tombstones.append(rumour)
-            case Record():
-                records.append(rumour)
-            case Suspicion():
-                suspicions.append(rumour)
-    return Gossip(tuple(members), tuple(tombstones), tuple(records), tuple(suspicions), floor)
+    return Gossip(
+        tuple(rumour for rumour in rumours if isinstance(rumour, Member)),
+        tuple(rumour for rumour in rumours if isinstance(rumour, Tombstone)),
+        tuple(rumour for rumour in rumours if isinstance(rumour, Record)),
+        tuple(rumour for rumour in rumours if isinstance(rumour, Suspicion)),
+        floor,
+    )
 
 
 def _key_of(rumour: Rumour) -> RumourKey:

@@ -13,7 +13,7 @@ import math
 from dataclasses import dataclass, field
 
 from gossip.events import Dial, Dialled, DialOutcome, WatchProcess
-from gossip.membership import Member, NodeId, Status
+from gossip.membership import Member, NodeId
 from gossip.messages import LinkAnswer, LinkQuestion
 from gossip.probing import Prober
 from gossip.state import GossipState
@@ -52,10 +52,7 @@ class LinkEvidence:
         """When `tick` is due."""
         if not self._cases:
             return math.inf
-        return min(
-            (min(case.dial_at, case.lost_at + CASE_S) for case in self._cases.values()),
-            default=math.inf,
-        )
+        return min(min(case.dial_at, case.lost_at + CASE_S) for case in self._cases.values())
 
     # local processes
 
@@ -87,15 +84,13 @@ class LinkEvidence:
 
     def link_lost(self, node: NodeId, now: float) -> None:
         """Redial a member whose established link has ended."""
-        member = self._state.table.members.get(node)
-        if member is None or member.status >= Status.DOWN or node in self._cases:
-            return
-        if not self._state.settings.lifeguard:
+        state = self._state
+        if not state.table.live(node) or node in self._cases or not state.settings.lifeguard:
             return
         if len(self._cases) >= CASES_MAX:
-            self._state.counters["link-cases-dropped"] += 1
+            state.counters["link-cases-dropped"] += 1
             return
-        case = _Case(self._state.next_seq(), now)
+        case = _Case(state.next_seq(), now)
         self._cases[node] = case
         self._dial(node, case)
 
@@ -141,16 +136,10 @@ class LinkEvidence:
         if state.settings.crash_evidence == "never" or node not in self._unwatched:
             return False
         me, member = state.me, state.table.members[node]
-        same_host = member.boot_id != "" and (member.boot_id, member.net_ns) == (
-            me.boot_id,
-            me.net_ns,
-        )
+        if not member.boot_id or (member.boot_id, member.net_ns) != (me.boot_id, me.net_ns):
+            return False
         refused = case.both_refused_at
-        return (
-            same_host
-            and len(refused) >= 2
-            and refused[-1] - refused[0] >= state.settings.refusal_gap_s
-        )
+        return len(refused) >= 2 and refused[-1] - refused[0] >= state.settings.refusal_gap_s
 
     def _ask_others(self, node: NodeId, case: _Case) -> None:
         state = self._state
@@ -162,8 +151,7 @@ class LinkEvidence:
     def questioned(self, sender: NodeId, message: LinkQuestion) -> None:
         """Dial a member on behalf of a peer that has lost its link to it."""
         state = self._state
-        member = state.table.members.get(message.subject)
-        if member is None or member.status >= Status.DOWN:
+        if not state.table.live(message.subject):
             state.send(sender, LinkAnswer(message.subject, message.attempt, refused=True))
             return
         if len(self._questions) >= CASES_MAX:

@@ -6,7 +6,7 @@ All changes that one converged view allows are made together, so many joiners ne
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status
@@ -100,7 +100,8 @@ def converged_steps(state: GossipState, has_heard: Callable[[NodeId], bool]) -> 
     steps = []
     members = [state.table.members[node] for node in state.table.nodes]
     number = max((member.up_number for member in members), default=0)
-    for member in _in_order_of_joining(members):
+    # Weakly up members have waited longer than joining ones, so they become older.
+    for member in sorted(members, key=lambda member: (-member.status, member.id)):
         if member.id in state.unreachable and member.status < Status.LEAVING:
             continue
         is_self = member.id == state.self_id
@@ -113,11 +114,6 @@ def converged_steps(state: GossipState, has_heard: Callable[[NodeId], bool]) -> 
             case Status.EXITING | Status.DOWN if not is_self:
                 steps.append(Step(member, Status.REMOVED))
     return steps
-
-
-def _in_order_of_joining(members: Iterable[Member]) -> list[Member]:
-    """Weakly up members have waited longer than joining ones, so they become older."""
-    return sorted(members, key=lambda member: (-member.status, member.id))
 
 
 Patience, impatient_steps = JoinTimers, timeout_steps  # their names in release 0.1

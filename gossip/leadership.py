@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 
 from gossip.convergence import Convergence
-from gossip.leader_steps import JoinTimers, Step, converged_steps, timeout_steps
+from gossip.leader_steps import JoinTimers, converged_steps, timeout_steps
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from gossip.messages import Agreed, Gossip
 from gossip.probing import Prober
@@ -75,7 +75,7 @@ class Leadership:
     def _may_lead(self) -> bool:
         """Return True if this node leads. A joiner does so only if no counted member exists."""
         state = self._state
-        return self._state.leader == state.self_id and (state.me.counts or state.up_count() == 0)
+        return state.leader == state.self_id and (state.me.counts or state.up_count() == 0)
 
     def lead(self, now: float) -> bool:
         """Make the leader's changes that are due; return True if the view has changed."""
@@ -88,18 +88,13 @@ class Leadership:
             if not steps:
                 return self._roster.prune(now)
         if steps:
-            with self._state.notifying():
+            with state.notifying():
                 for step in steps:
-                    self._perform(step, now)
+                    if step.status is Status.REMOVED:
+                        self._remove(step.member, now)
+                    else:
+                        self._roster.move(step.member, step.status, now, step.up_number, step.cause)
         return bool(steps)
-
-    def _perform(self, step: Step, now: float) -> None:
-        if step.status is Status.REMOVED:
-            self._remove(step.member, now)
-        else:
-            self._roster.move(
-                step.member, step.status, now, up_number=step.up_number, cause=step.cause
-            )
 
     def _remove(self, member: Member, now: float) -> None:
         cause = Cause.LEFT if member.status is Status.EXITING else member.cause
@@ -110,12 +105,10 @@ class Leadership:
 
     def next_action_at(self) -> float:
         """Return when the leader has work to do even if nothing changes."""
-        due = math.inf
-        if self._may_lead():
-            due = min(due, self._timers.deadline)
-            if self._convergence.is_complete:
-                due = min(due, self._roster.prune_at)
-        return due
+        if not self._may_lead():
+            return math.inf
+        prune_at = self._roster.prune_at if self._convergence.is_complete else math.inf
+        return min(self._timers.deadline, prune_at)
 
     def announce_agreed(self) -> None:
         """As the leader, announce a member list that all counted members have reported."""

@@ -15,66 +15,24 @@ import math
 import random
 from collections.abc import Callable
 
+from gossip import events, messages
 from gossip.admission import GONE_EXIT, Admission
 from gossip.agreement import Agreement, Equivalent
 from gossip.convergence import Convergence
 from gossip.corroboration import VOICES, Corroborator
 from gossip.effects import Paused, Send
-from gossip.events import (
-    BootstrapRequested,
-    CloseLinks,
-    Dialled,
-    Exit,
-    LeaveRequested,
-    LinkLost,
-    MembersDoomed,
-    MembersDowned,
-    PeerFrame,
-    ProcessEnded,
-    ReachabilityChanged,
-    SeedsResolved,
-    Started,
-    TypesHosted,
-    WatchRefused,
-)
 from gossip.evidence import LinkEvidence
 from gossip.joining import Joiner
 from gossip.leader_steps import JoinTimers
 from gossip.leadership import LEADS, Leadership  # noqa: F401
 from gossip.leaving import EXIT_BY_CAUSE, VERDICT_ASKS, VERDICT_VALID_S, Leaving  # noqa: F401
 from gossip.member_list import MemberList
-from gossip.membership import Cause, Member, MembershipView, NodeId
+from gossip.membership import Member, MembershipView, NodeId
 from gossip.merging import UpdateMerger
-from gossip.messages import (
-    JOIN_MESSAGES,
-    Ack,
-    Agreed,
-    Dissolve,
-    Gossip,
-    Head,
-    IAm,
-    Invite,
-    JoinChallenge,
-    JoinConfirm,
-    JoinRequest,
-    LinkAnswer,
-    LinkQuestion,
-    Nack,
-    Notice,
-    Ping,
-    PingRequest,
-    SyncOffer,
-    SyncReply,
-    ViewSeen,
-    ViewSeenAck,
-    Welcome,
-    WhoAreYou,
-    YouAreGone,
-)
 from gossip.probing import Prober
 from gossip.roster import CLOSE_DELAY_S, Roster  # noqa: F401
 from gossip.settings import GossipSettings
-from gossip.state import GossipState
+from gossip.state import GossipState, Throttle
 from gossip.survivors import SurvivorSearch
 from gossip.validation import Validator
 from gossip.views import BLOCKED_REPEAT_S, ViewPublisher  # noqa: F401
@@ -113,11 +71,11 @@ class GossipMachine:
         self._convergence = Convergence(state)
         self._timers = JoinTimers(state)
         self._survivors = SurvivorSearch(state)
-        self._notified_gone_at: dict[NodeId, float] = {}
+        self._gone_replies = Throttle(settings.gossip_interval_s, settings.pending_joins_max)
         self._gossip_at = math.inf
         self._gossip_gap_s = settings.gossip_interval_s
         self._gossiped_at = -math.inf
-        self._head = Head(counter=-1)
+        self._head = messages.Head(counter=-1)
         self._settled: tuple[object, ...] = ()  # the `_inputs` of the last settling
         self._settle_by = math.inf
         self._followed_roster = -1
@@ -137,45 +95,47 @@ class GossipMachine:
         self._member_list = MemberList(state)
         self._ended = False
         self._handlers: dict[type, Callable[..., None]] = {
-            PeerFrame: self._peer_frame,
-            LinkLost: lambda event, now: self._evidence.link_lost(event.peer, now),
-            Dialled: self._dialled,
-            ProcessEnded: self._roster.process_ended,
-            WatchRefused: lambda event, now: self._evidence.watch_refused(event.peer),
+            events.PeerFrame: self._peer_frame,
+            events.LinkLost: lambda event, now: self._evidence.link_lost(event.peer, now),
+            events.Dialled: self._dialled,
+            events.ProcessEnded: self._roster.process_ended,
+            events.WatchRefused: lambda event, now: self._evidence.watch_refused(event.peer),
             Paused: self._paused,
-            Started: self._started,
-            SeedsResolved: self._seeds_resolved,
-            BootstrapRequested: lambda event, now: self._joiner.force(now),
-            LeaveRequested: self._leaving.requested,
-            MembersDowned: self._roster.members_downed,
-            MembersDoomed: self._merger.members_doomed,
-            TypesHosted: self._roster.types_hosted,
+            events.Started: self._started,
+            events.SeedsResolved: self._seeds_resolved,
+            events.BootstrapRequested: lambda event, now: self._joiner.force(now),
+            events.LeaveRequested: self._leaving.requested,
+            events.MembersDowned: self._roster.members_downed,
+            events.MembersDoomed: self._merger.members_doomed,
+            events.TypesHosted: self._roster.types_hosted,
         }
         self._messages = self._message_handlers()
 
     def _message_handlers(self) -> dict[type, Callable[..., None]]:
         return {
-            Ping: lambda sender, message, now: self._prober.pinged(sender, message),
-            Ack: self._acked,
-            PingRequest: self._prober.ping_requested,
-            Nack: self._prober.nacked,
-            Gossip: self._merger.merge,
-            Notice: self._merger.noticed,
-            ViewSeen: lambda sender, message, now: None,
-            ViewSeenAck: self._view_seen_acked,
-            Agreed: self._leadership.agreed,
-            SyncOffer: self._merger.sync_offered,
-            SyncReply: self._merger.sync_replied,
-            JoinRequest: self._admission.requested,
-            JoinConfirm: self._join_confirmed,
-            JoinChallenge: self._admission.challenged,
-            Invite: self._admission.invited,
-            WhoAreYou: self._admission.asked_who,
-            IAm: self._identified,
-            Dissolve: self._dissolved,
-            YouAreGone: self._leaving.you_are_gone,
-            LinkQuestion: lambda sender, message, now: self._evidence.questioned(sender, message),
-            LinkAnswer: self._evidence.answered,
+            messages.Ping: lambda sender, message, now: self._prober.pinged(sender, message),
+            messages.Ack: self._acked,
+            messages.PingRequest: self._prober.ping_requested,
+            messages.Nack: self._prober.nacked,
+            messages.Gossip: self._merger.merge,
+            messages.Notice: self._merger.noticed,
+            messages.ViewSeen: lambda sender, message, now: None,
+            messages.ViewSeenAck: self._view_seen_acked,
+            messages.Agreed: self._leadership.agreed,
+            messages.SyncOffer: self._merger.sync_offered,
+            messages.SyncReply: self._merger.sync_replied,
+            messages.JoinRequest: self._admission.requested,
+            messages.JoinConfirm: self._join_confirmed,
+            messages.JoinChallenge: self._admission.challenged,
+            messages.Invite: self._admission.invited,
+            messages.WhoAreYou: self._admission.asked_who,
+            messages.IAm: self._identified,
+            messages.Dissolve: self._dissolved,
+            messages.YouAreGone: self._leaving.you_are_gone,
+            messages.LinkQuestion: lambda sender, message, now: self._evidence.questioned(
+                sender, message
+            ),
+            messages.LinkAnswer: self._evidence.answered,
         }
 
     # inputs
@@ -227,7 +187,7 @@ class GossipMachine:
         effects, state.out = state.out, []
         if len(effects) == 1 and type(effects[0]) is Send:
             return effects  # the common case
-        if any(type(effect) is Exit for effect in effects):
+        if any(type(effect) is events.Exit for effect in effects):
             self._ended = True
         return effects
 
@@ -249,12 +209,12 @@ class GossipMachine:
         return self._state.cluster_id
 
     @property
-    def head(self) -> Head:
+    def head(self) -> messages.Head:
         """The summary of our view for the head of each control frame."""
         table, cluster_id = self._state.table, self._state.cluster_id
         head = self._head
         if head.counter != table.counter or head.cluster_id != cluster_id:
-            head = self._head = Head(
+            head = self._head = messages.Head(
                 cluster_id, table.members_digest, table.reach_digest, table.counter
             )
         return head
@@ -300,7 +260,7 @@ class GossipMachine:
         """Return why `BootstrapRequested` would be ignored now, or None if it would not be."""
         return "this member is shutting down" if self._ended else self._joiner.force_refusal(now)
 
-    def accepts(self, sender: NodeId, head: Head) -> bool:
+    def accepts(self, sender: NodeId, head: messages.Head) -> bool:
         """Return True if the frame's messages for other state machines may be delivered.
 
         Removed members are accepted too, because a hand-over waits for their confirmation of a
@@ -313,33 +273,35 @@ class GossipMachine:
 
     # events
 
-    def _started(self, event: Started, now: float) -> None:
+    def _started(self, event: events.Started, now: float) -> None:
         self._member_list.start(event.lineage)
         self._joiner.start(event, now)
 
-    def _seeds_resolved(self, event: SeedsResolved, now: float) -> None:
+    def _seeds_resolved(self, event: events.SeedsResolved, now: float) -> None:
         added = self._joiner.resolved(event, now)
         if self._state.cluster_id:
             self._admission.ask_outside(added)
 
-    def _peer_frame(self, event: PeerFrame, now: float) -> None:
+    def _peer_frame(self, event: events.PeerFrame, now: float) -> None:
         sender, head, state = event.sender, event.head, self._state
         if sender == state.self_id:
-            self._count("frame-from-ourselves")
+            state.counters["frame-from-ourselves"] += 1
             return
         for message in event.messages:
-            if type(message) in JOIN_MESSAGES:
+            if type(message) in messages.JOIN_MESSAGES:
                 self._join_message(sender, message, now)
-            elif self._is_peer(sender, head, now):
+            elif not state.cluster_id or head.cluster_id != state.cluster_id:
+                state.counters["foreign-cluster"] += 1
+            elif state.table.live(sender):
                 self._validator.confirm(sender, sender)
                 self._corroborator.heard(sender)
                 self._member_list.heard(sender)
                 self._prober.frame_came(now)
                 self._messages[type(message)](sender, message, now)
-            elif self._is_non_member(sender, head):
+            elif sender in state.table.members or sender in state.table.gone:
+                self._gone_member_message(sender, message, now)
+            else:
                 self._non_member_message(sender, message, now)
-            elif isinstance(message, YouAreGone) and self._accuses_back(sender, head):
-                self._leaving.you_are_gone(sender, message, now)
         if state.cluster_id and head.cluster_id == state.cluster_id:
             self._convergence.reported(sender, head, event.messages, now)
 
@@ -347,73 +309,47 @@ class GossipMachine:
         if self._state.cluster_id:
             handler = self._messages.get(type(message))
             if handler is None:
-                self._count("join-message-to-member")
+                self._state.counters["join-message-to-member"] += 1
             else:
                 handler(sender, message, now)
             return
         self._joiner.peer_message(sender, message, now)
-        if isinstance(message, Welcome) and 0 != message.cluster_id == self._state.cluster_id:
+        if (
+            isinstance(message, messages.Welcome)
+            and 0 != message.cluster_id == self._state.cluster_id
+        ):
             self._merger.welcomed(sender, message.view, now)
             told = next(m for m in message.view.members if m.id == self._state.self_id)
             if told.record_version != self._state.me.record_version:
                 # Our record has changed since the join request.
                 self._state.originate(self._state.me)
 
-    def _is_peer(self, sender: NodeId, head: Head, now: float) -> bool:
-        """Return True for a live member of our cluster. A member that is gone is notified."""
-        state = self._state
-        if not state.cluster_id or head.cluster_id != state.cluster_id:
-            self._count("foreign-cluster")
-            return False
-        if self._validator.is_live_member(sender):
-            return True
+    def _gone_member_message(self, sender: NodeId, message: object, now: float) -> None:
+        """Notify a member that is down or removed. If it considers us gone in turn and we have no
+        reachable peer, we yield, provided that we were never up or are the younger one."""
+        state, me = self._state, self._state.me
         member = state.table.members.get(sender)
-        gone = state.table.gone.get(sender)
-        if gone is None and member is None:
-            return False
-        if now - self._notified_gone_at.get(sender, -math.inf) >= state.settings.gossip_interval_s:
-            if len(self._notified_gone_at) >= state.settings.pending_joins_max:
-                self._notified_gone_at.clear()
-            self._notified_gone_at[sender] = now
-            cause = gone if gone is not None else (member.cause if member else Cause.DOWNED)
-            state.send(sender, YouAreGone(sender.uid, int(cause)))
-        self._count("frame-from-gone")
-        return False
-
-    def _is_non_member(self, sender: NodeId, head: Head) -> bool:
-        """Return True for an unknown process that has our cluster id."""
-        state = self._state
-        return (
-            state.cluster_id != 0
-            and head.cluster_id == state.cluster_id
-            and sender not in state.table.members
-            and sender not in state.table.gone
-        )
+        if self._gone_replies.allows(sender, now):
+            cause = member.cause if member else state.table.gone[sender]
+            state.send(sender, messages.YouAreGone(sender.uid, int(cause)))
+        state.counters["frame-from-gone"] += 1
+        if isinstance(message, messages.YouAreGone) and not state.reachable_peers():
+            theirs = member.up_number if member else 0
+            if me.up_number == 0 or (theirs > 0 and (theirs, sender) < me.age_key):
+                self._leaving.you_are_gone(sender, message, now)
 
     def _non_member_message(self, sender: NodeId, message: object, now: float) -> None:
         """Merge nothing from a non-member, but answer its ping: others may have admitted it."""
         self._admission.met_stranger(sender, now)
-        if isinstance(message, Ping):
+        if isinstance(message, messages.Ping):
             self._prober.pinged(sender, message)
             return
         self._validator.refuse("no-standing", sender)
-        if isinstance(message, YouAreGone) and not self._state.reachable_peers():
+        if isinstance(message, messages.YouAreGone) and not self._state.reachable_peers():
             # It knows our uid, so all members were replaced while we were away.
             self._leaving.you_are_gone(sender, message, now)
 
-    def _accuses_back(self, sender: NodeId, head: Head) -> bool:
-        """Return True if we must yield to a removed member that considers us gone in turn.
-
-        This applies only without reachable peers, and if we were never up or are the younger one.
-        """
-        state, me = self._state, self._state.me
-        if head.cluster_id != state.cluster_id or state.reachable_peers():
-            return False
-        known = state.table.members.get(sender)
-        theirs = known.up_number if known is not None else 0
-        return me.up_number == 0 or (theirs > 0 and (theirs, sender) < me.age_key)
-
-    def _dialled(self, event: Dialled, now: float) -> None:
+    def _dialled(self, event: events.Dialled, now: float) -> None:
         confirmed = self._corroborator.dialled(event)
         if confirmed is not None:
             self._roster.apply_claims(confirmed, now)
@@ -422,7 +358,7 @@ class GossipMachine:
         elif event.attempt == 0:
             self._joiner.dialled(event, now)
         elif self._evidence.dialled(event, now):
-            self._roster.process_ended(ProcessEnded(event.peer), now)
+            self._roster.process_ended(events.ProcessEnded(event.peer), now)
 
     def _paused(self, event: Paused, now: float) -> None:
         self._convergence.void_all()
@@ -432,25 +368,23 @@ class GossipMachine:
 
     # messages
 
-    def _acked(self, sender: NodeId, message: Ack, now: float) -> None:
-        if self._admission.acked(sender, message.seq) or self._corroborator.acked(
-            sender, message.seq
-        ):
-            return
-        self._prober.acked(sender, message, now)
+    def _acked(self, sender: NodeId, message: messages.Ack, now: float) -> None:
+        seq = message.seq
+        if not self._admission.acked(sender, seq) and not self._corroborator.acked(sender, seq):
+            self._prober.acked(sender, message, now)
 
-    def _join_confirmed(self, sender: NodeId, message: JoinConfirm, now: float) -> None:
+    def _join_confirmed(self, sender: NodeId, message: messages.JoinConfirm, now: float) -> None:
         member = self._admission.confirmed(sender, message, now)
         if member is not None:
             self._roster.take_member(member, now, spread=False)
             self._validator.vouch(member)
             self._admission.admitted(sender, now)
 
-    def _identified(self, sender: NodeId, message: IAm, now: float) -> None:
+    def _identified(self, sender: NodeId, message: messages.IAm, now: float) -> None:
         if self._admission.identified(sender, message, now):
             self._member_list.add_rival(sender)
 
-    def _dissolved(self, sender: NodeId, message: Dissolve, now: float) -> None:
+    def _dissolved(self, sender: NodeId, message: messages.Dissolve, now: float) -> None:
         """Stop with the cluster if two peers or the leader say so; otherwise ask the other one."""
         state = self._state
         is_of_ours = message.other_member in state.table.members
@@ -461,9 +395,9 @@ class GossipMachine:
             self._admission.ask_who(message.other_member)
             return
         self._member_list.add_rival(message.other_member)
-        self._state.out.append(Exit(GONE_EXIT, message.reason))
+        self._state.out.append(events.Exit(GONE_EXIT, message.reason))
 
-    def _view_seen_acked(self, sender: NodeId, message: ViewSeenAck, now: float) -> None:
+    def _view_seen_acked(self, sender: NodeId, message: messages.ViewSeenAck, now: float) -> None:
         if sender != self._state.leader:
             return
         if message.counter > self._state.table.counter:
@@ -474,7 +408,6 @@ class GossipMachine:
     # time
 
     def _member_tick(self, now: float) -> None:
-        state = self._state
         self._prober.tick(now)
         self._evidence.tick(now)
         self._roster.apply_claims(self._corroborator.tick(now), now)
@@ -496,10 +429,7 @@ class GossipMachine:
         self._gossiped_at = now
         self._gossip_gap_s = min(2 * self._gossip_gap_s, settings.gossip_interval_s)
         for peer in state.sample(state.reachable_peers(), settings.gossip_fanout):
-            news = state.take_rumours()
-            if news is None:
-                break
-            state.send(peer, news)
+            state.send_rumours(peer)
 
     def _plan_gossip(self, now: float) -> None:
         """Schedule a round if there are rumours. After a verdict, rounds start fast and back
@@ -567,9 +497,9 @@ class GossipMachine:
                     self._convergence.void(node)
                     # A new connection notices a healed partition at once, whereas the old one would
                     # wait for TCP to retransmit.
-                    state.out.append(CloseLinks(node))
+                    state.out.append(events.CloseLinks(node))
                 if node in table.members:
-                    state.publish(ReachabilityChanged(node, node not in unreachable))
+                    state.publish(events.ReachabilityChanged(node, node not in unreachable))
             state.unreachable = unreachable
             self._prober.reachability_changed(changed, now)
         if moved or self._followed_roster != table.roster:
@@ -578,6 +508,3 @@ class GossipMachine:
         self._leadership.update()
         self._convergence.follow()
         self._leaving.exit_if_alone()
-
-    def _count(self, reason: str) -> None:
-        self._state.counters[reason] += 1

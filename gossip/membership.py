@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
+from operator import attrgetter
 from typing import NamedTuple
 
 NUMBER_MAX = 1 << 62
@@ -177,6 +178,14 @@ class MembershipView:
         return (member for member in self.members if member.id not in self.unreachable)
 
 
+def with_progress(own: Member, other: Member) -> Member:
+    """Return `own` with the status, up number, incarnation and cause of `other`."""
+    return replace(
+        own, status=other.status, up_number=other.up_number, incarnation=other.incarnation,
+        cause=other.cause,
+    )  # fmt: skip
+
+
 def merge_members(ours: Member, theirs: Member) -> Member:
     """Merge two records of one process. The merge is commutative, associative and idempotent.
 
@@ -188,41 +197,16 @@ def merge_members(ours: Member, theirs: Member) -> Member:
         return ours
     own = max(ours, theirs, key=_own_order)
     numbers = [number for number in (ours.up_number, theirs.up_number) if number > 0]
-    return Member(
-        id=own.id,
-        name=own.name,
-        roles=own.roles,
+    return replace(
+        own,
         status=max(ours.status, theirs.status),
         up_number=min(numbers, default=0),
         incarnation=max(ours.incarnation, theirs.incarnation),
-        record_version=own.record_version,
-        protocol_min=own.protocol_min,
-        protocol_max=own.protocol_max,
-        data_port=own.data_port,
-        public_key=own.public_key,
-        types=own.types,
-        boot_id=own.boot_id,
-        net_ns=own.net_ns,
-        pid_ns=own.pid_ns,
-        pid=own.pid,
-        start_ticks=own.start_ticks,
         cause=max(ours.cause, theirs.cause),
     )
 
 
-def _own_order(member: Member) -> tuple[object, ...]:
-    return (
-        member.record_version,
-        member.name,
-        member.roles,
-        member.protocol_min,
-        member.protocol_max,
-        member.data_port,
-        member.public_key,
-        member.types,
-        member.boot_id,
-        member.net_ns,
-        member.pid_ns,
-        member.pid,
-        member.start_ticks,
-    )
+_own_order = attrgetter(
+    "record_version", "name", "roles", "protocol_min", "protocol_max", "data_port", "public_key",
+    "types", "boot_id", "net_ns", "pid_ns", "pid", "start_ticks",
+)  # fmt: skip

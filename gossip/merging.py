@@ -6,7 +6,6 @@ source, and `gossip.roster` applies the rest. Accusations against this node are 
 
 from __future__ import annotations
 
-import math
 from dataclasses import replace
 
 from gossip.corroboration import Corroborator, Departure, Promotion
@@ -20,7 +19,7 @@ from gossip.messages import Gossip, Notice, Suspicion, SyncOffer, SyncReply
 from gossip.probing import Prober
 from gossip.reachability import Record
 from gossip.roster import Roster
-from gossip.state import GossipState
+from gossip.state import GossipState, Throttle
 from gossip.validation import Validator, facts_of, flaw_of
 
 
@@ -39,7 +38,8 @@ class UpdateMerger:
         self._evidence = evidence
         self._leadership = leadership
         self._leaving = leaving
-        self._corrected_at: dict[NodeId, float] = {}
+        settings = state.settings
+        self._corrections = Throttle(settings.gossip_interval_s, settings.pending_joins_max)
         self._doomed: frozenset[NodeId] = frozenset()  # members that we have promised to down
 
     def members_doomed(self, event: MembersDoomed, now: float) -> None:
@@ -134,13 +134,8 @@ class UpdateMerger:
 
     def _correct(self, sender: NodeId, key: NodeId, member: Member, now: float) -> None:
         """Correct the sender's stale record, at most once per gossip interval and key."""
-        state = self._state
-        interval_s = state.settings.gossip_interval_s
-        if now - self._corrected_at.get(key, -math.inf) >= interval_s:
-            if len(self._corrected_at) >= state.settings.pending_joins_max:
-                self._corrected_at.clear()
-            self._corrected_at[key] = now
-            state.send(sender, Gossip(members=(member,), floor=state.table.floor))
+        if self._corrections.allows(key, now):
+            self._state.send(sender, Gossip(members=(member,), floor=self._state.table.floor))
 
     def _merge_record(self, sender: NodeId, record: Record, now: float) -> None:
         state = self._state

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 
 from gossip.events import KeepLinks, LinkChanged
 from gossip.health import LocalHealth
-from gossip.membership import NodeId, Status
+from gossip.membership import NodeId
 from gossip.messages import Ack, Nack, Ping, PingRequest
 from gossip.state import GossipState
 from gossip.suspicion import (  # noqa: F401 (release 0.1 defined the constants here)
@@ -191,14 +191,11 @@ class Prober:
             self._probes[self.ping(watched, now)] = _Probe(watched, indirect_at, is_watch=True)
 
     def _next_target(self) -> NodeId | None:
-        members, unreachable = self._state.table.members, self._state.unreachable
         for _ in range(2):
             while self._order:
                 node = self._order.pop()
-                member = members.get(node)
-                if member is None or member.status >= Status.DOWN or node in unreachable:
-                    continue
-                return node
+                if self._state.table.live(node) and node not in self._state.unreachable:
+                    return node
             self._order = self._state.peers()[:]
             self._state.rng.shuffle(self._order)
         return None
@@ -210,9 +207,7 @@ class Prober:
         self._pings[seq] = _Ping(target, now)
         state.send(target, Ping(seq, target))
         self.suspicions.notify(target)
-        news = state.take_rumours()
-        if news is not None:
-            state.send(target, news)
+        state.send_rumours(target)
         return seq
 
     def _forget_old_pings(self, now: float) -> None:
@@ -226,14 +221,9 @@ class Prober:
 
     def _probe_indirectly(self, seq: int, probe: _Probe) -> None:
         state = self._state
-        helpers = state.sample(
-            (
-                node
-                for node in state.reachable_peers()
-                if node != probe.target and (self._is_plain or node not in self.suspicions)
-            ),
-            state.settings.indirect_probes,
-        )
+        others = (node for node in state.reachable_peers() if node != probe.target)
+        trusted = [node for node in others if self._is_plain or node not in self.suspicions]
+        helpers = state.sample(trusted, state.settings.indirect_probes)
         probe.helpers = frozenset(helpers)
         for helper in helpers:
             state.send_with_rumours(helper, PingRequest(seq, probe.target))
@@ -243,8 +233,8 @@ class Prober:
         for probe in probes.values():
             if not self._is_plain:
                 self._learn_from(probe, now)
-            member = self._state.table.members.get(probe.target)
-            if probe.acked or member is None or member.status >= Status.DOWN:
+            member = self._state.table.live(probe.target)
+            if probe.acked or member is None:
                 continue
             if self._accuses_too_many():
                 self._state.counters["accusations-withheld"] += 1

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from operator import attrgetter
 
 from gossip.membership import NodeId
 
@@ -33,13 +34,5 @@ class Record:
 
 def merge_records(ours: Record, theirs: Record) -> Record:
     """Return the newer of two records with one key. Content breaks a tie between forgeries."""
-    return max(
-        ours,
-        theirs,
-        key=lambda record: (
-            record.version,
-            record.unreachable,
-            record.subject_incarnation,
-            record.held,
-        ),
-    )
+    order = attrgetter("version", "unreachable", "subject_incarnation", "held")
+    return max(ours, theirs, key=order)

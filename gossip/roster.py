@@ -26,7 +26,7 @@ from gossip.state import GossipState
 from gossip.survivors import SurvivorSearch
 from gossip.validation import Validator
 
-CLOSE_DELAY_S = 1.0
+CLOSE_DELAY_S = 1.0  # the message that a member is gone may still be queued for it
 
 
 class Roster:
@@ -85,7 +85,7 @@ class Roster:
             self._convergence.void(node)
             if member.cause.is_proof:
                 state.out.append(UnwatchProcess(node))
-                self._close_links(node, now)
+                self._closing.setdefault(node, now + CLOSE_DELAY_S)
 
     def take_tombstone(self, tombstone: Tombstone, now: float, *, origin: bool = False) -> None:
         """Merge a validated removal, spread it, and forget the member."""
@@ -105,7 +105,7 @@ class Roster:
         self._evidence.forget(node)
         self._convergence.void(node)
         self._timers.forget(node)
-        self._close_links(node, now)
+        self._closing.setdefault(node, now + CLOSE_DELAY_S)
         if tombstone.cause.is_proof:
             state.out.append(UnwatchProcess(node))
         if tombstone.cause is not Cause.LEFT:
@@ -113,7 +113,7 @@ class Roster:
         state.publish(MemberRemoved(node, tombstone.cause))
 
     def move(
-        self, member: Member, status: Status, now: float, *, up_number: int = 0,
+        self, member: Member, status: Status, now: float, up_number: int = 0,
         cause: Cause = Cause.NONE,
     ) -> None:  # fmt: skip
         """Change a member's status on our own authority, and spread the change."""
@@ -164,8 +164,8 @@ class Roster:
         """Apply a downing decision at once, and notify all members."""
         with self._state.notifying():
             for node in sorted(event.members):
-                member = self._state.table.members.get(node)
-                if member is not None and member.status < Status.DOWN:
+                member = self._state.table.live(node)
+                if member is not None:
                     self.move(member, Status.DOWN, now, cause=event.cause)
 
     def superseded(self, occupant: NodeId, now: float) -> None:
@@ -174,8 +174,8 @@ class Roster:
         This does not prove its exit: a hand-over keeps waiting, and with downing so does the
         joiner.
         """
-        member = self._state.table.members.get(occupant)
-        if member is not None and member.status < Status.DOWN:
+        member = self._state.table.live(occupant)
+        if member is not None:
             self._prober.unreachable.mark(occupant, member.incarnation, now)
             if self._state.settings.downing or not self._state.is_confirmed:
                 return
@@ -186,22 +186,14 @@ class Roster:
         me = self._state.me
         types = tuple(sorted(event.types))
         if types != me.types:
-            self.take_member(
-                replace(me, types=types, record_version=min(me.record_version + 1, NUMBER_MAX)),
-                now,
-                origin=True,
-                first_hand=True,
-            )
+            later = replace(me, types=types, record_version=min(me.record_version + 1, NUMBER_MAX))
+            self.take_member(later, now, origin=True, first_hand=True)
 
     def _spread(self, rumour: Rumour, origin: bool) -> None:
         if origin:
             self._state.originate(rumour)
         else:
             self._state.relay(rumour)
-
-    def _close_links(self, node: NodeId, now: float) -> None:
-        # The message that it is gone may still be queued.
-        self._closing.setdefault(node, now + CLOSE_DELAY_S)
 
     @property
     def deadline(self) -> float:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import random
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -69,20 +70,18 @@ class GossipState:
     def send_with_rumours(self, to: NodeId, message: object) -> None:
         """Send a message with piggybacked rumours."""
         self.send(to, message)
-        news = self.take_rumours()
-        if news is not None:
-            self.send(to, news)
+        self.send_rumours(to)
+
+    def send_rumours(self, to: NodeId) -> None:
+        """Send one packet of rumours, if there are any."""
+        if len(self.rumours):
+            limit = sends_max(self.settings.rumour_mult, len(self.table.members))
+            packet = self.rumours.take(limit, self.table.floor, self.settings.packet_bytes_max)
+            self.send(to, packet)
 
     def ask_records(self, nodes: Iterable[NodeId], *, of: NodeId) -> None:
         """Ask the member `of` for its records of `nodes`."""
         self.send(of, SyncReply(Gossip(floor=self.table.floor), want_members=tuple(nodes)))
-
-    def take_rumours(self) -> Gossip | None:
-        """Return the rumours for one packet, or None if there are none."""
-        if not len(self.rumours):
-            return None
-        limit = sends_max(self.settings.rumour_mult, len(self.table.members))
-        return self.rumours.take(limit, self.table.floor, self.settings.packet_bytes_max)
 
     def originate(self, rumour: Rumour) -> None:
         """Spread an update of our own, and send it to up to `status_fanout` members at once."""
@@ -197,6 +196,23 @@ class GossipState:
         """Return up to `count` of the nodes, chosen at random."""
         pool = nodes if isinstance(nodes, list) else list(nodes)
         return pool[:] if len(pool) <= count else self.rng.sample(pool, count)
+
+
+class Throttle:
+    """Allows an action once per interval and key. It forgets all keys when it is full."""
+
+    def __init__(self, interval_s: float, keys_max: int) -> None:
+        self._interval_s, self._keys_max = interval_s, keys_max
+        self._allowed_at: dict[object, float] = {}
+
+    def allows(self, key: object, now: float) -> bool:
+        """Return True, and start a new interval, if the key's last one has passed."""
+        if now - self._allowed_at.get(key, -math.inf) < self._interval_s:
+            return False
+        if len(self._allowed_at) >= self._keys_max:
+            self._allowed_at.clear()
+        self._allowed_at[key] = now
+        return True
 
 
 def _table_of(settings: GossipSettings) -> MembershipTable:

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 
 from gossip.events import Dial, Dialled, DialOutcome, HeardNobody
 from gossip.health import LocalHealth
-from gossip.membership import NodeId, Status
+from gossip.membership import NodeId
 from gossip.messages import Gossip, Suspicion
 from gossip.state import GossipState
 
@@ -101,8 +101,8 @@ class Suspicions:
         other names.
         """
         state = self._state
-        member = state.table.members.get(node)
-        if member is None or member.status >= Status.DOWN or incarnation < member.incarnation:
+        member = state.table.live(node)
+        if member is None or incarnation < member.incarnation:
             return
         if node in state.unreachable:
             return

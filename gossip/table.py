@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from bisect import bisect_left, insort
 from collections.abc import Iterable
-from dataclasses import replace
 
-from gossip import digest
-from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status, Tombstone, merge_members
+from gossip import digest, membership
+from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status, Tombstone
 from gossip.messages import Gossip, SyncOffer, SyncReply
 from gossip.reachability import HOLDERS_MIN, Record, merge_records
+
+RecordKey = tuple[NodeId, NodeId]  # observer, subject
 
 
 class MembershipTable:
@@ -31,7 +32,7 @@ class MembershipTable:
     ) -> None:
         self.members: dict[NodeId, Member] = {}
         self.tombstones: dict[NodeId, Tombstone] = {}
-        self.records: dict[tuple[NodeId, NodeId], Record] = {}
+        self.records: dict[RecordKey, Record] = {}
         self.floor = 0
         self.members_digest = 0
         self.reach_digest = 0
@@ -69,15 +70,9 @@ class MembershipTable:
                 return False
             merged = member
         else:
-            merged = merge_members(ours, member)
+            merged = membership.merge_members(ours, member)
             if first_hand and member.record_version >= ours.record_version:
-                merged = replace(
-                    member,
-                    status=merged.status,
-                    up_number=merged.up_number,
-                    incarnation=merged.incarnation,
-                    cause=merged.cause,
-                )
+                merged = membership.with_progress(member, merged)
             if merged == ours:
                 return False
         self.members[member.id] = merged
@@ -218,6 +213,11 @@ class MembershipTable:
 
     # reading
 
+    def live(self, node: NodeId) -> Member | None:
+        """Return the member with this id, unless there is none or it is down."""
+        member = self.members.get(node)
+        return member if member is not None and member.status < Status.DOWN else None
+
     def next_removal(self) -> int:
         """Return the number for the next tombstone."""
         highest = max((stone.number for stone in self.tombstones.values()), default=0)
@@ -251,12 +251,7 @@ class MembershipTable:
 
     def everything(self) -> Gossip:
         """Return the whole table, for a welcome or as the last resort of anti-entropy."""
-        return Gossip(
-            members=tuple(self.members[node] for node in self.nodes),
-            tombstones=tuple(self.tombstones[node] for node in sorted(self.tombstones)),
-            records=tuple(self.records[key] for key in sorted(self.records)),
-            floor=self.floor,
-        )
+        return self.pick(self.nodes, sorted(self.tombstones), sorted(self.records))
 
     def offer(self) -> SyncOffer:
         """Return the hashes and versions of all items."""
@@ -284,17 +279,9 @@ class MembershipTable:
         stones_differ = [
             node for node in sorted(self.tombstones) if stone_hashes[node] != stones.get(node)
         ]
+        newer = [key for key, ours in self.records.items() if ours.version > versions.get(key, -1)]
         return SyncReply(
-            news=Gossip(
-                members=tuple(self.members[node] for node in differ),
-                tombstones=tuple(self.tombstones[node] for node in stones_differ),
-                records=tuple(
-                    self.records[key]
-                    for key in sorted(self.records)
-                    if self.records[key].version > versions.get(key, -1)
-                ),
-                floor=self.floor,
-            ),
+            news=self.pick(differ, stones_differ, sorted(newer)),
             want_members=tuple(
                 node
                 for node, value in offer.members
@@ -309,10 +296,7 @@ class MembershipTable:
         )
 
     def pick(
-        self,
-        members: Iterable[NodeId],
-        tombstones: Iterable[NodeId],
-        records: Iterable[tuple[NodeId, NodeId]],
+        self, members: Iterable[NodeId], tombstones: Iterable[NodeId], records: Iterable[RecordKey]
     ) -> Gossip:
         """Return those of the requested items that the table holds."""
         return Gossip(
@@ -324,6 +308,6 @@ class MembershipTable:
             floor=self.floor,
         )
 
-    def _version_of(self, key: tuple[NodeId, NodeId]) -> int:
+    def _version_of(self, key: RecordKey) -> int:
         record = self.records.get(key)
         return -1 if record is None else record.version

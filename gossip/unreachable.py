@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable
 
 from gossip.health import LocalHealth
-from gossip.membership import NUMBER_MAX, NodeId, Status
+from gossip.membership import NUMBER_MAX, NodeId
 from gossip.messages import Gossip
 from gossip.reachability import Record
 from gossip.state import GossipState
@@ -48,8 +48,8 @@ class UnreachableMembers:
     def mark(self, node: NodeId, incarnation: int, now: float) -> None:
         """Record that the member is unreachable from this node, or quarantine it if it flaps."""
         state = self._state
-        member = state.table.members.get(node)
-        if member is None or member.status >= Status.DOWN:
+        member = state.table.live(node)
+        if member is None:
             return
         self._suspicions.end(node)
         if incarnation < member.incarnation:

@@ -18,7 +18,7 @@ from dataclasses import fields, replace
 from operator import attrgetter
 
 from gossip.events import ClaimRefused
-from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status, Tombstone
+from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status, Tombstone, with_progress
 from gossip.messages import Suspicion
 from gossip.reachability import Record
 from gossip.state import GossipState
@@ -73,11 +73,6 @@ class Validator:
         if reason not in self._published:
             self._published.add(reason)
             self._state.publish(ClaimRefused(sender, reason))
-
-    def is_live_member(self, sender: NodeId) -> bool:
-        """Return True if the sender is a member that is not down. Only its updates are merged."""
-        member = self._state.table.members.get(sender)
-        return member is not None and member.status < Status.DOWN
 
     def confirm(self, node: NodeId, sender: NodeId) -> None:
         """Record that `sender` knows this id, which confirms it unless `sender` introduced it."""
@@ -145,13 +140,12 @@ class Validator:
             return claim
         if facts_of(claim) != facts_of(ours):
             self.refuse("facts-forged", sender)
-            self._ask_member(claim.id, now)
-            claim = self._with_own_part_of(ours, claim)
         elif claim.record_version == ours.record_version and claim.types != ours.types:
             self.refuse("types-forged", sender)  # either this copy or ours is forged
-            self._ask_member(claim.id, now)
-            claim = self._with_own_part_of(ours, claim)
-        return claim
+        else:
+            return claim
+        self._ask_member(claim.id, now)
+        return with_progress(ours, claim)
 
     def _check_own(self, claim: Member, ours: Member | None, sender: NodeId) -> Member | None:
         """Validate a member's claim about itself. The caller checks its age and status."""
@@ -170,16 +164,6 @@ class Validator:
     def vouch(self, member: Member) -> None:
         """Record that a member has stated its immutable fields directly."""
         self._vouched.add(member.id)
-
-    @staticmethod
-    def _with_own_part_of(ours: Member, claim: Member) -> Member:
-        return replace(
-            ours,
-            status=claim.status,
-            up_number=claim.up_number,
-            incarnation=claim.incarnation,
-            cause=claim.cause,
-        )
 
     def _ask_member(self, node: NodeId, now: float) -> None:
         """Resolve conflicting reports by asking the member, at most once per gossip interval."""

@@ -5,9 +5,7 @@ from __future__ import annotations
 import math
 
 from gossip.convergence import Convergence
-from gossip.events import (
-    ConvergenceBlocked,
-)
+from gossip.events import ConvergenceBlocked
 from gossip.leadership import Leadership
 from gossip.membership import MembershipView, NodeId
 from gossip.state import GossipState
@@ -40,7 +38,7 @@ class ViewPublisher:
             self.deadline = math.inf
         elif self.deadline == math.inf:
             self.deadline = now + state.settings.weakly_up_after_s
-        if self._state.leader == state.self_id:
+        if state.leader == state.self_id:
             converged = convergence.is_complete
         else:
             converged = not convergence.undecided and convergence.is_acked
@@ -63,7 +61,7 @@ class ViewPublisher:
             suspects=suspects,
             unresponsive=unresponsive,
             gone=table.gone,
-            leader=self._state.leader,
+            leader=state.leader,
             converged=converged,
             blocked_by=self.blocked_by,
             version=self._view_version,

@@ -57,7 +57,7 @@ class Watch:
         self._returned_at.pop(node, None)
         self._held.pop(node, None)
         self._indirect_only.pop(node, None)
-        self._forget_history(node)
+        self._histories.pop(node, None)
 
     def follow(self, self_id: NodeId, unreachable: Container[NodeId]) -> bool:
         """Choose the reachable members to watch; return True if the choice has changed."""
@@ -73,7 +73,7 @@ class Watch:
         if chosen == self.subjects:
             return False
         for node in set(self.subjects) - set(chosen):
-            self._forget_history(node)
+            self._histories.pop(node, None)
         self.subjects = chosen
         return True
 
@@ -125,9 +125,6 @@ class Watch:
             and MISSES_MIN <= history.count(True) < WINDOW
             and loss <= LOSS_MAX
         )
-
-    def _forget_history(self, node: NodeId) -> None:
-        self._histories.pop(node, None)
 
     # quarantine
 
