@@ -12,6 +12,7 @@ from __future__ import annotations
 import functools
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
+from typing import TypeGuard
 
 from gossip.membership import Member, MembershipView, NodeId, Status
 
@@ -86,24 +87,20 @@ def has_role(member: Member, role: str | None) -> bool:
     return role is None or role in member.roles
 
 
+def may_ask(member: Member | None) -> TypeGuard[Member]:
+    """True if the member has been up and is not down, so that it could run an instance."""
+    return member is not None and member.status in ASKABLE and member.up_number > 0
+
+
 def in_reach(view: MembershipView, *, undecided: bool = False) -> tuple[Member, ...]:
     """Members that are up, have an age and are reachable (we are, to ourselves), oldest first.
 
     undecided: the unreachable ones too. Where a strategy decides about them their being
     unreachable alone moves nobody.
     """
-    return tuple(
-        sorted(
-            (
-                member
-                for member in view.members
-                if member.status is Status.UP
-                and member.up_number > 0
-                and (undecided or member.id == view.self_id or member.id not in view.unreachable)
-            ),
-            key=lambda member: member.age_key,
-        )
-    )
+    excluded = frozenset() if undecided else view.unreachable - {view.self_id}
+    up = (m for m in view.members if m.status is Status.UP and m.up_number > 0)
+    return tuple(sorted((m for m in up if m.id not in excluded), key=lambda m: m.age_key))
 
 
 def eligible(
@@ -131,14 +128,8 @@ def eligible(
     oldest = referee(found, type_name, holders=holders, last_terms=last_terms)
     if oldest is None:
         return found
-    valid = hosted(oldest, type_name)
-    return [member for member in found if hosted(member, type_name) in _agreeing(valid)]
-
-
-def _agreeing(valid: Hosted | None) -> tuple[Hosted | None, ...]:
-    """All that say the same of the terms; None: what a holder's record does not show yet."""
-    terms = "" if valid is None else valid.terms
-    return (None, Hosted(terms, reaches_store=True), Hosted(terms, reaches_store=False))
+    terms = (hosted(oldest, type_name) or Hosted()).terms
+    return [m for m in found if (record := hosted(m, type_name)) is None or record.terms == terms]
 
 
 def referee(
@@ -182,9 +173,7 @@ def peers_to_ask(
     peers = {
         member.id
         for member in view.members
-        if member.status in ASKABLE
-        and member.up_number > 0
-        and (has_role(member, role) or hosted(member, type_name) is not None)
+        if may_ask(member) and (has_role(member, role) or hosted(member, type_name) is not None)
     }
     peers.update(former)
     peers.discard(view.self_id)

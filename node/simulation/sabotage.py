@@ -27,7 +27,6 @@ from node.actors.gating.guard import Guard
 from node.actors.gating.scope import TaskScope
 from node.discovery.state_dir import MemoryStateStore
 from sharding.coordinator import CoordinatorMachine
-from singleton.effects import StopCause
 from singleton.machine import CANDIDATE, SingletonMachine
 from singleton.messages import AnswerKind, HandOverAsk
 
@@ -160,16 +159,12 @@ def _nonce_per_process() -> Patches:
 
 
 def _early_release() -> Patches:
-    stop = SingletonMachine._stop_instance
-
-    def and_release(
-        self: SingletonMachine, now: float, cause: StopCause, reason: str, **more: bool
-    ) -> None:
-        stop(self, now, cause, reason, **more)
-        self._drop_lease(now)
+    def and_release(name: str) -> tuple[object, str, Any]:
+        stop = getattr(SingletonMachine, name)
+        return SingletonMachine, name, lambda self, now: (stop(self, now), self._drop_lease(now))
 
     return [
-        (SingletonMachine, "_stop_instance", and_release),
+        *map(and_release, ("_stand_down", "_withdraw_and_stop", "_lose_lease")),
         *_without_lease(),  # where the lease is gone its gate would close as well
     ]
 

@@ -18,9 +18,11 @@ import random
 from collections import deque
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass, field
+from typing import Any
 
 from gossip.effects import PeerMessage, Publish, Send
 from gossip.membership import MembershipView, NodeId
+from singleton.candidates import Candidates
 from singleton.effects import SingletonReleased, StartInstance, StopInstance
 from singleton.events import (
     InstanceFailed,
@@ -30,9 +32,13 @@ from singleton.events import (
     StartRequested,
     UniquenessNotProven,
 )
-from singleton.machine import RECORDS_SPREAD_S, SingletonMachine, State
+from singleton.hand_over import RECORDS_SPREAD_S, AskSet, HandOverRound
+from singleton.instance import Instance
+from singleton.lease_tracker import LeaseTracker, StoreHealth
+from singleton.machine import SingletonMachine
 from singleton.messages import HandOverAsk
 from singleton.settings import SingletonSettings
+from singleton.state import Context, State
 from tests.singleton.worlds import TYPE, node
 
 Event = tuple[str, int]
@@ -172,7 +178,7 @@ class _Search:
         if fact is None:
             return None
         after = copy.copy(before)
-        after.machine = _copied(before.machine)
+        after.machine = _copied(before.machine, {})
         kind, value = event
         if kind == "view":
             after.variant = value
@@ -185,12 +191,12 @@ class _Search:
         elif kind == "start":
             after.started = True
         if kind == "forget":
-            after.machine._claims.clear()
+            after.machine._candidates.claims.clear()
             effects = after.machine.tick(0.0)
         else:
             effects = after.machine.handle(fact, 0.0)
         sent = self.apply(index, after, effects)
-        if after.machine._round > self.scene.rounds_max + 2:
+        if after.machine._round.number > self.scene.rounds_max + 2:
             return None
         return self.number(index, after), sent
 
@@ -209,7 +215,7 @@ class _Search:
                 return InstanceStopped(TYPE, state.live)
             case ("died", _) if state.live and self.scene.deaths:
                 return InstanceFailed(TYPE, state.live)
-            case ("forget", _) if state.machine._claims and self.scene.claims_lapse:
+            case ("forget", _) if state.machine._candidates.claims and self.scene.claims_lapse:
                 return "forget"
             case ("leave", _) if name in self.scene.leavers and not state.left:
                 return LeaveStarted()
@@ -296,36 +302,41 @@ def search(scene: Scene, *, states_max: int = 2_000_000) -> Found:
     return made.run(states_max)
 
 
+_PARTS = (Context, Candidates, AskSet, HandOverRound, LeaseTracker, StoreHealth, Instance)
 _IGNORED = {
-    "ignored", "deadline", "host", "type_name", "self_id", "started_at",
-    "_settings", "_rng", "_view", "_reach", "_told", "_peers", "_out", "_shown",
+    "ignored", "deadline", "host", "type_name", "self_id", "started_at", "_context", "view",
+    "_view", "up_number", "_members", "reachable", "_peers", "_shown",
 }  # fmt: skip
 """Attributes that follow from the view variant or are only for display."""
 
 
-def _frozen(machine: SingletonMachine) -> tuple[Hashable, ...]:
+def _frozen(owner: object) -> tuple[Hashable, ...]:
     parts: list[Hashable] = []
-    for name, value in vars(machine).items():
-        if name in _IGNORED:
+    for name, value in vars(owner).items():
+        if name in _IGNORED or (name == "_candidates" and isinstance(owner, _PARTS)):
             continue
-        if name == "_asked":
+        if isinstance(value, _PARTS):
+            parts.append(_frozen(value))
+        elif name == "asked":
             parts.append(tuple(sorted((k, v.kind or 0, v.kind is None) for k, v in value.items())))
         elif isinstance(value, dict):
             parts.append(tuple(sorted((k, repr(v)) for k, v in value.items())))
-        elif isinstance(value, set):
-            parts.append(frozenset(value))
         else:
-            parts.append(value)
+            parts.append(frozenset(value) if isinstance(value, set) else value)
     return tuple(parts)
 
 
-def _copied(machine: SingletonMachine) -> SingletonMachine:
-    made = copy.copy(machine)
-    for name, value in vars(machine).items():
-        if name == "_asked":
-            setattr(made, name, {peer: copy.copy(asked) for peer, asked in value.items()})
-        elif isinstance(value, dict | set | list):
-            setattr(made, name, copy.copy(value))
+def _copied(owner: Any, copies: dict[int, Any]) -> Any:
+    """Copy a machine and its parts, much faster than `copy.deepcopy`."""
+    made = copies[id(owner)] = object.__new__(type(owner))
+    fields = made.__dict__ = vars(owner).copy()
+    for name, value in fields.items():
+        if isinstance(value, _PARTS):
+            fields[name] = copies.get(id(value)) or _copied(value, copies)
+        elif name == "asked":
+            fields[name] = {peer: copy.copy(reply) for peer, reply in value.items()}
+        elif type(value) in (dict, set, list):
+            fields[name] = value.copy()
     return made
 
 

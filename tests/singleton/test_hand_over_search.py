@@ -12,8 +12,9 @@ from dataclasses import replace
 import pytest
 
 from gossip.membership import Member, MembershipView, NodeId, Status
-from singleton import machine as machine_module
+from singleton import hand_over
 from singleton.election import has_role, hosted_type, peers_to_ask
+from singleton.hand_over import AskSet
 from singleton.machine import SingletonMachine, State, Trigger
 from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk
 from singleton.settings import SingletonSettings
@@ -130,7 +131,7 @@ class AnyRoundWillDo(SingletonMachine):
     """An answer to an earlier round is taken for one to this."""
 
     def _on_answer(self, sender: NodeId, answer: HandOverAnswer, now: float) -> None:
-        super()._on_answer(sender, replace(answer, round=self._round), now)
+        super()._on_answer(sender, replace(answer, round=self._round.number), now)
 
 
 class ConfirmsWhileStopping(SingletonMachine):
@@ -160,22 +161,32 @@ class ForgetsWhomItPromised(SingletonMachine):
         self._answer(sender, ask.round, AnswerKind.NONE)
 
 
-class AsksOnlyTheReachable(SingletonMachine):
-    """I-40: whoever is unreachable is not asked."""
+class OnlyTheReachable(AskSet):
+    """I-40: unreachable members are not asked."""
 
-    def _update_asked(self, now: float) -> None:
-        assert self._view is not None
-        self._peers -= self._view.unreachable
-        super()._update_asked(now)
+    def members(self, asked, now):
+        return super().members(asked, now) - self._view.unreachable
 
 
-class AsksByRoleAlone(SingletonMachine):
-    """I-43: who has not our role is not asked, whatever it shows, asks or was promised."""
+class ByRoleAlone(AskSet):
+    """I-43: members without our role are not asked, even if they offer the type."""
 
-    def _find_peers(self, now: float) -> None:
+    def _find_peers(self, now):
         if self._view is not None:
-            may_host = {m.id for m in self._view.members if has_role(m, self._settings.role)}
-            self._peers = peers_to_ask(self._view, self.type_name, None, ()) & may_host
+            role = self._context.settings.role
+            may_host = {m.id for m in self._view.members if has_role(m, role)}
+            self._peers = peers_to_ask(self._view, TYPE, None, ()) & may_host
+
+
+def asking(ask_set):
+    """Return a machine class that uses a faulty `AskSet`."""
+
+    class Faulty(SingletonMachine):
+        def __init__(self, *args):
+            super().__init__(*args)
+            self._round.ask_set = ask_set(self._context)
+
+    return Faulty
 
 
 FAULTS = {
@@ -189,8 +200,8 @@ FAULTS = {
     ),
     "host says none": (HostSaysNone, "2 nodes, 3 rounds"),
     "forgets whom it promised": (ForgetsWhomItPromised, "2 nodes, 3 rounds, one joins"),
-    "asks only the reachable": (AsksOnlyTheReachable, "2 nodes, 3 rounds"),
-    "asks by role alone": (AsksByRoleAlone, "2 nodes, roles differ, both call start late"),
+    "asks only the reachable": (asking(OnlyTheReachable), "2 nodes, 3 rounds"),
+    "asks by role alone": (asking(ByRoleAlone), "2 nodes, roles differ, both call start late"),
 }
 
 
@@ -211,5 +222,5 @@ def test_the_search_finds_that_records_lag(monkeypatch: pytest.MonkeyPatch) -> N
         shown = {each.id for each in seen.members if hosted in each.types}
         return {peer for peer in peers_to_ask(seen, type_name, role, ()) if peer in shown}
 
-    monkeypatch.setattr(machine_module, "peers_to_ask", only_hosting)
+    monkeypatch.setattr(hand_over, "peers_to_ask", only_hosting)
     assert search(SCENES["2 nodes, 3 rounds"]).violation

@@ -142,7 +142,7 @@ def at(made: SingletonMachine) -> State:
 
 def covered(made: Recorder, now: float = 1.0) -> None:
     for peer in "ac":
-        made.handle(answer_from(peer, NONE, to_round=made._round), now)
+        made.handle(answer_from(peer, NONE, to_round=made._round.number), now)
 
 
 def ends_and_is_due(made: Recorder) -> None:
@@ -586,7 +586,7 @@ def test_early_questions_are_bounded_and_do_not_last() -> None:
     for number in range(100):
         made.handle(PeerMessage(NodeId("10.1.0.1", number + 1, 1), HandOverAsk(TYPE, 1, 9)), 0.0)
     made.handle(ask_from("c"), 0.0)
-    assert len(made._early) == made._settings.early_asks_max
+    assert len(made._early) == made._context.settings.early_asks_max
     made.handle(ask_from("c"), 2.0)
     assert len(made._early) == 1, "the others would have asked again"
     assert answers(made.handle(view("a", "a b c"), 4.0)) == {}
@@ -687,7 +687,7 @@ def test_an_instance_that_ends_by_itself_is_restarted_with_a_growing_backoff() -
         effects = made.handle(InstanceFailed(TYPE, attempt, "boom"), now)
         assert routes(effects) in ([None], [])
         assert answers(made.handle(ask_from("c"), now)) == {C: AnswerKind.REFUSED}
-        due = made._restart_at
+        due = made._instance.restart_at
         assert started(made.tick(due - 0.01)) == []
         assert started(made.tick(due)) == [attempt + 1]
         waits.append(due - now)
@@ -702,10 +702,10 @@ def test_one_that_ran_for_long_begins_with_the_shortest_backoff_again() -> None:
     made = in_state(S.RUNNING)
     for attempt in range(1, 4):
         made.handle(InstanceFailed(TYPE, attempt), 0.0)
-        made.tick(made._restart_at)
+        made.tick(made._instance.restart_at)
         made.handle(InstanceStarted(TYPE, attempt + 1), 0.0)
     made.handle(InstanceFailed(TYPE, 4), 40.0)
-    assert 41.0 <= made._restart_at <= 41.1
+    assert 41.0 <= made._instance.restart_at <= 41.1
 
 
 def test_an_unordered_stop_is_an_end_by_itself() -> None:
@@ -752,7 +752,7 @@ def test_no_start_while_the_former_instance_stops() -> None:
     assert at(made) is S.STOPPING
     effects = made.handle(InstanceStopped(TYPE, 1), 0.0)
     assert at(made) is S.ASKING
-    assert asks(effects) == {A: made._round, C: made._round}
+    assert asks(effects) == {A: made._round.number, C: made._round.number}
 
 
 # the user and the end

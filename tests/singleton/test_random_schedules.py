@@ -129,7 +129,8 @@ def check(seed: int) -> bool:
     assert hosts == {node(running[0])}, f"seed {seed}: {hosts} are named, {running} runs"
     for name in alive:
         machine = troupe.nodes[name]
-        assert len(machine._early) + len(machine._waiting) + len(machine._former) < 64
+        former = machine._round.ask_set._former
+        assert len(machine._early) + len(machine._waiting) + len(former) < 64
     return overlapped
 
 

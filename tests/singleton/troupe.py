@@ -165,7 +165,7 @@ class Troupe:
                 case Send(to=to, message=message) if to in self._names:
                     self._send(name, self._names[to], message)
                 case StartInstance(attempt=attempt):
-                    if self.nodes[name]._failures:
+                    if self.nodes[name]._instance._failures:
                         earlier = [each for each in self.tenures if each.name == name]
                         silent = earlier[-1].unproven
                     self.tenures.append(Tenure(name, self.now, unproven=silent))

@@ -1,0 +1,95 @@
+"""Track the local instance of a singleton: starts, stops, restart backoff and saved state."""
+
+from __future__ import annotations
+
+import math
+
+from gossip.effects import Send
+from gossip.membership import NodeId
+from singleton.effects import StartInstance, StopCause, StopInstance
+from singleton.events import InstanceChanged, InstanceEvent, StateTooLarge
+from singleton.messages import HandOverState
+from singleton.state import Context
+
+STATE_BYTES_MAX = 64 * 1024  # handed-over state shares the lane of the control messages
+
+
+class Instance:
+    """The latest instance that was started on this member."""
+
+    def __init__(self, context: Context) -> None:
+        self.attempt = 0
+        self.is_live = False  # started, and not terminated yet
+        self.is_rivalled = False  # stopping because another instance is running
+        self.was_moved = False  # stopped for a move
+        self.started_at = self.restart_at = self.stopping_since = math.inf
+        self.stop_reason = self.end_reason = ""
+        self.saved: tuple[int, bytes] | None = None  # its epoch, and the state for its successor
+        self._context, self._name = context, context.type_name
+        self._epoch = 0
+        self._failures = 0
+
+    def begin(self, epoch: int, state: bytes | None) -> None:
+        """Start the first instance of a hosting period."""
+        self._epoch, self._failures, self.saved, self.is_rivalled = epoch, 0, None, False
+        self.start(state)
+
+    def start(self, state: bytes | None = None) -> None:
+        """Start the next instance."""
+        self.attempt += 1
+        self.is_live, self.restart_at = True, math.inf
+        self.record(InstanceEvent.STARTING)
+        self._context.out.append(StartInstance(self._name, self.attempt, state))
+
+    def ended(self, reason: str) -> None:
+        """Record that the instance has terminated."""
+        self.is_live, self.end_reason = False, reason or "no reason given"
+        self.record(InstanceEvent.STOPPED, reason)
+
+    def restart_later(self, now: float) -> None:
+        """Schedule a restart with exponential backoff and jitter."""
+        settings = self._context.settings
+        if now - self.started_at >= settings.restart_backoff_max_s:
+            self._failures = 0
+        backoff_s = settings.restart_backoff_s * 2 ** min(self._failures, 32)
+        self._failures += 1
+        self.started_at = math.inf
+        jitter = 1.0 + 0.1 * self._context.rng.random()
+        self.restart_at = now + min(backoff_s, settings.restart_backoff_max_s) * jitter
+
+    def stop(
+        self, now: float, cause: StopCause, why: str, unguarded: bool = False, at_once: bool = False
+    ) -> None:
+        """Stop the instance, if one is live. See `StopInstance`."""
+        self.stopping_since, self.stop_reason, self.is_rivalled = now, why, at_once
+        if self.is_live:
+            self.record(InstanceEvent.STOPPING, why)
+            stop = StopInstance(self._name, self.attempt, cause, why, unguarded, at_once)
+            self._context.out.append(stop)
+
+    def abort(self, why: str) -> None:
+        """Cut a graceful stop short, because another instance is running."""
+        self.is_rivalled = True
+        stop = StopInstance(self._name, self.attempt, StopCause.STOOD_DOWN, why, at_once=True)
+        self._context.out.append(stop)
+
+    def save(self, state: bytes | None, *, was_moved: bool) -> None:
+        """Keep the state of a stopped instance, unless a rival has made it stale."""
+        self.saved, self.was_moved = None, was_moved
+        if state is None or self.is_rivalled:
+            return
+        if len(state) > STATE_BYTES_MAX:
+            self._context.publish(StateTooLarge(self._name, len(state)))
+        else:
+            self.saved = (self._epoch, state)
+
+    def hand_over(self, peer: NodeId, epoch: int) -> None:
+        """Send the saved state, unless `epoch` shows that another member has hosted since."""
+        if self.saved is not None and self.saved[0] == epoch:
+            self._context.out.append(Send(peer, HandOverState(self._name, *self.saved)))
+        else:
+            self.saved = None
+
+    def record(self, event: InstanceEvent, detail: str = "") -> None:
+        """Publish a history event."""
+        self._context.publish(InstanceChanged(self._name, event, self.attempt, detail))
