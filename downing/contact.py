@@ -21,13 +21,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection, Iterable, Iterator
-from typing import Any
 
 from downing.crashes import Crashes, can_prove_crashes
 from downing.messages import ContactAck, ContactPing, Grant
 from downing.settings import DowningSettings
 from downing.strategies import Strategy
-from downing.view import counted
+from downing.view import addresses, counted
 from gossip.effects import Send
 from gossip.membership import Member, MembershipView, NodeId, Status
 
@@ -124,10 +123,8 @@ class Contact:
             if member.status < Status.DOWN and member.id != view.self_id
         ]
         known = view.by_id
-        tables: tuple[dict[NodeId, Any], ...] = (self._acked, self.refusals)
-        for table in tables:
-            for node in [node for node in table if node not in known]:
-                del table[node]
+        self._acked = {node: at for node, at in self._acked.items() if node in known}
+        self.refusals = {node: grant for node, grant in self.refusals.items() if node in known}
         for node in [n for n in self.given if n not in known]:
             if now - self.given[node] > self._settings.quiet_needed_s:
                 del self.given[node]
@@ -305,6 +302,11 @@ class Contact:
             self._is_full = True
             self.until = max(self.arbiter_until, sent_at + self._settings.contact_s)
 
+    def hold_arbiter(self, until: float, now: float) -> None:
+        """Set the end of the arbiter lease, which gives contact by itself."""
+        self.arbiter_until = until
+        self.refresh(now)
+
     def refresh(self, now: float) -> None:
         """Count anew from all grants that are valid yet."""
         self.until = max(self.arbiter_until, self._granted_until(now))
@@ -328,3 +330,20 @@ class Contact:
             granted_at = self._granted.get(member.id, -math.inf)
             if member.id != self._view.self_id and self._is_over(granted_at, now):
                 yield member.id
+
+    def explain(self, now: float) -> str:
+        """Describe how long contact lasts, or why it is not held."""
+        if self.until == math.inf:
+            return "this node is enough by itself"
+        if self.until > now:
+            return f"held for another {self.until - now:.1f} s"
+        if self.base is None:
+            return "no converged view was seen yet"
+        if crashed := self.unverified:
+            return f"waiting for the lease store: {addresses(crashed)} may have downed this member"
+        if not (missing := sorted(self.missing(now))):
+            return f"all members grant it, and they are too few for {self._strategy}"
+        refused = [(node, self.refusals[node]) for node in missing if node in self.refusals]
+        by = ", ".join(f"{node.address} ({grant.name.lower()})" for node, grant in refused)
+        text = f"too few members grant it: no word of {addresses(missing)}"
+        return f"{text}; refused by {by}" if by else text

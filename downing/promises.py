@@ -18,8 +18,9 @@ from dataclasses import dataclass, field
 from downing.messages import PromiseDown, ProposeDown
 from downing.settings import DowningSettings
 from gossip.effects import Send
-from gossip.membership import NodeId
+from gossip.membership import MembershipView, NodeId
 
+REMINDERS_MIN = 2  # one member's report of its promise does not doom a healthy member
 DIRECT_TRIES = 1
 """So often a proposal goes straight only; then through others as well."""
 
@@ -128,6 +129,8 @@ class Promises:
 
     def __init__(self, settings: DowningSettings) -> None:
         self.made: dict[NodeId, float] = {}
+        self.remind_at = math.inf
+        self._reporters: dict[NodeId, set[NodeId]] = {}  # the peers that promised, by subject
         self._settings = settings
 
     def promise(
@@ -138,6 +141,34 @@ class Promises:
             if subject not in self.made and len(self.made) < self._settings.subjects_max:
                 given_at = given.get(subject, -math.inf)
                 self.made[subject] = max(now, given_at + self._settings.quiet_needed_s)
+        if self.made and self.remind_at == math.inf:
+            self.remind_at = now + self._settings.doomed_told_s
+
+    def reminder(self, given: Mapping[NodeId, float], now: float) -> PromiseDown | None:
+        """Return the periodic report to the decider, if one is due."""
+        if not self.made:
+            self.remind_at = math.inf
+        if now < self.remind_at:
+            return None
+        self.remind_at = now + self._settings.doomed_told_s
+        return self.as_told(0, sorted(self.made), given, now)
+
+    def reported(self, sender: NodeId, subjects: Iterable[NodeId]) -> None:
+        """Record a peer's `reminder`."""
+        for subject in subjects:
+            self._reporters.setdefault(subject, set()).add(sender)
+
+    def doomed(self, view: MembershipView | None) -> frozenset[NodeId]:
+        """The subjects of our promises and of credible reports."""
+        if view is None or not self._reporters:
+            return frozenset(self.made)
+        doubted = view.unreachable | view.suspects
+        found = (n for n, by in self._reporters.items() if len(by) >= REMINDERS_MIN or n in doubted)
+        return frozenset((*self.made, *found))
+
+    def keep_only(self, members: Collection[NodeId]) -> None:
+        """Forget the reports about every other member."""
+        self._reporters = {node: by for node, by in self._reporters.items() if node in members}
 
     def as_told(
         self, round_: int, subjects: Iterable[NodeId], given: Mapping[NodeId, float], now: float

@@ -94,6 +94,9 @@ class Strategy(ABC):
 
     name: ClassVar[str]
 
+    def __str__(self) -> str:
+        return canonical(self)
+
     @abstractmethod
     def _rule(self, view: PartitionView) -> _Answer:
         """The answer to this view, before its consequences."""
@@ -165,9 +168,6 @@ class KeepMajority(Strategy):
     def __post_init__(self) -> None:
         _check_role(self.role)
 
-    def __str__(self) -> str:
-        return canonical(self)
-
     def _rule(self, view: PartitionView) -> _Answer:
         return _indirect(self, view) or _majority_rule(self, self.role, view)
 
@@ -195,9 +195,6 @@ class StaticQuorum(Strategy):
                 f"static-quorum: quorum_size={self.quorum_size} can not be met by fewer than no "
                 f"members: give the number of members that may live, at least 1"
             )
-
-    def __str__(self) -> str:
-        return canonical(self)
 
     @property
     def members_max(self) -> int:
@@ -239,9 +236,6 @@ class KeepOldest(Strategy):
 
     def __post_init__(self) -> None:
         _check_role(self.role)
-
-    def __str__(self) -> str:
-        return canonical(self)
 
     def _rule(self, view: PartitionView) -> _Answer:
         if (answer := _indirect(self, view) or _nobody_counted(self, self.role, view)) is not None:
@@ -307,9 +301,6 @@ class KeepReferee(Strategy):
                 f"host:port, as the members are listed, for example referee=10.0.0.1:25520"
             )
 
-    def __str__(self) -> str:
-        return canonical(self)
-
     def _rule(self, view: PartitionView) -> _Answer:
         if (indirect := _indirect(self, view)) is not None:
             return indirect
@@ -367,9 +358,6 @@ class LeaseMajority(Strategy):
                     f"lease-majority: {name}={value} is no span of time: give seconds, 0 or more"
                 )
 
-    def __str__(self) -> str:
-        return canonical(self)
-
     def _rule(self, view: PartitionView) -> _Answer:
         if (indirect := _indirect(self, view)) is not None:
             return dataclasses.replace(
@@ -398,9 +386,6 @@ class DownAll(Strategy):
     """Whatever is unreachable, everything goes down: for clusters that are restarted as a whole."""
 
     name: ClassVar[str] = "down-all"
-
-    def __str__(self) -> str:
-        return canonical(self)
 
     def _rule(self, view: PartitionView) -> _Answer:
         return _answer(self, ProposalKind.DOWN_ALL, _reachable(view, ""))

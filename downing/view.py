@@ -46,6 +46,13 @@ def age_key(member: Member) -> tuple[bool, int, NodeId]:
     return (member.up_number <= 0, member.up_number, member.id)
 
 
+def addresses(nodes: Collection[NodeId]) -> str:
+    """List up to ten addresses, for a message."""
+    shown = sorted(nodes)[:10]
+    more = f" and {len(nodes) - len(shown)} more" if len(nodes) > len(shown) else ""
+    return ", ".join(node.address for node in shown) + more if shown else "nobody"
+
+
 @dataclass(frozen=True)
 class PartitionView:
     """The cluster as `self_id` sees it at one instant.

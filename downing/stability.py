@@ -1,0 +1,84 @@
+"""Measure how long the view has been stable, and how long a partition has been undecided."""
+
+from __future__ import annotations
+
+import math
+
+from downing.settings import DowningSettings
+from downing.view import COUNTED
+from gossip.membership import MembershipView, NodeId, Status
+
+UNSETTLED_AFTER = 4  # times down_after_s
+
+
+class Stability:
+    """The timers of the current partition."""
+
+    def __init__(self, settings: DowningSettings) -> None:
+        self.lost: frozenset[NodeId] = frozenset()  # unreachable, and not down yet
+        self.changed_at = math.inf  # the last change of `lost` or of the voters
+        self.exit_at = math.inf  # set while this side would lose
+        self._settings = settings
+        self._voters: frozenset[NodeId] | None = None
+        self._began_at = math.inf  # the start of the undecided partition
+        self._healed_at = -math.inf
+        self._has_warned = False
+
+    @property
+    def stable_at(self) -> float:
+        """When the view will have been stable for long enough to decide."""
+        return self.changed_at + self._settings.down_after_s
+
+    def view_changed(self, view: MembershipView, before: MembershipView | None, now: float) -> bool:
+        """Apply a new view. Return True if it restarts the wait for a stable view."""
+        lost = frozenset(n for n in view.unreachable if view.by_id[n].status < Status.DOWN)
+        voters = frozenset(member.id for member in view.members if member.status in COUNTED)
+        if (lost, voters) == (self.lost, self._voters):
+            return False
+        was_split, self.lost, self._voters = bool(self.lost), lost, voters
+        self.changed_at, self.exit_at = now, math.inf
+        downed = before is not None and any(
+            member.status is Status.DOWN
+            and before.by_id.get(member.id, member).status is not Status.DOWN
+            for member in view.members
+        )
+        if not lost:
+            if was_split:
+                self._healed_at = -math.inf if downed else now
+        elif downed or (not was_split and now >= self._healed_at + self._settings.down_after_s):
+            # Downing a member is progress and restarts the clock. A brief recovery is not.
+            self._began_at, self._has_warned = now, False
+        return True
+
+    def paused(self, gap_s: float, now: float) -> None:
+        """Shift the timers by a pause of this process, or restart them after a long one."""
+        wait_s = self._settings.down_after_s
+        self.changed_at = now if gap_s >= wait_s else self.changed_at + gap_s
+        self._began_at += gap_s
+        self._healed_at += gap_s
+        if self.exit_at < math.inf:
+            self.exit_at = now + wait_s if gap_s >= wait_s else self.exit_at + gap_s
+
+    def has_lost(self, loses: bool, now: float) -> bool:
+        """Record the current verdict. Return True once it has been a loss for `down_after_s`."""
+        exit_at = min(self.exit_at, now + self._settings.down_after_s)
+        self.exit_at = exit_at if loses and self.lost else math.inf
+        return now >= self.exit_at
+
+    def undecided_s(self, now: float) -> float:
+        """The age of the partition; negative if there is none."""
+        return now - self._began_at if self.lost else -math.inf
+
+    def should_warn(self, now: float) -> bool:
+        """Return True once per partition, when it has been undecided for too long."""
+        is_due = self.undecided_s(now) > UNSETTLED_AFTER * self._settings.down_after_s
+        was_warned, self._has_warned = self._has_warned, self._has_warned or is_due
+        return is_due and not was_warned
+
+    def deadline(self, unstable_s: float | None) -> float:
+        """When this side loses, the warning is due, or `unstable_s` is exceeded."""
+        wait_s = self._settings.down_after_s
+        limit_s = math.inf if self._has_warned else UNSETTLED_AFTER * wait_s
+        if unstable_s is not None:
+            limit_s = min(limit_s, wait_s + unstable_s)
+        return min(self.exit_at, self._began_at + (limit_s + 0.001) if self.lost else math.inf)
