@@ -1,9 +1,7 @@
-"""Host names and numbers: how they are written, which are loopback, what a name stands for.
+"""Parse, classify and resolve host names and numeric addresses.
 
-Decides nothing about the cluster. Called by whatever reads an address from a user, by
-`node.transport.zeromq.transport` before it binds and by `node.transport.zeromq.links` before it
-dials; libzmq itself would look names up in its I/O thread and stall every link of the lane
-meanwhile.
+The transport resolves names here, because libzmq would do so in its I/O thread and stall every link
+of the lane.
 """
 
 from __future__ import annotations
@@ -22,10 +20,10 @@ _PORT = re.compile(r"[0-9]{1,5}")
 def parse_address(
     setting: str, text: str, *, port: int | None = None, example: int = 8550
 ) -> tuple[str, int]:
-    """`host:port`, `[v6]:port`, or, when there is a default `port`, the host alone.
+    """Parse `host:port` or `[v6]:port`, or a bare host if there is a default `port`.
 
-    `example` is the port of the example in the error. Raises `SettingsError`, naming `setting`,
-    for anything else; no name is looked up.
+    Raises a `SettingsError` that names `setting` and suggests the port `example`. No name is
+    resolved.
     """
     if text.startswith("["):
         host, bracket, rest = text[1:].partition("]")
@@ -40,14 +38,14 @@ def parse_address(
         number = 65_536 if wrong else int(rest[1:])
     if wrong or number > 65_535 or not is_host(host):
         raise SettingsError(
-            f"{setting}={text[:100]!r} is no HOST:PORT: write for example 127.0.0.1:{example}, "
-            f"[::1]:{example} or node-1.example:{example}"
+            f"{setting}={text[:100]!r} is not a valid HOST:PORT: write for example "
+            f"127.0.0.1:{example}, [::1]:{example} or node-1.example:{example}"
         )
     return host, number
 
 
 def is_host(text: str) -> bool:
-    """True for a number of either family, and for what can be a name: labels of 1 to 63."""
+    """Return whether `text` is an IPv4 or IPv6 address or a well-formed host name."""
     number, percent, zone = text.partition("%")
     if ":" in number:
         return packed_number(number) is not None and bool(zone) is bool(percent)
@@ -60,12 +58,12 @@ def is_host(text: str) -> bool:
 
 
 def without_brackets(host: str) -> str:
-    """`[::1]` → `::1`; everything else as it is."""
+    """Turn `[::1]` into `::1`. Other hosts are returned unchanged."""
     return host[1:-1] if host.startswith("[") and host.endswith("]") else host
 
 
 def packed_number(host: str) -> bytes | None:
-    """The 4 or 16 bytes of a numeric address (brackets allowed), or None for a name."""
+    """Return the 4 or 16 bytes of a numeric address (brackets allowed), or None for a name."""
     bare = without_brackets(host)
     for family in (socket.AF_INET, socket.AF_INET6):
         try:
@@ -76,13 +74,13 @@ def packed_number(host: str) -> bytes | None:
 
 
 def is_wildcard(host: str) -> bool:
-    """True for what means "every interface" and is nobody's address."""
+    """Return whether `host` stands for every interface."""
     packed = packed_number(host)
     return without_brackets(host) in ("", "*") or (packed is not None and not any(packed))
 
 
 def is_loopback(number: str) -> bool:
-    """True when a numeric address never leaves this host."""
+    """Return whether a numeric address is a loopback address."""
     packed = packed_number(number)
     if packed is None:
         return False
@@ -90,7 +88,7 @@ def is_loopback(number: str) -> bool:
 
 
 def share_ports(first: str, second: str) -> bool:
-    """True when a port of the one host is surely one of the other too; no name is looked up."""
+    """Return whether two hosts certainly share their ports. No name is resolved."""
     if is_wildcard(first) or is_wildcard(second):
         return True
     hosts = {"127.0.0.1" if host == "localhost" else host for host in (first, second)}
@@ -98,16 +96,12 @@ def share_ports(first: str, second: str) -> bool:
 
 
 def endpoint(number: str, port: int) -> str:
-    """The ZeroMQ endpoint of a numeric address."""
+    """Return the ZeroMQ endpoint of a numeric address."""
     return f"tcp://[{number}]:{port}" if ":" in number else f"tcp://{number}:{port}"
 
 
 async def resolve(host: str) -> list[str]:
-    """The numeric addresses of `host`, IPv4 before IPv6; a number is itself, `[]` = unknown.
-
-    Names are looked up in a thread of the running loop. Never raises for a name that does not
-    resolve.
-    """
+    """Return the numeric addresses of `host`, IPv4 first, or `[]` if it does not resolve."""
     if packed_number(host) is not None:
         return [without_brackets(host)]
     loop = asyncio.get_running_loop()

@@ -42,7 +42,7 @@ class SeedResolver:
         resolved = await self._look_up_all()
         if resolved.unresolved and not resolved.seeds:
             why = ", ".join(f"{seed} ({error})" for seed, error in self._errors.items())
-            raise NoSeedError(f"no seed resolves: {why}. Correct --seed, or the name service")
+            raise NoSeedError(f"no seed resolves: {why}. Check --seed and your DNS configuration")
         self._log_failures(logging.WARNING, ())
         return resolved
 
@@ -108,5 +108,5 @@ async def own_address(host: str) -> str:
         return (await resolve(without_brackets(host)))[0]
     except (OSError, UnicodeError) as error:
         raise SettingsError(
-            f"host={host!r} does not resolve ({error}): name an address of this machine"
+            f"host={host!r} does not resolve ({error}): use an address of this machine"
         ) from error

@@ -1,9 +1,9 @@
 """The state directory, in which a member stores its cluster's member list for the next start.
 
-Each member writes one file, named after its cluster and address, and holds a lock on it while it
-runs. A file without a lock is therefore the last list of a stopped member, and another process may
-take it over. That is how state survives a change of address, and how members that share a directory
-account for each other. `node.discovery.state_file` defines the content of a file.
+Each member writes one file (see `state_file`), named after its cluster and address, and holds a
+lock on it while it runs. A file without a lock is therefore the last list of a stopped member, and
+another process may take it over. That is how state survives a change of address, and how members
+that share a directory account for each other.
 """
 
 from __future__ import annotations
@@ -65,8 +65,8 @@ def check_state_dir(directory: str | Path) -> None:
     except (OSError, ValueError) as error:
         what = getattr(error, "strerror", None) or error
         raise SettingsError(
-            f"state_dir={str(directory)!r} cannot be written in ({what}): name a directory that "
-            "this user may write to, or leave it out to remember members in memory only"
+            f"state_dir={str(directory)!r} is not writable ({what}): use a directory that this "
+            "user can write to, or omit it to keep the member list in memory only"
         ) from error
 
 
@@ -185,7 +185,7 @@ class FileStateStore:
             with contextlib.suppress(OSError):
                 stale.touch()  # an empty file usually fits on a full disk
             log.warning(
-                "the members could not be remembered, so the state file is out of date; make the "
+                "cannot save the member list, so the state file is out of date; make the "
                 "state directory writable",
                 extra={"path": str(self.path), "error": str(error)},
             )

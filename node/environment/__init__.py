@@ -1,4 +1,4 @@
-"""What a member needs from outside: clock, randomness, transport and stores."""
+"""A member's external dependencies: clock, randomness, transport and stores."""
 
 from node.aliases import old_names
 

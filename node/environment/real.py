@@ -1,8 +1,4 @@
-"""The real world: the system's clock, the kernel's word on processes, files, ZeroMQ.
-
-Decides nothing about the cluster; the counterpart in virtual time is `node.testkit`. Built by
-`node.system.actor_system`. Nothing here ends the process.
-"""
+"""The production `Environment`. `node.testkit` has the simulated one."""
 
 from __future__ import annotations
 
@@ -28,25 +24,25 @@ from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, Zm
 
 log = logging.getLogger(__name__)
 
-# macOS has no clock that counts sleep as well as Linux's; its monotonic one is the nearest.
+# CLOCK_BOOTTIME includes suspend. On macOS the monotonic clock is the closest equivalent.
 _CLOCK: int = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
 
 
-# Seconds since boot, sleep included. Each ask reads it, so no function of ours stands between.
+# Seconds since boot, including suspend. Every ask reads it, so it has no Python wrapper.
 boot_time_s: Callable[[], float] = functools.partial(time.clock_gettime, _CLOCK)
 
 
 def host_facts() -> HostFacts:
-    """What the kernel says of this process.
+    """Return the kernel's identifiers for this process.
 
-    Where a fact cannot be read (macOS, a hidden /proc) all but the pid are empty, and empty facts
-    are never evidence: no other process can be told to run on the same kernel.
+    If one is unavailable (macOS, a hidden /proc), all but the pid are empty. Empty facts never
+    match those of another process.
     """
     pid = os.getpid()
     try:
         boot_id = Path("/proc/sys/kernel/random/boot_id").read_text("ascii").strip()
-        # Start times of processes are told in the reader's time namespace: what runs in another
-        # one must not be compared, so for us it runs on another kernel.
+        # Process start times depend on the reader's time namespace and cannot be compared across
+        # namespaces, so treat each namespace as a separate kernel.
         time_ns = Path("/proc/self/ns/time")
         if time_ns.exists():
             boot_id = f"{boot_id}/{time_ns.stat().st_ino}"
@@ -63,10 +59,10 @@ def host_facts() -> HostFacts:
 
 
 def start_ticks_of(pid: int) -> int | None:
-    """When a process started, in clock ticks since boot; None when it cannot be read.
+    """Return the start time of a process in clock ticks since boot, or None if it is unreadable.
 
-    A process's name, the second field, may hold spaces and parentheses: what counts begins after
-    the last one.
+    Fields are counted from the last parenthesis, because the command name may contain any
+    character.
     """
     try:
         stat = Path(f"/proc/{pid}/stat").read_bytes()
@@ -76,10 +72,9 @@ def start_ticks_of(pid: int) -> int | None:
 
 
 class PidfdWatch:
-    """`ProcessWatch` by pidfd: the descriptor becomes readable when the process has ended.
+    """A `ProcessWatch` that uses pidfds, which become readable when the process exits.
 
-    That is so for a zombie as well: a process nobody has reaped does nothing any more.
-    `fallback` watches the processes for which no pidfd can be opened.
+    A zombie counts as exited. `fallback` watches the processes for which no pidfd can be opened.
     """
 
     def __init__(
@@ -91,11 +86,11 @@ class PidfdWatch:
         self._ended: dict[NodeId, asyncio.Handle] = {}
 
     def watch(self, peer: NodeId, pid: int, start_ticks: int, ended: Callable[[], None]) -> bool:
-        """Call `ended` once, from the loop, when the process is gone or is so already.
+        """Call `ended` once, from the loop, after the process has exited.
 
-        A process that started at another instant than `start_ticks` is another one: ours is gone.
-        Returns False, and never calls `ended`, if neither a pidfd nor the fallback can watch the
-        process, or its start time cannot be read. A second watch of a peer replaces the first.
+        A start time other than `start_ticks` means that the pid was reused, which counts as an
+        exit. Returns False, and never calls `ended`, if neither a pidfd nor the fallback can watch
+        the process, or its start time cannot be read. A second watch of a peer replaces the first.
         """
         self.unwatch(peer)
         if sys.platform != "linux" or pid <= 0 or start_ticks <= 0:
@@ -109,7 +104,7 @@ class PidfdWatch:
             log.debug("cannot open a pidfd", extra={"pid": pid, "error": str(error)})
             fallback = self._fallback
             return fallback is not None and fallback.watch(peer, pid, start_ticks, ended)
-        # Read after the descriptor was opened: from here on the pid cannot become another's.
+        # Read this after opening the pidfd, which stays bound to one process.
         found_ticks = start_ticks_of(pid)
         if _is_readable(descriptor) or (found_ticks is not None and found_ticks != start_ticks):
             os.close(descriptor)
@@ -135,7 +130,7 @@ class PidfdWatch:
             handle.cancel()
 
     def close(self) -> None:
-        """Stop watching all."""
+        """Stop watching all peers."""
         if self._fallback is not None:
             self._fallback.close()
         for peer in [*self._descriptors, *self._ended]:
@@ -168,12 +163,11 @@ def real_environment(
     state_dir: str | Path | None = None,
     cluster_name: str = "",
 ) -> Environment:
-    """The environment of a node on this machine; nothing is bound or read yet.
+    """Build the environment of a node on this machine, without binding any socket.
 
-    `port` None: a purely local system without sockets. `state_dir` None: members are remembered
-    in memory only. `keys`: the directory of a node's keys; only nodes whose keys it trusts can
-    connect. Raises `SettingsError` for a wrong host or port, for a state directory that cannot be
-    written in, and for keys that cannot be used.
+    Without `port` the system is local and has no transport. Without `state_dir` the member list is
+    kept in memory. `keys` is the node's key directory. Raises `SettingsError` for an invalid host
+    or port, an unwritable state directory or unusable keys.
     """
     transport = None
     if port is not None:

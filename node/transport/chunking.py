@@ -1,17 +1,13 @@
-"""Large messages in pieces: what one looks like on the wire, and putting it together again.
+"""Split large messages into chunks (`Piece`) and reassemble them.
 
-Decides: when a message travels in pieces, how long a piece is, and how much of unfinished messages
-a receiver keeps. Does not decide what the message means (`node.remote.codec`) nor when a piece
-leaves (`node.transport.outbox`). Pure; used by those two and by `node.remote.endpoint`.
+A large message is an envelope and the `bytes` objects (`parts`) that it refers to. The sender
+neither copies nor packs the parts, and the receiver copies each byte once. A chunk ends at the end
+of a part or after `PIECE_BYTES_MAX` bytes.
 
-A large message is its envelope and the `parts` it refers to, each of them a `bytes` object that
-the sender neither copies nor packs. Their concatenation is cut at each border of a part and every
-`PIECE_BYTES_MAX` bytes. Each piece is the second half of a ZeroMQ message whose first half is a
-frame head and, as msgpack, `[number, lengths, envelope]` for the first one, `[number]` for the
-others. `envelope` is None when it is large itself: then it is the first of the `lengths`. A message
-of one piece has the number 0.
-
-Budget: `bench messaging`, rows bulk_*; one copy per byte at the receiver, none at the sender.
+Each chunk is the second part of a ZeroMQ message. The first part is a frame head followed by
+msgpack: `[number, lengths, envelope]` for the first chunk and `[number]` for the others. A large
+envelope is sent as the first of the `lengths`, and `envelope` is then None. A message of one chunk
+has the number 0.
 """
 
 from __future__ import annotations
@@ -29,11 +25,11 @@ Buffer = bytes | memoryview
 
 
 class StreamError(Exception):
-    """A piece that fits nowhere; the message it belongs to is given up."""
+    """An invalid chunk. Its message is discarded."""
 
 
 class Piece(NamedTuple):
-    """One piece: `header` goes behind the frame head, `data` is the second half."""
+    """One chunk. `header` follows the frame head, and `data` is the second message part."""
 
     header: bytes
     data: Buffer
@@ -41,15 +37,14 @@ class Piece(NamedTuple):
 
 
 class Whole(NamedTuple):
-    """A large message that has arrived."""
+    """A reassembled message."""
 
     envelope: bytes
     parts: tuple[bytes, ...]
 
 
 def only_piece(envelope: bytes, data: bytes) -> Piece | None:
-    """A message whose one part is no larger than a piece; None when it has to be cut. It needs no
-    number and no turns: it is a frame like any other."""
+    """Return a message with one part as a single chunk, or None if it has to be split."""
     size = len(data)
     if size > PIECE_BYTES_MAX or len(envelope) > PIECE_BYTES_MAX:
         return None
@@ -58,7 +53,7 @@ def only_piece(envelope: bytes, data: bytes) -> Piece | None:
 
 
 def pieces(number: int, envelope: bytes, parts: Sequence[bytes]) -> Iterator[Piece]:
-    """The pieces of a large message, in order. `number` tells those of one connection apart."""
+    """Yield the chunks of a message. `number` identifies it within its connection."""
     small: bytes | None = envelope
     sections: tuple[bytes, ...] = tuple(parts)
     if not parts or len(envelope) > PIECE_BYTES_MAX:
@@ -80,22 +75,18 @@ def pieces(number: int, envelope: bytes, parts: Sequence[bytes]) -> Iterator[Pie
 
 
 class _Unfinished:
-    __slots__ = ("done", "envelope", "held", "lengths", "missing", "sections")
+    __slots__ = ("envelope", "held", "lengths", "missing", "sections")
 
     def __init__(self, lengths: list[int], envelope: bytes | None) -> None:
         self.lengths = lengths
         self.envelope = envelope
         self.sections: list[bytes] = []
-        self.held: list[Buffer] = []  # of the section under way
-        self.missing = lengths[0]  # bytes of it
-        self.done = 0
+        self.held: list[Buffer] = []  # chunks of the current section
+        self.missing = lengths[0]  # its remaining bytes
 
 
 class Streams:
-    """The unfinished large messages of one incoming connection.
-
-    `bytes_max` bounds each message; with `OPEN_MAX` it bounds what is kept.
-    """
+    """The incomplete messages of one connection: at most `OPEN_MAX`, of `bytes_max` each."""
 
     __slots__ = ("_bytes_max", "_open")
 
@@ -107,10 +98,7 @@ class Streams:
         return len(self._open)
 
     def add(self, header: Buffer, data: Buffer) -> Whole | None:
-        """Take one piece; the message when it was the last of it.
-
-        Raises `StreamError` for what fits nowhere; the message it names is forgotten.
-        """
+        """Add a chunk, and return the message if it is complete. Raises `StreamError`."""
         fields = _fields(header)
         size = len(data)
         if len(fields) >= 3 and fields[0] == 0 and fields[1] == [size]:
@@ -120,7 +108,7 @@ class Streams:
         number, unfinished = self._find(fields)
         if not 0 < size <= min(unfinished.missing, PIECE_BYTES_MAX):
             self._open.pop(number, None)
-            raise StreamError(f"a piece of {size} bytes, {unfinished.missing} are missing")
+            raise StreamError(f"a chunk of {size} bytes, with {unfinished.missing} remaining")
         unfinished.missing -= size
         if unfinished.missing:
             unfinished.held.append(data)
@@ -145,25 +133,25 @@ class Streams:
         known = self._open.get(number)
         if len(fields) == 1:
             if known is None:
-                raise StreamError(f"message {number} was not begun, or is given up")
+                raise StreamError(f"message {number} was never started or has been discarded")
             return number, known
         if known is not None or len(self._open) >= OPEN_MAX:
             self._open.pop(number, None)
             raise StreamError(f"message {number} begins while {len(self._open)} are unfinished")
-        unfinished = _Unfinished(*self._begun(fields))
+        unfinished = _Unfinished(*self._parse_first(fields))
         self._open[number] = unfinished
         return number, unfinished
 
-    def _begun(self, fields: list[Any]) -> tuple[list[int], bytes | None]:
+    def _parse_first(self, fields: list[Any]) -> tuple[list[int], bytes | None]:
         lengths, envelope = fields[1:3] if len(fields) >= 3 else (None, None)
         if type(lengths) is not list or not 0 < len(lengths) <= PARTS_MAX + 1:
-            raise StreamError("its lengths are no list of sizes")
+            raise StreamError("invalid list of lengths")
         if any(type(length) is not int or length <= 0 for length in lengths):
-            raise StreamError("a length is no size")
+            raise StreamError("a length is not a positive integer")
         if sum(lengths) > self._bytes_max:
-            raise StreamError(f"{sum(lengths)} bytes, at most {self._bytes_max} are taken")
+            raise StreamError(f"{sum(lengths)} bytes, and the limit is {self._bytes_max}")
         if envelope is not None and type(envelope) is not bytes:
-            raise StreamError("its envelope is no bytes")
+            raise StreamError("the envelope is not bytes")
         return lengths, envelope
 
 
@@ -171,7 +159,7 @@ def _fields(header: Buffer) -> list[Any]:
     try:
         fields = msgpack.unpackb(header, max_array_len=PARTS_MAX + 1)
     except (ValueError, TypeError, msgpack.UnpackException, RecursionError) as error:
-        raise StreamError(f"its header is no msgpack: {type(error).__name__}") from None
+        raise StreamError(f"the header is not msgpack: {type(error).__name__}") from None
     if type(fields) is not list or not fields or type(fields[0]) is not int:
-        raise StreamError("its header is no list that begins with a number")
+        raise StreamError("the header is not a list that begins with a number")
     return fields

@@ -1,9 +1,4 @@
-"""Why a dial is refused, in words for whoever can mend it, and which of these are shown.
-
-Decides which failures of a handshake are faults at all: most are a process that just ends. Does
-not decide when to dial again: that is `node.transport.zeromq.links`. Called by
-`node.transport.zeromq.transport`.
-"""
+"""Describe and log connection failures that an operator has to fix."""
 
 from __future__ import annotations
 
@@ -21,16 +16,18 @@ FAULT_CHANGE_S = 20.0
 
 
 class DialFaults:
-    """What only an operator can mend about our dials, by address; logged when it begins, once a
-    minute while it lasts, and not much sooner when the reason changes."""
+    """The current fault of each address.
+
+    A fault is logged when it begins and then every `FAULT_REPEAT_S`, or after `FAULT_CHANGE_S` if
+    its reason has changed.
+    """
 
     def __init__(self) -> None:
         self._faults: OrderedDict[str, tuple[str, float]] = OrderedDict()
         self._suspected: OrderedDict[str, None] = OrderedDict()
 
     def suspect(self, address: str, why: str) -> None:
-        """A dial failed as it does for this reason, but also when a process ends: it counts when
-        it comes twice in a row."""
+        """Record a failure that an exiting peer also causes. It counts only if it repeats."""
         if address in self._suspected and address not in self._faults:
             self.note(address, why)
         self._suspected[address] = None
@@ -38,57 +35,52 @@ class DialFaults:
             self._suspected.popitem(last=False)
 
     def note(self, address: str, why: str) -> None:
-        """A dial to `address` failed in this way."""
+        """Record a fault."""
         now = time.monotonic()
         before, logged_at = self._faults.get(address, ("", -FAULT_REPEAT_S))
-        # Two reasons that take turns are one trouble.
+        # Alternating reasons are one problem, and must not flood the log.
         pause_s = FAULT_REPEAT_S if before == why else FAULT_CHANGE_S
         if now - logged_at >= pause_s:
             logged_at = now
-            log.warning("no connection", extra={"peer": address, "why": why})
+            log.warning("cannot connect to a peer", extra={"peer": address, "why": why})
         self._faults[address] = (why, logged_at)
         self._faults.move_to_end(address)
         if len(self._faults) > FAULTS_MAX:
             self._faults.popitem(last=False)
 
     def end(self, address: str) -> None:
-        """A dial to `address` succeeded, or nobody is to be dialled there any more."""
+        """Clear the fault of an address that has been reached or is no longer needed."""
         self._suspected.pop(address, None)
         self._faults.pop(address, None)
 
     def all(self) -> dict[str, str]:
-        """Address → why, the latest last."""
+        """Return the reason for each address, the most recent last."""
         return {address: why for address, (why, _) in self._faults.items()}
 
 
 def handshake_fault(event: int, value: int, address: str, own_key: bytes) -> str | None:
-    """In words: why the far end did not take our connection; None when it may yet.
-
-    `event`, `value`: what the monitor of the dialling socket told last.
-    """
+    """Describe a failed handshake from its monitor event. Return None if it may be transient."""
     if event == zmq.EVENT_HANDSHAKE_FAILED_AUTH:
         return (
             f"refused: key not trusted by {address}: add {own_key.hex()} to the trusted file there"
         )
     if event != zmq.EVENT_HANDSHAKE_FAILED_PROTOCOL:
-        return None  # it may have ended for reasons of its own: see `broken_off`
+        return None  # the peer may have exited; see `broken_off`
     if value == zmq.PROTOCOL_ERROR_ZMTP_MECHANISM_MISMATCH:
         if own_key:
             return (
-                f"refused: {address} has no keys and this node has: start it with --keys, or all "
-                "nodes without"
+                f"refused: {address} has no keys but this node does: use --keys on all nodes or "
+                "on none"
             )
-        return f"refused: {address} wants keys and this node has none: start this one with --keys"
+        return f"refused: {address} requires keys but this node has none: use --keys"
     return f"refused: the handshake with {address} failed (ZMTP error {value:#x})"
 
 
 def broken_off(address: str, own_key: bytes) -> str:
-    """In words: why the far end may have ended handshakes without saying so."""
+    """Describe the likely causes when a peer keeps closing the connection in the handshake."""
     if own_key:
         return (
-            f"refused: {address} ends each handshake: its key is not the one that the trusted file "
-            "here has for it, or it has no keys"
+            f"refused: {address} aborts every handshake: it has no keys, or its key differs from "
+            "the one in this node's trusted file"
         )
-    return (
-        f"refused: {address} ends each handshake: it may want keys (--keys), and this node has none"
-    )
+    return f"refused: {address} aborts every handshake: it may require keys but this node has none"

@@ -1,9 +1,4 @@
-"""The introduction: the first frame on every outgoing connection, as bytes and back.
-
-Decides: how a `Hello` looks on the wire and which frames are refused as one. Does not decide what
-a refused or accepted introduction leads to: that is `node.transport.zeromq.listener`. Pure; called
-by `node.transport.zeromq.transport` (writing) and `node.transport.zeromq.listener` (reading).
-"""
+"""Encode and validate the `Hello`, the first frame of every connection."""
 
 from __future__ import annotations
 
@@ -14,7 +9,7 @@ import msgpack
 from gossip.membership import NodeId
 from node.transport.interface import Lane
 
-# 0xc1 is the one byte that begins no msgpack value; the heads of frames begin otherwise as well.
+# No msgpack value begins with 0xc1, and neither does the head of a frame.
 MAGIC = b"\xc1tenure"
 
 HELLO_BYTES_MAX = 512
@@ -26,12 +21,11 @@ _WILDCARD_HOSTS = frozenset({"0.0.0.0", "::", "[::]", "*"})
 
 
 class Hello(NamedTuple):
-    """Who dialled, and whom they mean.
+    """Identifies the sender of a connection and its intended receiver.
 
-    `sender` is the dialling node, `data_port` where its data lane listens, `meant_uid` the process
-    it wants to reach (0 = whoever is there). `link_number` grows with each connection a process
-    dials, so of two connections of one process the later one is known. `version_min` to
-    `version_max` are the versions of the protocol it speaks.
+    `meant_uid` is the uid of the receiver, or 0 for any process at the address. `link_number`
+    increases with each connection that a process opens, which identifies the newer of two.
+    `version_min` to `version_max` are the sender's protocol versions.
     """
 
     sender: NodeId
@@ -44,14 +38,14 @@ class Hello(NamedTuple):
 
 
 class HelloRefusal(NamedTuple):
-    """Why a frame is no acceptable Hello; `reason` is a fixed word, `detail` is for people."""
+    """Why a connection is refused. `reason` is a counter key; `detail` is human-readable."""
 
     reason: str
     detail: str
 
 
 def pack_hello(hello: Hello) -> bytes:
-    """The frame that introduces a connection."""
+    """Encode a Hello."""
     packed: bytes = msgpack.packb(
         [
             hello.version_min,
@@ -69,13 +63,11 @@ def pack_hello(hello: Hello) -> bytes:
 
 
 def unpack_hello(frame: bytes, versions: tuple[int, int], lane: Lane) -> Hello | HelloRefusal:
-    """Read the first frame of a connection that arrived on `lane`. Never raises.
+    """Decode the first frame of a connection on `lane`. It never raises.
 
-    `versions` are those of this node; a peer is taken when it speaks one of them too. What a later
-    version appends is ignored.
-
-    Reasons of a refusal: "no-hello" (something else), "wire-version" (no version in common, told
-    before anything else of it is looked at), "bad-hello" (any other fault).
+    The peer must support one of this node's `versions`. Fields appended by later versions are
+    ignored. The refusal reasons are "no-hello" (another kind of frame), "wire-version" (no common
+    version; checked before the other fields) and "bad-hello" (any other fault).
     """
     if not frame.startswith(MAGIC):
         return HelloRefusal("no-hello", f"the connection begins with {frame[:16]!r}")
@@ -88,9 +80,9 @@ def unpack_hello(frame: bytes, versions: tuple[int, int], lane: Lane) -> Hello |
     if type(fields) is not list or not fields or type(fields[0]) is not int:
         return HelloRefusal("bad-hello", "it is not a list that begins with a version")
     lowest = fields[0]
-    highest = fields[8] if len(fields) > 8 else lowest  # the first nodes spoke one version only
+    highest = fields[8] if len(fields) > 8 else lowest  # a Hello may name only one version
     if type(highest) is not int or not 0 < lowest <= highest:
-        return HelloRefusal("bad-hello", "its versions are no range")
+        return HelloRefusal("bad-hello", "its version range is invalid")
     if lowest > versions[1] or highest < versions[0]:
         return HelloRefusal(
             "wire-version",
@@ -109,7 +101,7 @@ def _check_fields(
     if lane_number != _LANE_NUMBERS[lane]:
         return HelloRefusal("bad-hello", f"meant for another lane than {lane.value}")
     if type(host) is not str or not _is_host(host):
-        return HelloRefusal("bad-hello", f"host {str(host)[:64]!r} is no address of a node")
+        return HelloRefusal("bad-hello", f"invalid host {str(host)[:64]!r}")
     if (
         type(port) is not int
         or type(data_port) is not int
@@ -119,14 +111,14 @@ def _check_fields(
     if type(uid) is not int or not 0 < uid <= _UID_MAX:
         return HelloRefusal("bad-hello", "the sender's uid is not between 1 and 2^64-1")
     if type(meant_uid) is not int or type(link_number) is not int:
-        return HelloRefusal("bad-hello", "the meant uid or the link number is not an integer")
+        return HelloRefusal("bad-hello", "the target uid or the link number is not an integer")
     if not (0 <= meant_uid <= _UID_MAX and 0 <= link_number <= _UID_MAX):
-        return HelloRefusal("bad-hello", "the meant uid or the link number is out of range")
+        return HelloRefusal("bad-hello", "the target uid or the link number is out of range")
     return Hello(NodeId(host, port, uid), lane, data_port, meant_uid, link_number, lowest, highest)
 
 
 def _is_host(host: str) -> bool:
-    """A name or number that could be dialled: printable, short, and no wildcard."""
+    """Return whether a host is printable, short and not a wildcard."""
     return (
         0 < len(host) <= HOST_LENGTH_MAX
         and host.isascii()

@@ -1,17 +1,15 @@
-"""Which key belongs to which node: the decision behind every secured connection.
+"""Decide which key belongs to which node. This module performs no I/O.
 
-Decides whether the key of an incoming connection fits the node it says it is, and which key the
-far end of an outgoing connection has to prove. Pure: reads no files, looks up no names. Called by
-`node.transport.zeromq.transport`.
+A line of `trusted` with an address *pins* its key to that address. A connection may act as a node
+only if its key is trusted and:
 
-A node is believed to be who it says only with a key that is trusted, and
-- equals the one that this very process (host, port, uid) is bound to: by its member record, or
-  else by the first connection on which it introduced itself;
-- is one of those that `trusted` holds to its address, where any is;
-- is held to this address, where `trusted` holds the key to addresses at all;
-- equals that of the member known at this address, where `trusted` says nothing of the address.
+- equals the key that this process (host, port, uid) is bound to, by its member record or by its
+  first connection;
+- is one of the keys pinned to the node's address, if there are any;
+- is pinned to this address, if it is pinned at all;
+- equals the key of the known member at this address, if no key is pinned there.
 
-A record is hearsay, a connection is proof: where they differ the connection's key stays.
+Member records are second-hand, so a key that a connection has proven takes precedence.
 """
 
 from __future__ import annotations
@@ -31,40 +29,40 @@ REVOKED_KEY = "revoked-key"
 
 
 class KeyBook:
-    """Trusted keys, and the nodes they are bound to; all keys are 32 bytes.
+    """The trusted keys (32 bytes each) and the nodes that they are bound to.
 
-    `nodes_max` bounds the nodes that are remembered, of either kind; those not heard of for
-    longest are forgotten first, and are then bound anew by their next connection.
+    At most `nodes_max` recorded and `nodes_max` proven bindings are kept. The least recently
+    confirmed is evicted, and the node's next connection binds it again.
     """
 
     def __init__(self, trusted: Iterable[TrustedKey], *, nodes_max: int) -> None:
         self._nodes_max = nodes_max
         self._lines: tuple[TrustedKey, ...] = ()
         self._numbers: dict[str, tuple[str, ...]] = {}
-        self._addresses_of: dict[bytes, set[Address]] = {}  # a trusted key → where it is held to
-        self._held: frozenset[bytes] = frozenset()  # keys that are held to addresses
+        self._addresses_of: dict[bytes, set[Address]] = {}  # trusted key -> its pinned addresses
+        self._pinned: frozenset[bytes] = frozenset()
         self._keys_at: dict[Address, list[bytes]] = {}
         self._recorded: OrderedDict[NodeId, bytes] = OrderedDict()
         self._proven: OrderedDict[NodeId, bytes] = OrderedDict()
         self.replace(trusted)
 
-    # what is trusted
+    # Trusted keys
 
     def replace(self, trusted: Iterable[TrustedKey]) -> None:
-        """Trust these keys, and no others, from now on."""
+        """Replace the set of trusted keys."""
         self._lines = tuple(trusted)
         self._index()
 
     def host_names(self) -> list[str]:
-        """The names in `trusted` that stand for numbers, sorted: `resolved` is to be told them."""
+        """Return the host names in `trusted`, sorted. Pass their addresses to `resolved`."""
         return sorted(
             {line.host for line in self._lines if line.host and packed_number(line.host) is None}
         )
 
     def resolved(self, numbers: Mapping[str, Sequence[str]]) -> bool:
-        """Numeric addresses of host names; True when that changes whom a key is held to.
+        """Store the numeric addresses of host names, and return whether any has changed.
 
-        One that stands for none keeps those it had: a name service that fails revokes nothing.
+        A name without addresses keeps its previous ones, so that a DNS failure revokes nothing.
         """
         before = dict(self._numbers)
         self._numbers.update({name: tuple(found) for name, found in numbers.items() if found})
@@ -75,7 +73,7 @@ class KeyBook:
 
     def _index(self) -> None:
         self._addresses_of = {line.key: set() for line in self._lines}
-        self._held = frozenset(line.key for line in self._lines if line.host)
+        self._pinned = frozenset(line.key for line in self._lines if line.host)
         keys_at: defaultdict[Address, list[bytes]] = defaultdict(list)
         for line in self._lines:
             if not line.host:
@@ -89,20 +87,17 @@ class KeyBook:
         self._keys_at = dict(keys_at)
 
     def trusts(self, key: bytes) -> bool:
-        """True while a line of `trusted` names this key."""
+        """Return whether `trusted` lists this key."""
         return key in self._addresses_of
 
     def addresses_of(self, key: bytes) -> frozenset[Address] | None:
-        """Where `trusted` holds a key to, as far as names are resolved; None: anywhere."""
-        return frozenset(self._addresses_of[key]) if key in self._held else None
+        """Return the resolved addresses that a key is pinned to, or None if it is not pinned."""
+        return frozenset(self._addresses_of[key]) if key in self._pinned else None
 
-    # incoming
+    # Incoming connections
 
     def introduced(self, sender: NodeId, key: bytes) -> HelloRefusal | None:
-        """A connection with this key says that it is `sender`: why not, or None and it is bound.
-
-        Reasons: "revoked-key" when the key is trusted no more, "wrong-key" for all others.
-        """
+        """Bind `sender` to the key of its connection, or return why the key is refused."""
         refusal = self._fault(sender, key)
         if refusal is None:
             _remember(self._proven, sender, key, self._nodes_max)
@@ -110,18 +105,18 @@ class KeyBook:
 
     def _fault(self, sender: NodeId, key: bytes) -> HelloRefusal | None:
         if not self.trusts(key):
-            return HelloRefusal(REVOKED_KEY, f"key {key.hex()} of {sender} is not trusted any more")
+            return HelloRefusal(REVOKED_KEY, f"key {key.hex()} of {sender} is no longer trusted")
         for bound in (self._proven.get(sender), self._recorded.get(sender)):
             if bound is not None and bound != key:
-                return _wrong(sender, key, f"it is known by {bound.hex()}")
+                return _wrong(sender, key, f"that node has the key {bound.hex()}")
         address = _canonical(sender.host, sender.port)
         expected = self._keys_at.get(address)
         if expected is not None:
             if key not in expected:
-                return _wrong(sender, key, f"trusted names {expected[0].hex()} for its address")
+                return _wrong(sender, key, f"trusted pins {expected[0].hex()} to its address")
             return None
-        if key in self._held:
-            return _wrong(sender, key, f"trusted holds this key to {self._where(key)}")
+        if key in self._pinned:
+            return _wrong(sender, key, f"trusted pins this key to {self._where(key)}")
         for member, recorded in self._recorded.items():
             if (
                 recorded != key
@@ -131,15 +126,15 @@ class KeyBook:
                 return _wrong(
                     sender,
                     key,
-                    f"the member {member} at its address has {recorded.hex()}; a line in trusted "
-                    "that names this address for the new key would settle it",
+                    f"the member {member} at its address has {recorded.hex()}; to replace that "
+                    "key, add the new one to trusted with this address",
                 )
         return None
 
     def own_fault(self, self_id: NodeId, key: bytes) -> str | None:
-        """In words: why others with this `trusted` would refuse our own key at our own address.
+        """Return why peers with the same `trusted` file would refuse this node, or None.
 
-        Only numbers are looked at: a name may stand for another one here than it does elsewhere.
+        Host names are not checked, because they may resolve differently on other nodes.
         """
         own = _canonical(self_id.host, self_id.port)
         numeric = [line for line in self._lines if packed_number(line.host) is not None]
@@ -148,14 +143,14 @@ class KeyBook:
             return None
         if keys_here:
             return (
-                f"it names {keys_here[0].hex()} for {self_id.address}, which is this node, whose "
-                f"key is {key.hex()}: mend that line, or start with the other keys"
+                f"it pins {keys_here[0].hex()} to {self_id.address}, but this node's key is "
+                f"{key.hex()}: fix that line, or start with the matching key directory"
             )
         own_lines = [line for line in self._lines if line.key == key and line.host]
         if own_lines and all(line in numeric for line in own_lines):
             return (
-                f"it holds this node's own key to {self._where(key)}, but the node is bound to "
-                f"{self_id.address}: mend that line, here and on the other nodes, or the address"
+                f"it pins this node's own key to {self._where(key)}, but the node is bound to "
+                f"{self_id.address}: fix that line on all nodes, or change the address"
             )
         return None
 
@@ -166,32 +161,32 @@ class KeyBook:
         return ", ".join(named)
 
     def key_of(self, node: NodeId) -> bytes:
-        """The key that connections of this process proved; empty when there was none."""
+        """Return the key that the connections of this process have proven, or `b""`."""
         return self._proven.get(node, b"")
 
-    # records
+    # Member records
 
     def recorded(self, node: NodeId, key: bytes) -> HelloRefusal | None:
-        """A member record says that `node` has this key: why that is not believed, or None."""
+        """Store the key from a member record, or return why it is refused."""
         if len(key) != KEY_BYTES:
             return HelloRefusal(WRONG_KEY, f"the member record of {node} has no key")
         known = self._proven.get(node) or self._recorded.get(node)
         if known is not None and known != key:
             return HelloRefusal(
                 WRONG_KEY,
-                f"a member record gives {node} the key {key.hex()}, but it has {known.hex()}",
+                f"the member record of {node} has the key {key.hex()}, expected {known.hex()}",
             )
         _remember(self._recorded, node, key, self._nodes_max)
         return None
 
     def forget(self, node: NodeId) -> None:
-        """It is a member no more: its address is free for a process with another key."""
+        """Forget a former member, so that a process with another key can use its address."""
         self._recorded.pop(node, None)
 
-    # outgoing
+    # Outgoing connections
 
     def keys_to_dial(self, peer: NodeId) -> tuple[bytes, ...]:
-        """Keys of which the far end has to prove one, the likeliest first; `()`: do not dial."""
+        """Return the acceptable keys of a peer, likeliest first. With none, do not connect."""
         if peer.uid:
             bound = self._proven.get(peer) or self._recorded.get(peer)
             if bound is not None:
@@ -208,34 +203,34 @@ class KeyBook:
         return ()
 
     def _may_be_at(self, key: bytes, node: NodeId) -> bool:
-        """True when `trusted` has the key, and nothing against it at this address."""
+        """Return whether the key is trusted and allowed at the node's address."""
         expected = self._keys_at.get(_canonical(node.host, node.port))
         if expected is not None:
             return key in expected
-        return self.trusts(key) and key not in self._held
+        return self.trusts(key) and key not in self._pinned
 
     def why_no_key(self, peer: NodeId) -> str:
-        """In words, with the mend: why `keys_to_dial` has none for `peer`."""
+        """Explain why `keys_to_dial` is empty for `peer`, and how to fix it."""
         bound = self._proven.get(peer) or self._recorded.get(peer)
         if peer.uid and bound is not None:
             if self.trusts(bound):
                 return (
-                    f"trusted does not hold its key {bound.hex()} to {peer.address}: mend the line "
-                    "of the key, or that of the address"
+                    f"trusted does not allow its key {bound.hex()} at {peer.address}: fix the "
+                    "line with that key or the line with that address"
                 )
-            return f"its key {bound.hex()} is not in trusted: add it there if it belongs to us"
+            return f"its key {bound.hex()} is not in trusted: add it if the node is yours"
         return (
-            f"no line of trusted names {peer.address}: write that address behind its key, "
+            f"no line of trusted names {peer.address}: add the address after its key, "
             f"`KEY {peer.address}`"
         )
 
 
 def _wrong(sender: NodeId, key: bytes, why: str) -> HelloRefusal:
-    return HelloRefusal(WRONG_KEY, f"a connection with key {key.hex()} says it is {sender}: {why}")
+    return HelloRefusal(WRONG_KEY, f"a peer with key {key.hex()} claims to be {sender}: {why}")
 
 
 def _canonical(host: str, port: int) -> Address:
-    """Numbers in their one usual form, names in lower case."""
+    """Normalize an address for comparison."""
     bare = without_brackets(host)
     packed = packed_number(bare)
     return (packed.hex() if packed is not None else bare.lower(), port)

@@ -1,16 +1,10 @@
-"""What waits for one connection, and the frames it leaves in.
+"""The send queue of one connection, used by both the real and the simulated transport.
 
-Decides: what is sent together, what is too much, and how large messages and small ones share a
-connection. Does not decide what a payload means, when a connection is dialled or when it ended:
-that is `node.transport.zeromq.links`, and `node.testkit.transport` in a simulated world; both use
-these queues.
+`ControlOutbox` batches messages behind one frame head. `DataOutbox` also alternates the chunks of
+large messages with frames of small ones, so that neither blocks the other. Messages to one
+recipient keep their order: those that follow a large one wait for its last chunk.
 
-`ControlOutbox` batches messages behind one head. `DataOutbox` does so too, and interleaves the
-pieces of large messages with everything else, so that neither waits for the other: pieces and
-frames of small messages leave in turn. Messages to one recipient keep their order, so those that
-follow a large one to the same recipient wait for its last piece.
-
-Budget: `bench messaging`, rows remote_*; per message one addition, one comparison, two appends.
+This is the hot path: a message costs one addition, one comparison and two appends.
 """
 
 from __future__ import annotations
@@ -24,15 +18,15 @@ from node.serialization.shape_tables import SentShapes
 from node.transport.chunking import OPEN_MAX, Buffer, Piece, only_piece, pieces
 from node.transport.interning import Names
 
-# A frame is filled up to here; a single larger payload is a frame of its own.
+# Frames are filled up to this size. A larger payload gets a frame of its own.
 FRAME_BYTES_TARGET = 64 * 1024
-# What a waiting message costs beside its bytes: the message itself is kept until it has left.
+# Memory charged per queued message besides its payload, because the object is kept until sent.
 ITEM_BYTES = 200
 
 
 class Frame(NamedTuple):
-    """One ZeroMQ message: `parts` are its halves, `items` whatever is lost when it is not sent,
-    `cost` what leaving frees of `pending_bytes`."""
+    """One ZeroMQ message. `items` are lost if it is not sent; sending frees `cost` pending
+    bytes."""
 
     parts: tuple[Buffer, ...]
     items: Sequence[object]
@@ -40,36 +34,35 @@ class Frame(NamedTuple):
 
 
 class Outbox(Protocol):
-    """What a link asks of its queue. `is_dirty`: it has called `wake` and was not emptied since."""
+    """A link's view of its queue. `is_dirty` is true from a `wake` until the queue is emptied."""
 
     is_dirty: bool
 
     @property
     def pending_bytes(self) -> int:
-        """What waits, in bytes."""
+        """The size of the queue in bytes."""
 
     def next_frame(self, *, full_only: bool) -> Frame | None:
-        """The next frame (`full_only`: if waiting for more would win nothing); None = no more."""
+        """Return the next frame, or None. With `full_only`, a partly filled one is held back."""
 
     def sent(self, frame: Frame) -> None:
-        """A frame was handed over."""
+        """Record that the socket accepted a frame."""
 
     def drain(self) -> Iterator[object]:
-        """Empty the queue: every item that will not be sent, in order."""
+        """Empty the queue and yield the unsent items in order."""
 
     def bar(self) -> None:
-        """The peer could not be reached: whoever sends is told so until `unbar`."""
+        """Reject new messages until `unbar`, because the peer is unreachable."""
 
     def unbar(self) -> None:
-        """The connection is made."""
+        """Accept messages again, because the connection is established."""
 
     def close(self) -> None:
-        """The connection has ended: nothing is taken any more."""
+        """Reject all further messages, because the connection has ended."""
 
 
 class ControlOutbox:
-    """The queue of a control link. `head()` is asked for when a frame is made, `wake()` called
-    when there is something new to send."""
+    """The queue of a control link. `head()` starts each frame; `wake()` signals new data."""
 
     __slots__ = ("_head", "_pending_bytes_max", "_queue", "_wake", "is_dirty", "pending_bytes")
 
@@ -84,7 +77,7 @@ class ControlOutbox:
         self.pending_bytes = 0
 
     def push(self, payload: bytes) -> bool:
-        """Queue a payload; False when too much waits already."""
+        """Queue a payload. Return False if the queue is full."""
         size = len(payload)
         if self.pending_bytes + size > self._pending_bytes_max:
             return False
@@ -111,39 +104,39 @@ class ControlOutbox:
         return Frame((b"".join([head, *batch]),), batch, size - len(head))
 
     def sent(self, frame: Frame) -> None:
-        """A frame was handed over."""
+        """See `Outbox`."""
         self.pending_bytes -= frame.cost
 
     def drain(self) -> Iterator[object]:
-        """Empty the queue: everything that will not be sent."""
+        """See `Outbox`."""
         while self._queue:
             yield self._queue.popleft()
         self.pending_bytes = 0
 
     def bar(self) -> None:
-        """Control messages wait for the next attempt: they are few, and ask who is there."""
+        """Do nothing: control messages are few and probe the peer, so they await the next dial."""
 
     def unbar(self) -> None:
         """See `bar`."""
 
     def close(self) -> None:
-        """Nobody waits for a control link."""
+        """Do nothing: no sender waits for a control link."""
 
 
 class _Stream:
-    """A large message that is on its way; those that must not overtake it wait in `followers`."""
+    """A large message in progress. Messages that must not overtake it wait in `followers`."""
 
     __slots__ = ("cost", "followers", "item", "pieces")
 
-    def __init__(self, made: Iterator[Piece], item: object, cost: int) -> None:
-        self.pieces = made
+    def __init__(self, chunks: Iterator[Piece], item: object, cost: int) -> None:
+        self.pieces = chunks
         self.item = item
         self.cost = cost
         self.followers: list[_Waiting] = []
 
 
 class _Waiter:
-    """Somebody who waits for room, at the latest until `due` has left in all."""
+    """A sender that waits for capacity, at most until the total cost sent reaches `due`."""
 
     __slots__ = ("due", "woken")
 
@@ -159,13 +152,10 @@ class _Waiting(NamedTuple):
 
 
 class DataOutbox:
-    """The queue of a data link, as `node.remote.endpoint` sees it
-    (`node.environment.interface.DataLink`).
+    """The queue of a data link. It implements `DataLink` and lasts as long as its connection.
 
-    `head(version, is_piece)` makes a frame's head, `wake()` is called when there is something new
-    to send, or a frame is full.
-    `names` is what the peer knows by number on this connection, None where it knows nothing of
-    numbers (`version` 1). It dies with its connection: whoever dials anew makes a new one.
+    `head(version, is_piece)` returns the head of a frame. `wake()` signals new data or a full
+    frame. `names` is the connection's interning table, or None for protocol version 1.
     """
 
     __slots__ = (
@@ -174,13 +164,13 @@ class DataOutbox:
         "_head",
         "_is_barred",
         "_items",
-        "_left_cost",
         "_mixed",
         "_number",
         "_payloads",
         "_pending_bytes_max",
         "_room_waiters",
         "_sealed_cost",
+        "_sent_cost",
         "_size",
         "_takes_piece",
         "_wake",
@@ -204,8 +194,8 @@ class DataOutbox:
         self.version = version
         shapes = SentShapes() if version >= 3 else None
         self.names: Names | None = Names(shapes) if version >= 2 else None
-        self._sealed_cost = 0  # of all that waits, but for the frame that is being filled
-        self.is_streaming = False  # a large message waits or is on its way
+        self._sealed_cost = 0  # of everything queued except the open frame
+        self.is_streaming = False  # a large message is queued or in progress
         self.is_ended = False
         self.is_dirty = False
         self.takes_short = version >= 2
@@ -214,50 +204,52 @@ class DataOutbox:
         self._head = head
         self._wake = wake
         self._pending_bytes_max = pending_bytes_max
-        self._payloads: list[bytes] = []  # of the frame that is being filled
+        self._payloads: list[bytes] = []  # of the open frame
         self._items: list[object] = []
         self._size = 0
-        # Filled ones: the messages, or the one piece; the items; what leaving frees.
+        # Sealed frames: (payloads or one chunk, items, cost).
         self._frames: deque[tuple[list[bytes] | Piece, Sequence[object], int]] = deque()
         self._mixed: deque[_Waiting] = deque()  # while streaming: everything, in order
-        self._active: dict[str, _Stream] = {}  # recipient → what is on its way there
+        self._active: dict[str, _Stream] = {}  # recipient -> large message in progress
         self._takes_piece = True
         self._number = 0
-        self._left_cost = 0  # of all that has left so far
+        self._sent_cost = 0  # total since the start
         self._room_waiters: deque[_Waiter] = deque()
 
-    # In
+    # Queueing
 
     @property
     def pending_bytes(self) -> int:
-        """What waits: the bytes, and `ITEM_BYTES` for each message."""
+        """The queued bytes, plus `ITEM_BYTES` per message."""
         return self._sealed_cost + self._size + ITEM_BYTES * len(self._items)
 
     @property
     def is_full(self) -> bool:
-        """No further message is taken now."""
+        """Whether new messages are rejected."""
         return self.pending_bytes >= self._pending_bytes_max or self.is_ended or self._is_barred
 
     @property
     def is_busy(self) -> bool:
-        """It is full for no other reason than that too much waits."""
+        """Whether it is full only because of the byte limit."""
         return self.is_full and not (self.is_ended or self._is_barred)
 
     @property
     def takes_answers(self) -> bool:
-        """Answers, and what else others wait for, have room where new messages have none."""
+        """Whether replies and other awaited messages fit. Their limit is twice as high."""
         return (
             self.pending_bytes < 2 * self._pending_bytes_max
             and not self.is_ended
             and not self._is_barred
         )
 
-    def _look(self) -> None:
+    def _update_takes_short(self) -> None:
         self.takes_short = not (self.names is None or self.is_streaming or self.is_full)
 
     def send(self, payload: bytes, item: object, key: str) -> None:
-        """Queue a message for the recipient `key`. Ask `is_full` before; the byte limit may be
-        exceeded by one message. `item` comes back from `drain` when it is not sent."""
+        """Queue a message for the recipient `key`. `drain` yields `item` if it is never sent.
+
+        Check `is_full` first. The byte limit may be exceeded by one message.
+        """
         if self.is_streaming:
             self._sealed_cost += len(payload) + ITEM_BYTES
             self._mixed.append(_Waiting(key, payload, item))
@@ -267,7 +259,7 @@ class DataOutbox:
             self.send_short(payload, item)
 
     def send_short(self, payload: bytes, item: object) -> None:
-        """`send` while it `takes_short`; the byte limit may be exceeded by one frame."""
+        """The fast path of `send`, if `takes_short`. The limit may be exceeded by one frame."""
         size = self._size + len(payload)
         if size > FRAME_BYTES_TARGET and self._size:
             self._seal()
@@ -287,15 +279,14 @@ class DataOutbox:
             self._wake()
 
     def hurry(self) -> None:
-        """Send what waits now: somebody is going to wait for it, and has enough of it."""
+        """Send the open frame now, instead of at the end of the turn."""
         if self._size and not self.is_streaming:
             self._seal()
             self.is_dirty = True
             self._wake()
 
     def send_piece(self, piece: Piece, item: object) -> None:
-        """Queue a message of one piece, in its place, while it `takes_short`; its envelope may be
-        a short form."""
+        """Queue a message of one chunk. Requires `takes_short`; the envelope may use `names`."""
         if self._size:
             self._seal()
         cost = len(piece.header) + len(piece.data) + ITEM_BYTES
@@ -307,7 +298,7 @@ class DataOutbox:
         self._wake()
 
     def send_large(self, envelope: bytes, parts: Sequence[bytes], item: object, key: str) -> None:
-        """Queue a message in pieces; `envelope` must make sense without `names`."""
+        """Queue a message in chunks. `envelope` must not depend on `names`."""
         if len(parts) == 1 and not self.is_streaming:
             piece = only_piece(envelope, parts[0])
             if piece is not None:
@@ -327,35 +318,35 @@ class DataOutbox:
         self._wake()
 
     async def room(self) -> None:
-        """Wait until less than half of what may wait does, or at least all that does so now has
-        left; at once when nothing will be taken any more. Whoever waits longest is first.
+        """Wait for capacity, in FIFO order. Return immediately if the link is barred or closed.
 
-        So whoever waits leaves room for those who cannot, and is not passed by them for ever.
+        A sender proceeds when the queue is less than half full, which leaves capacity for `tell`,
+        or when everything queued before it has been sent, so that `tell` cannot starve it.
         """
         if not self._room_waiters and self._has_room(0):
             return
         loop = asyncio.get_running_loop()
-        mine = _Waiter(loop.create_future(), self._left_cost + self.pending_bytes)
-        self._room_waiters.append(mine)
+        waiter = _Waiter(loop.create_future(), self._sent_cost + self.pending_bytes)
+        self._room_waiters.append(waiter)
         try:
             while True:
-                await mine.woken
-                if self._has_room(mine.due):
+                await waiter.woken
+                if self._has_room(waiter.due):
                     return
-                mine.woken = loop.create_future()  # somebody was faster; the place is kept
+                waiter.woken = loop.create_future()  # lost the race; keep the position
         finally:
-            self._room_waiters.remove(mine)
+            self._room_waiters.remove(waiter)
             self._wake_first()
 
     def _has_room(self, due: int) -> bool:
-        """Whether somebody who waits until `due` has left may send one message."""
+        """Return whether a waiter with this `due` may send one message."""
         if self.is_ended or self._is_barred:
             return True
         if self.pending_bytes * 2 < self._pending_bytes_max:
             return True
-        return 0 < due <= self._left_cost and self.pending_bytes < self._pending_bytes_max
+        return 0 < due <= self._sent_cost and self.pending_bytes < self._pending_bytes_max
 
-    # Out
+    # Sending
 
     def next_frame(self, *, full_only: bool) -> Frame | None:
         """See `Outbox`."""
@@ -374,16 +365,16 @@ class DataOutbox:
         return Frame((b"".join([head, *payloads]),), items, cost)
 
     def sent(self, frame: Frame) -> None:
-        """A frame was handed over."""
+        """See `Outbox`."""
         self._sealed_cost -= frame.cost
-        self._left_cost += frame.cost
+        self._sent_cost += frame.cost
         if not self.takes_short:
-            self._look()
+            self._update_takes_short()
         if self._room_waiters:
             self._wake_first()
 
     def drain(self) -> Iterator[object]:
-        """Empty the queue: every item that will not be sent, in order."""
+        """See `Outbox`."""
         frames, self._frames = self._frames, deque()
         for _, items, _ in frames:
             yield from items
@@ -402,7 +393,7 @@ class DataOutbox:
             yield waiting.item
 
     def bar(self) -> None:
-        """See `Outbox`: nothing is taken."""
+        """See `Outbox`."""
         self._is_barred = True
         self.takes_short = False
         self._wake_waiters()
@@ -410,16 +401,16 @@ class DataOutbox:
     def unbar(self) -> None:
         """See `Outbox`."""
         self._is_barred = False
-        self._look()
+        self._update_takes_short()
 
     def close(self) -> None:
-        """The connection has ended: nothing is taken any more."""
+        """See `Outbox`."""
         self.is_ended = True
         self.takes_short = False
         self._wake_waiters()
 
     def _wake_first(self) -> None:
-        """Each that goes on, or gives up, wakes the next one."""
+        """Wake the first waiter, which wakes the next when it proceeds or is cancelled."""
         if self._room_waiters:
             first = self._room_waiters[0]
             if not first.woken.done() and self._has_room(first.due):
@@ -438,7 +429,7 @@ class DataOutbox:
         self.urgent_count = 0
 
     def _next_mixed(self) -> Frame | None:
-        """While large messages are on their way: a piece, a frame of small ones, a piece, …"""
+        """Alternate between chunks and frames of small messages."""
         self._takes_piece = not self._takes_piece
         if self._takes_piece and self._active:
             return self._next_piece()
@@ -455,18 +446,18 @@ class DataOutbox:
         piece = next(stream.pieces)
         parts = (self._head(self.version, True) + piece.header, piece.data)
         if not piece.is_last:
-            self._active[key] = stream  # behind the others
+            self._active[key] = stream  # round robin
             cost = min(len(piece.data), stream.cost)
             stream.cost -= cost
             return Frame(parts, (), cost)
-        # Those who waited for it come before all that came later.
+        # Its followers precede everything that was queued later.
         self._mixed.extendleft(reversed(stream.followers))
         if not self._active and not self._mixed:
             self.is_streaming = False
         return Frame(parts, (stream.item,), stream.cost)
 
     def _next_small(self) -> Frame | None:
-        """A frame of the messages that need not wait; large ones met on the way begin."""
+        """Build a frame of unblocked small messages, and start the large ones that are next."""
         mixed, active = self._mixed, self._active
         payloads: list[bytes] = []
         items: list[Any] = []
@@ -479,7 +470,7 @@ class DataOutbox:
                 blocking.followers.append(mixed.popleft())
             elif isinstance(payload, _Stream):
                 if len(active) >= OPEN_MAX or payloads:
-                    break  # the frame of what came before it leaves first
+                    break  # send the earlier messages first
                 active[waiting.key] = payload
                 mixed.popleft()
             else:

@@ -1,9 +1,6 @@
-"""Frames of both lanes begin with a fixed head; control messages follow as `[tag, fields]`.
+"""The frame heads of both lanes, and the encoding of control messages as `[tag, fields]`.
 
-Decides the tags (append-only: a tag is never given to another message) and what a frame may be:
-an unknown tag, a field of the wrong type or a broken frame is reported, never raised. Does not
-decide what a message means. Called by `node.control.driver`; budget: control plane, hundreds a
-second.
+`TAGS` is append-only: never reuse a tag. An invalid message is reported as a `WireError`.
 """
 
 from __future__ import annotations
@@ -88,12 +85,12 @@ TAGS: dict[int, type] = {
 
 _TAG_OF = {cls: tag for tag, cls in TAGS.items()}
 
-# What every member sends or reads when it joins.
+# The messages that every member uses when it joins.
 _COMMON = (1, 2, 3, 5, 6, 7, 8, 9, 10, 12, 13, 15)
 
 
 class WireError(Exception):
-    """A frame that is not ours; `reason` is a short key for counting."""
+    """An invalid frame or message. `reason` is a counter key."""
 
     def __init__(self, reason: str, detail: str) -> None:
         super().__init__(f"{reason}: {detail}")
@@ -102,14 +99,13 @@ class WireError(Exception):
 
 
 def compile_common() -> None:
-    """Compile what reads and writes the common messages, 15 ms of CPU, before they come: when many
-    members of one machine join at once, all of them would do so at that moment."""
+    """Compile the common schemas early, or the members of one host all do so as they join."""
     for tag in _COMMON:
         schema_of(TAGS[tag])
 
 
 def encode_head(head: g.Head) -> bytes:
-    """The head of each control frame."""
+    """Encode the head of a control frame."""
     return HEAD.pack(
         MAGIC,
         WIRE_VERSION,
@@ -121,18 +117,14 @@ def encode_head(head: g.Head) -> bytes:
 
 
 def encode_data_head(cluster_id: int, version: int, *, is_piece: bool = False) -> bytes:
-    """The head of each data frame: it names its cluster.
-
-    Both heads begin with a letter, so no frame can be taken for an introduction
-    (`node.transport.handshake`).
-    """
+    """Encode the head of a data frame. It begins with a letter, unlike a Hello."""
     return DATA_HEAD.pack(DATA_MAGIC, version, PIECE if is_piece else ENVELOPES, cluster_id)
 
 
 def decode_data_head(frame: bytes, *, is_piece: bool = False) -> int:
-    """The cluster id of a data frame; what it carries begins at `DATA_HEAD.size`.
+    """Return the cluster id of a data frame, or raise `WireError`.
 
-    Raises `WireError` when it is no data frame of ours.
+    The content of the frame begins at `DATA_HEAD.size`.
     """
     if len(frame) < DATA_HEAD.size:
         raise WireError("malformed", f"a data frame of {len(frame)} bytes")
@@ -150,18 +142,18 @@ def decode_data_head(frame: bytes, *, is_piece: bool = False) -> int:
 
 
 def encode(message: object) -> bytes:
-    """One message. Raises `MessageError` when it is none of ours: our own mistake."""
+    """Encode a control message. Raises `MessageError` if its class has no tag."""
     cls = type(message)
     tag = _TAG_OF.get(cls)
     if tag is None:
-        raise MessageError(f"{cls.__name__} has no tag in node.wire.TAGS: give it the next one")
+        raise MessageError(f"{cls.__name__} has no tag: add it to node.transport.wire.TAGS")
     schema: Schema[Any] = schema_of(cls)
     packed: bytes = msgpack.packb((tag, schema.pack(message)), use_bin_type=True)
     return packed
 
 
 def decode_one(payload: bytes) -> object:
-    """The message that `encode` made. Raises `WireError` for anything else."""
+    """Decode the result of `encode`, or raise `WireError`."""
     found: list[object] = []
     refused: list[WireError] = []
     try:
@@ -175,8 +167,7 @@ def decode_one(payload: bytes) -> object:
 
 
 def decode(frame: bytes) -> tuple[g.Head, list[object], list[WireError]]:
-    """Head, the messages that are understood, and what was not. Raises `WireError` when there is
-    no head to read."""
+    """Return the head, the valid messages and the errors. An invalid head raises `WireError`."""
     if len(frame) < HEAD.size or len(frame) > FRAME_BYTES_MAX:
         raise WireError("malformed", f"a control frame of {len(frame)} bytes")
     magic, version, *numbers = HEAD.unpack_from(frame)
@@ -193,7 +184,7 @@ def decode(frame: bytes) -> tuple[g.Head, list[object], list[WireError]]:
     end = 0
     try:
         for item in unpacker:
-            end = unpacker.tell()  # here: after the last one it counts what is incomplete
+            end = unpacker.tell()  # read it here: later it includes an incomplete message
             if len(found) + len(refused) >= MESSAGES_PER_FRAME_MAX:
                 refused.append(WireError("malformed", "too many messages in one frame"))
                 break

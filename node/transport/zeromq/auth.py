@@ -1,11 +1,8 @@
-"""The doorkeeper of one ZeroMQ context: says which client keys may connect (ZAP, RFC 27).
+"""The ZAP authenticator (ZeroMQ RFC 27) of one lane.
 
-Decides nothing but the form of the answer: whether a key is trusted is asked of `is_trusted`.
-Made by `node.transport.zeromq.transport`, one per lane, before the lane binds.
-
-libzmq asks between the proof of the client's secret key and the first frame, and holds the
-connection until it is answered. It is answered on the event loop, not in a thread: a node whose
-loop stands still could not handle a frame either, and its peers dial again (`handshake_s`).
+libzmq sends a request after a client has proven its secret key, and holds the connection until the
+reply. The reply comes from the event loop, not a thread: a node with a blocked loop could not
+handle a frame either, and its peers dial again after `handshake_s`.
 """
 
 from __future__ import annotations
@@ -24,13 +21,12 @@ _KEY_BYTES = 32
 _REQUESTS_PER_TURN_MAX = 64
 
 
-class Doorkeeper:
-    """Answers the handshakes of all CURVE listeners of a context.
+class Authenticator:
+    """Authenticates the clients of all CURVE listeners in a context.
 
-    `is_trusted(key, host)`: the client's public key (32 bytes, and it has proven to have the
-    secret one) and the number it connects from. A key that is not trusted is answered 400: libzmq
-    ends the connection before it reads a frame, and the client learns why. The key of a trusted
-    one travels with each of its frames as "User-Id", in hex.
+    `is_trusted(key, host)` receives the client's public key (32 bytes) and numeric address. An
+    untrusted key gets status 400: libzmq tells the client and disconnects it before reading a
+    frame. A trusted key is attached to each of the client's frames as "User-Id", in hex.
     """
 
     def __init__(
@@ -51,7 +47,7 @@ class Doorkeeper:
         self._schedule()
 
     def close(self) -> None:
-        """Answer no more; a handshake that waits fails. Idempotent. Listeners close first."""
+        """Stop replying; pending handshakes fail. Idempotent. Close the listeners first."""
         if self._socket is not None:
             self._loop.remove_reader(self._descriptor)
             self._socket.close(0)
@@ -94,9 +90,9 @@ class Doorkeeper:
         return False
 
     def _reply(self, request_id: bytes, request: list[bytes]) -> list[bytes]:
-        """The answer to one request; libzmq drops one whose asker has gone meanwhile."""
+        """Build the reply to one request. libzmq drops it if the client has disconnected."""
         if len(request) != 7 or request[0] != _VERSION or request[5] != _MECHANISM:
-            return [_VERSION, request_id, b"400", b"only CURVE is spoken here", b"", b""]
+            return [_VERSION, request_id, b"400", b"only CURVE is supported", b"", b""]
         host, key = request[3].decode("ascii", "replace"), request[6]
         if len(key) != _KEY_BYTES or not self._is_trusted(key, host):
             return [_VERSION, request_id, b"400", b"key not trusted", b"", b""]

@@ -1,26 +1,16 @@
-"""The sending half of a lane: one DEALER per peer, dialled on first use, that never receives.
+"""The sending half of a lane: one send-only DEALER socket per peer, dialled on first use.
 
-Decides: when a link is dialled, what waits and what is dropped meanwhile, when a link has ended,
-and when one that nobody uses is closed. Does not decide what a lost link means (`Inbox.link_lost`
-tells the node), nor which links are kept open: it is told. Made by
-`node.transport.zeromq.transport`.
+Payloads wait in the link's outbox until the ZMTP handshake is complete, so libzmq never holds data
+that could reach the wrong process. libzmq never reconnects: a connection that ends drops its queue,
+and the next send dials again with a new Hello. If the kernel refuses a dial to a specific process,
+the queue is dropped immediately. Other failures are retried for `establish_s`.
 
-What waits is in the link's `node.transport.outbox`, which also makes the frames.
+A *kept* link stays connected without traffic and has ZMTP heartbeats. libzmq reads that option when
+it connects, so a link that becomes kept switches to a second connection. Other control links are
+closed silently when they are idle or too many are open, but never with data queued. Data links stay
+open.
 
-Budget: `bench messaging`, rows remote_*; per frame one send, per turn one callback for all links;
-nothing per message.
-
-Life of a link: payloads wait in our own queue until the ZMTP handshake is done, so libzmq never
-holds anything that could reach another process than the one that was meant. A connection is never
-re-established behind our back: one that ends takes its queue with it, and the next send dials anew
-with a new introduction. A dial that fails at once while a certain process was meant (its kernel
-refuses) drops what waits; any other failure is tried again until `establish_s` is over.
-
-A *kept* link is dialled although nothing waits for it, again and again, and has ZMTP heartbeats.
-libzmq reads that option when it connects, so a link that becomes kept is replaced by a second
-connection: made first, then used. Any other link ends quietly, without a word to the node, when it
-was idle for long or when too many are open, the least recently used first; never while something
-waits on it. Links of the data lane stay.
+This is the hot path: one send per frame, one callback per turn, and no work per message.
 """
 
 from __future__ import annotations
@@ -44,10 +34,10 @@ from node.transport.zeromq.monitor import SocketMonitor
 
 _PACES_MAX = 4096
 STALE_ATTEMPT_S = 0.25
-"""A dial that takes so long is begun anew when its address was heard."""
-_QUIET_LINGER_MS = 200  # what is handed over leaves, also on a link that is closed quietly
-_REPLACED_AFTER_S = 0.02  # what was sent on the old connection has arrived
-# So much is handed over at once; then the loop's other work has its turn.
+"""A dial that is this old is restarted when a Hello arrives from its address."""
+_QUIET_LINGER_MS = 200  # lets a silently closed link deliver what libzmq has accepted
+_REPLACED_AFTER_S = 0.02  # time for data on the old connection to arrive
+# After sending this much on one link, yield to the event loop.
 _FLUSH_BYTES_MAX = 4 * 1024 * 1024
 _HANDSHAKE_FAILED = (
     zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL
@@ -64,16 +54,15 @@ Queue = TypeVar("Queue", bound=Outbox)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkTiming:
-    """Waits and paces of outgoing links; all in seconds.
+    """The timeouts and delays of outgoing links, in seconds.
 
-    `establish_s`: payloads wait this long for a link. `connect_s`, `handshake_s`: one attempt.
-    `redial_min_s` → `redial_max_s`: pause between two dials to one address, doubled by each
-    failure; for `failing_s` after one, messages to a new link are refused at once.
-    `heartbeat_interval_s`, `heartbeat_timeout_s`: ZMTP heartbeats, on kept links; they
-    end the link to a frozen process. `unacked_s`: a link whose bytes nobody acknowledged for so
-    long is lost. `idle_s`: a control link that is not kept and was not sent on for so long is
-    closed; one that was kept before, already after `unkept_idle_s`. `keep_delay_s`: a changed set
-    of kept links is acted on after so long, for while a cluster forms it changes all the time.
+    - `establish_s`: how long payloads wait for a link. `connect_s`, `handshake_s`: one attempt.
+    - `redial_min_s` to `redial_max_s`: the exponential backoff between dials to one address.
+    - `failing_s`: for this long after a failed dial, a new link rejects messages immediately.
+    - `heartbeat_interval_s`, `heartbeat_timeout_s`: ZMTP heartbeats, which detect a frozen peer.
+    - `unacked_s`: a link is lost if TCP data stays unacknowledged for this long.
+    - `idle_s`: closes an unused control link; `unkept_idle_s` applies if it was kept before.
+    - `keep_delay_s`: delays changes to the kept links, which are frequent while a cluster forms.
     """
 
     establish_s: float = 2.0
@@ -91,7 +80,7 @@ class LinkTiming:
 
 
 class _Wire:
-    """A socket that dials one peer, and what reports about it."""
+    """A socket that connects to one peer, and its monitor."""
 
     __slots__ = ("descriptor", "has_heartbeat", "monitor", "socket")
 
@@ -102,16 +91,17 @@ class _Wire:
         self.descriptor = -1
 
     def close(self, linger_ms: int) -> None:
-        """Close it, its monitor first."""
+        """Close the monitor, then the socket."""
         if self.monitor is not None:
             self.monitor.close()
         self.socket.close(linger_ms)
 
 
 class _Link(Generic[Queue]):
-    """The way to one peer. Without a wire it waits for `redial`; `give_up` ends the wait.
+    """The state of the link to one peer.
 
-    `next_wire` is dialled to replace the present one; `replace` ends the wait for that.
+    Without a `wire` it waits for the `redial` timer, until `give_up` fires. `next_wire` is the
+    connection that will replace `wire`, and `replace` is the timer of that switch.
     """
 
     __slots__ = (
@@ -143,19 +133,19 @@ class _Link(Generic[Queue]):
     def __init__(self, peer: NodeId, port: int) -> None:
         self.peer = peer
         self.port = port
-        self.held: Frame | None = None  # made, and not taken by the socket
-        self.hello: bytes | None = None  # not yet handed to the socket
-        self.key = b""  # the far end must prove it; empty without keys
-        self.up = False  # the handshake is done
-        self.blocked = False  # the socket takes nothing more; its descriptor tells when it does
-        self.on_hold = False  # blocked too, until the next wire takes over
-        self.is_sparse = True  # lately no two messages left together
-        self.dirty = False  # in the list of links to flush at the end of this turn
+        self.held: Frame | None = None  # built, but not yet accepted by the socket
+        self.hello: bytes | None = None  # not yet sent
+        self.key = b""  # the key that the peer must prove, if any
+        self.up = False  # the handshake is complete
+        self.blocked = False  # the socket is full; its descriptor signals capacity
+        self.on_hold = False  # blocked until `next_wire` takes over
+        self.is_sparse = True  # the last frame held at most one message
+        self.dirty = False  # will be flushed at the end of this turn
         self.dialled_at = 0.0
         self.sent_at = 0.0
         self.number = ""  # the numeric address that was dialled
         self.wire: _Wire | None = None
-        self.socket: zmq.Socket[bytes] | None = None  # that of `wire`
+        self.socket: zmq.Socket[bytes] | None = None  # `wire.socket`, for the hot path
         self.next_wire: _Wire | None = None
         self.replace: asyncio.TimerHandle | None = None
         self.redial: asyncio.TimerHandle | None = None
@@ -165,7 +155,7 @@ class _Link(Generic[Queue]):
 
 @dataclass(slots=True)
 class _Pace:
-    """How fast one address may be dialled."""
+    """The backoff state of one address."""
 
     failure_count: int = 0
     next_at: float = 0.0
@@ -174,14 +164,13 @@ class _Pace:
 class Links(Generic[Queue]):
     """All outgoing links of one lane.
 
-    At most `links_max` links, of which at most `open_max` (None: any number) established and not
-    kept; None also means that idle ones stay.
+    There are at most `links_max` links. At most `open_max` are established without being kept; None
+    disables that limit and the closing of idle links.
 
-    `hello(peer)` makes the introduction of a new connection, `make_outbox(peer, wake)` its queue,
-    `dropped(peer, item)` hears of each item that will not be sent, `lost(peer)` of each link that
-    had been established and ended. `server_keys(peer)`: CURVE keys of which the far end must prove
-    one; None without keys. `refused(peer, event, value)` hears of each handshake that failed, as
-    the monitor tells it (0, 0: there is no key to expect of the peer).
+    - `hello(peer)` and `make_outbox(peer, wake)` build the Hello and the queue of a connection.
+    - `dropped(peer, item)` reports each unsent item, `lost(peer)` the end of an established link.
+    - `server_keys(peer)` returns the CURVE keys of which the peer must prove one.
+    - `refused(peer, event, value)` reports a failed handshake; event 0 means that no key is known.
     """
 
     def __init__(
@@ -214,26 +203,26 @@ class Links(Generic[Queue]):
         self._lost = lost
         self._links: dict[NodeId, _Link[Queue]] = {}
         self._dirty: list[_Link[Queue]] = []
-        self.in_turn = False  # `flush_turn` is going to be called: no callback is needed
+        self.in_turn = False  # `flush_turn` will be called, so no callback is needed
         self._paces: OrderedDict[tuple[str, int], _Pace] = OrderedDict()
         self._idle_waiters: list[asyncio.Future[None]] = []
-        self._kept: dict[NodeId, int] = {}  # peer → port
+        self._kept: dict[NodeId, int] = {}  # peer -> port
         self._keep_timer: asyncio.TimerHandle | None = None
         self._idle_timer: asyncio.TimerHandle | None = None
         self._closed = False
         self._up_count = 0
-        self.dialled_count = 0  # connections begun
-        self.closed_idle_count = 0  # established ones that nobody used
+        self.dialled_count = 0
+        self.closed_idle_count = 0
         self.frames_sent = 0
         self.bytes_sent = 0
 
     def outbox(self, to: NodeId) -> Queue | None:
-        """The queue of the link to `to`, if there is one, established or not."""
+        """Return the queue of the link to `to`, if there is a link."""
         link = self._links.get(to)
         return None if link is None else link.outbox
 
     def dial(self, to: NodeId, port: int) -> Queue | None:
-        """A new link to `to`, whose lane listens at `port`; None when there are too many."""
+        """Create a link and return its queue, or None if there are too many links."""
         if self._closed or len(self._links) >= self._links_max:
             return None
         link: _Link[Queue] = _Link(to, port)
@@ -247,22 +236,22 @@ class Links(Generic[Queue]):
         return link.outbox
 
     def keep(self, peers: Mapping[NodeId, int]) -> None:
-        """From now on keep exactly these links open, with heartbeats: peer → port of its lane."""
+        """Keep exactly these links (peer -> port) open, with heartbeats."""
         if peers == self._kept:
             return
         self._kept = dict(peers)
         self._keep_soon(self._timing.keep_delay_s)
         if self._idle_timer is not None:
             self._idle_timer.cancel()
-        self._idle_timer = self._loop.call_later(self._timing.unkept_idle_s, self._look_for_idle)
+        self._idle_timer = self._loop.call_later(self._timing.unkept_idle_s, self._close_idle)
 
     def has_heartbeat(self, peer: NodeId) -> bool:
-        """True when the link to `peer` is established and tells a frozen process."""
+        """Return whether the link to `peer` is established and has heartbeats."""
         link = self._links.get(peer)
         return link is not None and link.up and link.wire is not None and link.wire.has_heartbeat
 
     def states(self) -> list[tuple[NodeId, str, int]]:
-        """Peer, state and waiting bytes of each link; the states are those of `LinkRecord`."""
+        """Return the peer, the `LinkRecord` state and the queued bytes of each link."""
         found = []
         for peer, link in self._links.items():
             pace = self._paces.get((peer.host, link.port))
@@ -272,14 +261,14 @@ class Links(Generic[Queue]):
         return found
 
     def close(self, peer: NodeId) -> None:
-        """Drop the link to `peer` and what waits for it; it is not kept any more."""
+        """Drop the link to `peer` with its queue, and stop keeping it."""
         self._kept.pop(peer, None)
         link = self._links.get(peer)
         if link is not None:
             self._end(link)
 
     def close_distrusted(self) -> None:
-        """Drop the links whose far end is trusted no more, or has another key to prove by now."""
+        """Drop the links whose key is no longer acceptable for their peer."""
         if self._server_keys is None:
             return
         for link in list(self._links.values()):
@@ -287,7 +276,7 @@ class Links(Generic[Queue]):
                 self._end(link)
 
     def end(self, linger_ms: int) -> None:
-        """Drop all links and whatever is sent from now on; see `close_all`."""
+        """Call `close_all` and refuse to dial again."""
         self._closed = True
         for timer in (self._keep_timer, self._idle_timer):
             if timer is not None:
@@ -295,15 +284,15 @@ class Links(Generic[Queue]):
         self.close_all(linger_ms)
 
     def close_all(self, linger_ms: int) -> None:
-        """Drop all links; what was handed over already has `linger_ms` to leave this host."""
+        """Drop all links. Data that libzmq has accepted has `linger_ms` to be sent."""
         for link in list(self._links.values()):
             self._end(link, linger_ms if link.up else 0)
 
     def address_lives(self, host: str, port: int) -> None:
-        """Somebody who listens at this address was heard: dial without waiting any longer.
+        """Cancel the backoff of an address that is known to be alive.
 
-        An attempt that was begun before may have lost its first packet to a cut that is over; the
-        kernel would repeat it a second later.
+        An older attempt is restarted: a partition may have dropped its SYN, which the kernel would
+        retransmit only after a second.
         """
         if self._paces.pop((host, port), None) is None:
             return
@@ -314,23 +303,19 @@ class Links(Generic[Queue]):
             if link.redial is not None:
                 self._dial_when_allowed(link)
             elif not link.up and link.socket is not None and link.dialled_at < stale_at:
-                self._shut(link, 0)
+                self._close_sockets(link, 0)
                 self._dial(link)
 
     async def idle(self) -> None:
-        """Wait until nothing waits here that has a way out, be it handed over or dropped.
-
-        What waits for an address where nobody answers, or for whoever may be at a seed's, is not
-        waited for.
-        """
+        """Wait until all queues are sent or dropped, except for failing addresses and seeds."""
         while any(
-            link.outbox.pending_bytes and self._has_way_out(link) for link in self._links.values()
+            link.outbox.pending_bytes and self._can_deliver(link) for link in self._links.values()
         ):
             waiter: asyncio.Future[None] = self._loop.create_future()
             self._idle_waiters.append(waiter)
             await waiter
 
-    def _has_way_out(self, link: _Link[Queue]) -> bool:
+    def _can_deliver(self, link: _Link[Queue]) -> bool:
         pace = self._paces.get((link.peer.host, link.port))
         return link.up or (link.peer.uid != 0 and (pace is None or pace.failure_count == 0))
 
@@ -340,16 +325,16 @@ class Links(Generic[Queue]):
             if not waiter.done():
                 waiter.set_result(None)
 
-    # -- sending ------------------------------------------------------------------------------
+    # Sending
 
     def flush_turn(self) -> None:
-        """Send what waits on all links now."""
+        """Flush all links that have new data."""
         self.in_turn = False
         if self._dirty:
             self._flush_dirty()
 
     def _woken(self, link: _Link[Queue]) -> None:
-        """There is something new in its queue."""
+        """Handle new data in the link's queue."""
         if not link.up or link.blocked:
             return
         if link.dirty:
@@ -360,8 +345,8 @@ class Links(Generic[Queue]):
         if self.in_turn:
             return
         if link.is_sparse:
-            # Whoever asks one thing at a time need not wait for the next turn of the loop. What
-            # follows in this turn leaves together at its end.
+            # Send immediately, to minimize the latency of sequential asks. Later messages of this
+            # turn are batched.
             self._flush(link)
             link.is_sparse = True
         if len(self._dirty) == 1:
@@ -376,8 +361,7 @@ class Links(Generic[Queue]):
                 self._flush(link)
 
     def _flush(self, link: _Link[Queue], *, full_only: bool = False) -> None:
-        """Hand over frames until the queue is empty or the socket takes no more; when there is
-        very much, some of it in the next turn."""
+        """Send frames until the queue is empty, the socket is full or the budget is used up."""
         socket, outbox = link.socket, link.outbox
         assert socket is not None
         left_bytes = _FLUSH_BYTES_MAX
@@ -399,7 +383,7 @@ class Links(Generic[Queue]):
                     socket.send(parts[0], zmq.NOBLOCK)
                     self.bytes_sent += len(parts[0])
                 else:
-                    # The pipe takes a message whole: after its first part it is not full.
+                    # libzmq queues a message atomically, so the second part cannot block.
                     socket.send(parts[0], zmq.NOBLOCK | zmq.SNDMORE)
                     socket.send(parts[1], zmq.NOBLOCK, copy=False)
                     self.bytes_sent += len(parts[0]) + len(parts[1])
@@ -411,7 +395,7 @@ class Links(Generic[Queue]):
                     self._flush_later(link)
                     return
         except zmq.Again:
-            # The descriptor is read only while blocked: else it would tell of each frame taken.
+            # Watch the descriptor only while blocked, or it would signal every frame.
             link.blocked = True
             assert link.wire is not None
             self._loop.add_reader(link.wire.descriptor, self._on_writable, link)
@@ -437,7 +421,7 @@ class Links(Generic[Queue]):
         self._loop.remove_reader(link.wire.descriptor)
         self._flush(link)
 
-    # -- dialling -----------------------------------------------------------------------------
+    # Dialling
 
     def _pace_of(self, link: _Link[Queue]) -> _Pace:
         key = (link.peer.host, link.port)
@@ -469,7 +453,7 @@ class Links(Generic[Queue]):
         numbers = await resolve(link.peer.host)
         link.resolving = None
         if numbers:
-            # A name may stand for several addresses, one after the other is tried.
+            # Try the addresses of a name in turn.
             self._connect(link, numbers[self._pace_of(link).failure_count % len(numbers)])
         else:
             self._attempt_failed(link, at_once=False)
@@ -482,7 +466,7 @@ class Links(Generic[Queue]):
                 self._refused(link.peer, 0, 0)
                 self._attempt_failed(link, at_once=False)
                 return
-            # While a key is being replaced there are two, one after the other is tried.
+            # During a key rotation there are two keys. Try them in turn.
             link.key = keys[self._pace_of(link).failure_count % len(keys)]
         link.wire = self._open_wire(link)
         if link.wire is None:
@@ -491,7 +475,7 @@ class Links(Generic[Queue]):
             link.socket = link.wire.socket
 
     def _open_wire(self, link: _Link[Queue]) -> _Wire | None:
-        """Dial; None when no descriptors are left, or libzmq cannot parse the address."""
+        """Connect. Return None if no descriptor is left or libzmq rejects the address."""
         self.dialled_count += 1
         has_heartbeat = link.peer in self._kept
         wire = None
@@ -501,7 +485,7 @@ class Links(Generic[Queue]):
             for option, value in self._options.items():
                 socket.setsockopt(option, value)
             socket.setsockopt(zmq.IPV6, int(":" in link.number))
-            socket.setsockopt_string(zmq.ZAP_DOMAIN, ZAP_DOMAIN)  # speak to ZMTP 3 only
+            socket.setsockopt_string(zmq.ZAP_DOMAIN, ZAP_DOMAIN)  # require ZMTP 3
             if link.key:
                 socket.setsockopt(zmq.CURVE_SERVERKEY, link.key)
             if has_heartbeat:
@@ -524,7 +508,7 @@ class Links(Generic[Queue]):
             return None
         return wire
 
-    # -- what the monitor tells ---------------------------------------------------------------
+    # Monitor events
 
     def _on_event(self, link: _Link[Queue], wire: _Wire, event: int, value: int) -> None:
         if wire is link.next_wire:
@@ -532,8 +516,8 @@ class Links(Generic[Queue]):
         elif event == zmq.EVENT_HANDSHAKE_SUCCEEDED:
             self._established(link)
         elif link.up:
-            # Only an end can follow: DISCONNECTED, or CLOSED. A peer that takes links only to
-            # end them is not dialled in a tight circle.
+            # The event is DISCONNECTED or CLOSED. Back off, in case the peer accepts connections
+            # only to close them.
             self._pace_of(link).next_at = link.dialled_at + self._timing.redial_min_s
             self._end(link)
             self._lost(link.peer)
@@ -545,8 +529,7 @@ class Links(Generic[Queue]):
             self._attempt_failed(link, at_once=refused)
 
     def _is_failing(self, pace: _Pace) -> bool:
-        """It has failed of late. What failed long ago may have healed: the next message waits for
-        the attempt instead of being lost on it."""
+        """Return whether a dial failed recently. After an old failure, messages wait as usual."""
         failed_at = pace.next_at
         return bool(pace.failure_count) and time.monotonic() < failed_at + self._timing.failing_s
 
@@ -560,17 +543,17 @@ class Links(Generic[Queue]):
         self.address_lives(link.peer.host, link.port)
         link.hello = self._hello(link.peer)
         assert link.socket is not None
-        link.socket.getsockopt(zmq.EVENTS)  # lets the socket learn of its new pipe
+        link.socket.getsockopt(zmq.EVENTS)  # makes the socket attach its new pipe
         self._flush(link)
         if self._open_max is not None:
-            self._make_room()
+            self._evict_excess()
             if self._idle_timer is None:
-                self._look_for_idle()
+                self._close_idle()
         if link.peer in self._kept and link.wire is not None and not link.wire.has_heartbeat:
             self._keep_soon(self._timing.keep_delay_s)
 
     def _attempt_failed(self, link: _Link[Queue], *, at_once: bool) -> None:
-        self._shut(link, 0)
+        self._close_sockets(link, 0)
         pace = self._pace_of(link)
         timing = self._timing
         pause_s = min(timing.redial_max_s, timing.redial_min_s * 2.0 ** min(pace.failure_count, 16))
@@ -593,9 +576,9 @@ class Links(Generic[Queue]):
         self._end(link)
 
     def _end(self, link: _Link[Queue], linger_ms: int = 0) -> None:
-        """Forget a link; each payload that waits is reported as dropped."""
+        """Remove a link and report its queued items as dropped."""
         del self._links[link.peer]
-        self._shut(link, linger_ms)
+        self._close_sockets(link, linger_ms)
         self._cancel_dial(link)
         if link.give_up is not None:
             link.give_up.cancel()
@@ -618,7 +601,7 @@ class Links(Generic[Queue]):
             link.resolving.cancel()
             link.resolving = None
 
-    def _shut(self, link: _Link[Queue], linger_ms: int) -> None:
+    def _close_sockets(self, link: _Link[Queue], linger_ms: int) -> None:
         """Close the sockets of a link."""
         self._drop_next_wire(link)
         wire, link.wire, link.socket = link.wire, None, None
@@ -629,19 +612,19 @@ class Links(Generic[Queue]):
         self._up_count -= link.up
         link.up = link.blocked = False
 
-    # -- links that are kept ------------------------------------------------------------------
+    # Kept links
 
     def _keep_soon(self, delay_s: float) -> None:
-        """Look after the kept links in a while, or earlier if that was planned before."""
+        """Schedule `_maintain_kept`, unless it is already due earlier."""
         if self._closed or not self._kept:
             return
         if self._keep_timer is not None:
             if self._keep_timer.when() <= self._loop.time() + delay_s:
                 return
             self._keep_timer.cancel()
-        self._keep_timer = self._loop.call_later(delay_s, self._look_after_kept)
+        self._keep_timer = self._loop.call_later(delay_s, self._maintain_kept)
 
-    def _look_after_kept(self) -> None:
+    def _maintain_kept(self) -> None:
         self._keep_timer = None
         for peer, port in list(self._kept.items()):
             link = self._links.get(peer)
@@ -652,7 +635,7 @@ class Links(Generic[Queue]):
                 self._renew(link)
 
     def _renew(self, link: _Link[Queue]) -> None:
-        """Dial a second connection, with heartbeats, to go on with."""
+        """Dial a replacement connection that has heartbeats."""
         if link.next_wire is not None:
             return
         if not link.blocked:
@@ -667,8 +650,8 @@ class Links(Generic[Queue]):
         if event != zmq.EVENT_HANDSHAKE_SUCCEEDED or link.blocked:
             self._renewal_failed(link)
             return
-        # The peer refuses what arrives on the old connection after the introduction of the new
-        # one: so nothing is sent for a moment, and what was sent before has gone ahead.
+        # The peer refuses frames on the old connection once it has read the new Hello, so pause
+        # until those in flight have arrived.
         link.blocked = link.on_hold = True
         wait_s = link.sent_at + _REPLACED_AFTER_S - time.monotonic()
         if link.replace is not None:
@@ -703,10 +686,10 @@ class Links(Generic[Queue]):
             link.next_wire.close(0)
             link.next_wire = None
 
-    # -- links that nobody uses ---------------------------------------------------------------
+    # Idle links
 
     def _is_quiet(self, link: _Link[Queue]) -> bool:
-        """It may be closed, and nothing is lost by that."""
+        """Return whether the link can be closed without losing anything."""
         return (
             link.up
             and not link.blocked
@@ -720,7 +703,7 @@ class Links(Generic[Queue]):
         self.closed_idle_count += 1
         self._end(link, _QUIET_LINGER_MS)
 
-    def _make_room(self) -> None:
+    def _evict_excess(self) -> None:
         """Close the least recently used links beyond `open_max`."""
         assert self._open_max is not None
         excess = self._up_count - self._open_max - len(self._kept)
@@ -731,8 +714,8 @@ class Links(Generic[Queue]):
         for link in quiet[:excess]:
             self._close_quietly(link)
 
-    def _look_for_idle(self) -> None:
-        """Close the idle links; come again when the next one may be idle."""
+    def _close_idle(self) -> None:
+        """Close the idle links and schedule the next check."""
         timing, now = self._timing, time.monotonic()
         self._idle_timer = None
         next_at = math.inf
@@ -747,4 +730,4 @@ class Links(Generic[Queue]):
             else:
                 next_at = min(next_at, max(due_at, now + timing.unkept_idle_s))
         if next_at < math.inf:
-            self._idle_timer = self._loop.call_later(next_at - now, self._look_for_idle)
+            self._idle_timer = self._loop.call_later(next_at - now, self._close_idle)

@@ -1,29 +1,20 @@
-"""The receiving half of a lane: one bound ROUTER that never sends.
+"""The receiving half of a lane: one bound, receive-only ROUTER socket.
 
-Decides: whose frames are handed on. A frame's sender is the process that introduced its connection
-(`node.transport.handshake`); a frame on any other connection is refused with a reason. Does not
-decide what a frame means. Made by `node.transport.zeromq.transport`.
+The sender of a frame is the process named in its connection's Hello. Other frames are reported to
+`Inbox.frame_refused` with one of these reasons:
 
-Budget: `bench messaging`, rows remote_* and bulk_*; per frame two receives, one option read, one
-table look-up. What is read in one turn is bounded in frames and in bytes; at its end the actors it
-woke run and what they sent leaves, all within one callback.
+- "no-hello", "bad-hello", "wire-version": the connection has no valid Hello;
+- "wrong-uid": it is meant for an earlier process at this address;
+- "superseded": its process has opened a newer connection on this lane;
+- "second-hello": it tried to change its identity;
+- "unknown-key", "wrong-key", "revoked-key": its key is refused, and it is closed;
+- "malformed": an empty frame, or a message with too many parts;
+- "half-open", "handshake", "foreign": see `HandshakeTracker`.
 
-Reasons given to `Inbox.frame_refused`:
+A frame above `frame_bytes_max` is not reported: libzmq closes its connection without reading it.
 
-- "no-hello", "bad-hello", "wire-version": the connection was not introduced, or not acceptably;
-- "wrong-uid": the connection means a process that ran at our address before us;
-- "superseded": its process has introduced a later connection on this lane;
-- "second-hello": a connection tried to change its identity;
-- "unknown-key" (from `node.transport.zeromq.security`), "wrong-key", "revoked-key": with keys, the
-connection's
-  key is not trusted, is not that of the node it says it is, or is trusted no more; it is ended;
-- "half-open": one of too many connections that said nothing yet; it is ended;
-- "malformed": an empty frame, or a message of several parts;
-- "handshake": a connection that spoke ZMTP but not to its end (per connection);
-- "foreign": a connection that did not speak ZMTP 3, an HTTP client for example (per connection).
-
-A connection that closes before its handshake is neither: peers dial so to ask the kernel whether
-we live. A frame above `frame_bytes_max` is no event either: libzmq ends its connection unread.
+This is the hot path: two receives, one option read and one lookup per frame. One callback reads a
+limited batch, runs the actors that it woke and flushes what they sent.
 """
 
 from __future__ import annotations
@@ -58,20 +49,22 @@ _EVENTS = (
     | _HANDSHAKE_FAILED
 )
 _SPARSE_BYTES = 512
-_ALONE_MIN = 8  # so many frames came alone, one after the other: the next one will too
+_ALONE_MIN = 8  # after this many single frames in a row, expect another single frame
 _CLOSED_BY_PEER = (errno.EPIPE, errno.ECONNRESET)
-_FORGET_AFTER_S = 1.0  # what came on a connection before its end has been read by then
+_FORGET_AFTER_S = 1.0  # time to read what a closed connection had sent
 
-# A client that has come to the end of its handshake has sent at least so much: the greeting and
-# READY, or with CURVE the greeting, HELLO and INITIATE.
+# The minimum size of a client's handshake: the greeting and READY, or with CURVE the greeting,
+# HELLO and INITIATE.
 SILENT_BYTES = 64 + 40
 SILENT_BYTES_CURVE = 64 + 202 + 259
-SILENT_LOOKED_AT_MAX = 16  # for each connection that is one too many
+SILENT_LOOKED_AT_MAX = 16  # connections inspected per excess connection
 
 
 class _Source(NamedTuple):
-    """What libzmq knows of the connection a frame came on: the key it has proven (empty without
-    keys), and its TCP connection. `is_known` and no `tcp`: it has ended already."""
+    """The proven key (if any) and the TCP connection of a frame.
+
+    If `is_known` is true and `tcp` is None, the connection has already ended.
+    """
 
     public_key: bytes
     tcp: TcpConnection | None
@@ -79,10 +72,10 @@ class _Source(NamedTuple):
 
 
 class _Connection:
-    """An introduced connection; its identity never changes.
+    """A connection with an accepted Hello. Its identity never changes.
 
-    `key`: of one process only connections that mean the same uid supersede each other; a seed is
-    dialled as "whoever is there" and, once it is known, as itself, and both links go on.
+    Only connections with the same `key` supersede each other. A seed is dialled first with uid 0
+    and later with its own uid, and both links stay valid.
     """
 
     __slots__ = ("key", "link_number", "memory", "sender", "source")
@@ -103,15 +96,13 @@ class _Connection:
 
 
 class Listener:
-    """Binds one lane and hands frames to an `Inbox`, with the node that sent them.
+    """Binds one lane and delivers frames to an `Inbox`, together with their sender.
 
-    `connections_max` introduced connections are remembered, the ones silent for longest are
-    forgotten first (their frames are then "no-hello"); as many refused ones are remembered beside
-    them, so a flood of strangers displaces no member. Either is forgotten a while after its TCP
-    connection has ended. Of connections whose handshake is not over
-    those beyond `half_open_max` are ended, the oldest that said nothing yet first.
+    It remembers `connections_max` accepted connections and evicts the least recently active, whose
+    frames are then refused as "no-hello". Refused connections have a separate table of that size,
+    so a flood of them displaces no member. Entries expire soon after their connection ends.
 
-    `authorise(sender, key)`: with keys, why a connection with this key cannot be `sender`'s.
+    `authorise(sender, key)` returns why a key is refused for `sender`; it is None without keys.
     """
 
     def __init__(
@@ -147,20 +138,19 @@ class Listener:
         self._introduced: OrderedDict[bytes, _Connection] = OrderedDict()
         self._refused: OrderedDict[bytes, HelloRefusal] = OrderedDict()
         self._current: dict[tuple[NodeId, int], bytes] = {}
-        self._shaking: dict[int, None] = {}  # descriptors whose handshake has no outcome yet
-        self._hung_up: set[int] = set()  # of those, ended by us
-        # By descriptor, the connections that are remembered; and those to look at, have they ended.
-        # What an ended one had sent may be read when its descriptor is another one's already, so
-        # there can be several: they are all looked at when it is closed.
+        self._pending: dict[int, None] = {}  # descriptors with a handshake in progress
+        self._hung_up: set[int] = set()  # descriptors that we have shut down
+        # Known connections by descriptor. There can be several, because the frames of a closed
+        # connection may be read after its descriptor has been reused.
         self._routes: dict[int, list[tuple[bytes, TcpConnection]]] = {}
-        self._to_look_at: list[tuple[bytes, TcpConnection | None]] = []
-        self._ended_early: set[int] = set()  # of connections that were not introduced (yet)
-        self._looking: asyncio.TimerHandle | None = None
+        self._to_check: list[tuple[bytes, TcpConnection | None]] = []
+        self._ended_early: set[int] = set()  # descriptors that closed before a Hello was read
+        self._check_timer: asyncio.TimerHandle | None = None
         self._handshake_failed = False
         self.frames_received = 0
         self.bytes_received = 0
         self._alone_count = 0
-        self._did_not_ask = False
+        self._skipped_poll = False
         self._skipping = False
         self._scheduled = False
         self._self_uid = 0
@@ -171,10 +161,7 @@ class Listener:
         self._monitor: SocketMonitor | None = None
 
     def bind(self, number: str, port: int, options: dict[int, int | bytes]) -> int:
-        """Bind to a numeric address; returns the port (the one chosen, when `port` is 0).
-
-        Raises `zmq.ZMQError`; everything is closed then.
-        """
+        """Bind to a numeric address and return the port. On `zmq.ZMQError` it closes itself."""
         socket = self._socket = self._context.socket(zmq.ROUTER)
         try:
             for option, value in options.items():
@@ -204,18 +191,18 @@ class Listener:
         inbox: Inbox,
         welcome: Callable[[Hello], None],
     ) -> None:
-        """Begin to hand frames to `inbox`; `welcome` hears of each accepted Hello first."""
+        """Start delivering frames to `inbox`."""
         assert self._socket is not None, "bind comes before open"
         self._self_uid = self_uid
         self._inbox = inbox
         self._welcome = welcome
         self._descriptor = int(self._socket.getsockopt(zmq.FD))
         self._loop.add_reader(self._descriptor, self._drain)
-        # The descriptor is edge-triggered: what arrived before add_reader is never told.
+        # The descriptor is edge-triggered and does not signal frames that arrived earlier.
         self._schedule()
 
     def rename(self, self_uid: int) -> None:
-        """This process goes by another uid from now on; who means the former one is refused."""
+        """Adopt a new uid, and refuse the connections that are meant for the old one."""
         self._self_uid = self_uid
         for routing_id, connection in list(self._introduced.items()):
             sender, meant_uid = connection.key
@@ -225,7 +212,7 @@ class Listener:
                 self._remember_refused(routing_id, _wrong_uid(sender, meant_uid, self_uid))
 
     def drop_distrusted(self) -> None:
-        """Whom `authorise` does not let in any more is refused from now on, and hung up on."""
+        """Refuse and close the connections that `authorise` no longer accepts."""
         if self._authorise is None:
             return
         for routing_id, connection in list(self._introduced.items()):
@@ -240,9 +227,9 @@ class Listener:
 
     def close(self) -> None:
         """Stop listening and drop all connections. Idempotent."""
-        if self._looking is not None:
-            self._looking.cancel()
-            self._looking = None
+        if self._check_timer is not None:
+            self._check_timer.cancel()
+            self._check_timer = None
         if self._monitor is not None:
             self._monitor.close()
             self._monitor = None
@@ -269,12 +256,13 @@ class Listener:
         try:
             drained = self._receive()
         finally:
-            if not drained:  # the budget ran out, or the inbox raised: the edge is spent, go on
+            # out of budget, or the inbox raised; the descriptor will not signal again
+            if not drained:
                 self._schedule()
             self._turn_end()
 
     def _receive(self) -> bool:
-        """Take at most a budget of frames; True when nothing is left."""
+        """Read one batch of frames. Return True if none is left."""
         introduced = self._introduced
         is_data = self._lane is Lane.DATA
         left_bytes = self._drain_bytes_max
@@ -290,16 +278,16 @@ class Listener:
             except zmq.Again:
                 self._nothing_left(taken)
                 return True
-            if self._did_not_ask:
-                self._alone_count = 0  # there was another one
-                self._did_not_ask = False
+            if self._skipped_poll:
+                self._alone_count = 0  # the last frame was not alone after all
+                self._skipped_poll = False
             if self._skipping:
                 self._skipping = bool(socket.getsockopt(zmq.RCVMORE))
                 continue
             connection = introduced.get(first)
             whole = None
             if connection is None:
-                # As an object it tells where it comes from, which an introduction is asked for.
+                # A Frame object has the connection's metadata, which a Hello needs.
                 whole = socket.recv(zmq.NOBLOCK, copy=False)
                 frame = whole.bytes
             else:
@@ -316,7 +304,7 @@ class Listener:
                     left_bytes -= self._take_piece(socket, connection, frame)
                 continue
             if connection is None or frame.startswith(MAGIC) or not frame:
-                self._take_unusual(first, frame, connection, whole)
+                self._take_irregular(first, frame, connection, whole)
                 continue
             introduced.move_to_end(first)
             inbox = self._inbox
@@ -327,22 +315,21 @@ class Listener:
                 inbox.control_frame(connection.sender, frame)
             taken += 1
             if self._alone_count >= _ALONE_MIN and size < _SPARSE_BYTES:
-                # Probably there is nothing else. To ask takes as long as to answer, and whoever
-                # waits for an answer to this one need not wait for that.
-                self._did_not_ask = True
+                # The socket is probably empty. Checking takes as long as replying, so reply first.
+                self._skipped_poll = True
                 return False
         return False
 
     def _nothing_left(self, taken: int) -> None:
-        """Learn whether frames come one by one, from how many there were."""
+        """Track whether frames arrive one at a time."""
         if taken == 1:
             self._alone_count += 1
         elif taken > 1:
             self._alone_count = 0
-        self._did_not_ask = False
+        self._skipped_poll = False
 
     def _take_piece(self, socket: zmq.Socket[bytes], connection: _Connection, header: bytes) -> int:
-        """The second half of a message of two: a piece of a large one. Returns its size."""
+        """Receive the chunk in the second part of a message, and return its size."""
         piece = socket.recv(zmq.NOBLOCK, copy=False)
         if socket.getsockopt(zmq.RCVMORE):
             self._skipping = True
@@ -354,7 +341,7 @@ class Listener:
         return len(piece)
 
     def _source_of(self, frame: zmq.Frame | None) -> _Source:
-        """What libzmq tells of the connection that a frame came on."""
+        """Read the connection's metadata from a frame."""
         if frame is None:
             return _Source(b"", None, is_known=False)
         try:
@@ -363,14 +350,14 @@ class Listener:
         except (zmq.ZMQError, ValueError):
             return _Source(b"", None, is_known=False)
 
-    def _take_unusual(
+    def _take_irregular(
         self,
         routing_id: bytes,
         frame: bytes,
         known: _Connection | None,
         whole: zmq.Frame | None,
     ) -> None:
-        """A frame that is not simply the next one of an introduced connection."""
+        """Handle a Hello, an empty frame or a frame on an unaccepted connection."""
         if not frame:
             self._refuse("malformed", "an empty frame")
             return
@@ -389,7 +376,7 @@ class Listener:
                 if tcp is not None and tcp.descriptor not in self._ended_early:
                     self._routes.setdefault(tcp.descriptor, []).append((routing_id, tcp))
                 elif source.is_known:
-                    self._look_later(routing_id, tcp)
+                    self._check_later(routing_id, tcp)
                     if tcp is not None:
                         self._ended_early.discard(tcp.descriptor)
         if refusal is not None:
@@ -397,10 +384,10 @@ class Listener:
             self._refuse(refusal.reason, refusal.detail)
 
     def _introduce(self, routing_id: bytes, hello: Hello, source: _Source) -> HelloRefusal | None:
-        """Accept a connection, or tell why not."""
+        """Accept a connection, or return why it is refused."""
         if len(routing_id) != 5 or routing_id[0] != 0:
-            # Ids that libzmq gives are never used twice; one that a peer chose could come back
-            # on another connection and inherit this identity.
+            # libzmq never reuses the ids that it generates. A peer could reuse an id of its own
+            # choice on another connection, which would inherit this identity.
             return HelloRefusal("bad-hello", f"{hello.sender} chose its own routing id")
         if self._authorise is not None:
             refusal = self._authorise(hello.sender, source.public_key)
@@ -414,8 +401,8 @@ class Listener:
         former_id = self._current.get((hello.sender, hello.meant_uid))
         if former_id is not None:
             former = self._introduced[former_id]
-            # Both may be read in either order; only the later one may speak, or frames of one
-            # sender would overtake each other.
+            # The Hellos may be read in either order. Accept only the newer connection, or frames of
+            # one sender could be reordered.
             if former.link_number >= hello.link_number:
                 return superseded
             del self._introduced[former_id]
@@ -437,7 +424,7 @@ class Listener:
 
     def _remember_refused(self, routing_id: bytes, refusal: HelloRefusal) -> None:
         if refusal.reason == "no-hello":
-            return  # it may still introduce itself
+            return  # it may still send a Hello
         self._refused[routing_id] = refusal
         self._refused.move_to_end(routing_id)
         if len(self._refused) > self._connections_max:
@@ -448,57 +435,57 @@ class Listener:
             self._inbox.frame_refused(self._lane, reason, detail)
 
     def _on_event(self, event: int, value: int) -> None:
-        """Count the connections that libzmq itself turned away."""
+        """Handle a monitor event."""
         if event == zmq.EVENT_ACCEPTED:
-            self._shaking[value] = None
-            if len(self._shaking) > self._half_open_max:
-                self._end_a_silent_one()
+            self._pending[value] = None
+            if len(self._pending) > self._half_open_max:
+                self._close_silent()
         elif event == zmq.EVENT_HANDSHAKE_SUCCEEDED:
-            # It does not say which. Taking the oldest one keeps the sums right, and who is left
-            # over is told by its end.
-            if self._shaking:
-                del self._shaking[next(iter(self._shaking))]
+            # The event does not identify the connection. Removing the oldest keeps the count right,
+            # and any mismatch is resolved at the disconnect.
+            if self._pending:
+                del self._pending[next(iter(self._pending))]
         elif event == zmq.EVENT_DISCONNECTED:
             ended = self._routes.pop(value, None)
             if ended is not None:
                 for one in ended:
-                    self._look_later(*one)
+                    self._check_later(*one)
             else:
                 self._ended_early.add(value)
             failed, self._handshake_failed = self._handshake_failed, False
             if value in self._hung_up:
                 self._hung_up.discard(value)
-            elif value in self._shaking:
-                del self._shaking[value]
+            elif value in self._pending:
+                del self._pending[value]
                 if not failed:
                     self._refuse("foreign", "a connection that does not speak ZMTP 3")
-            elif failed and self._shaking:
-                del self._shaking[next(iter(self._shaking))]
+            elif failed and self._pending:
+                del self._pending[next(iter(self._pending))]
         elif event == zmq.EVENT_ACCEPT_FAILED:
             self._refuse("handshake", f"accept failed: {os.strerror(value)}")
         elif event & _HANDSHAKE_FAILED:
-            # libzmq reports the failure and the end of a connection together, in this order.
+            # libzmq reports the disconnect directly after the failure.
             self._handshake_failed = True
-            # A key that is not trusted was counted when its doorkeeper was asked.
+            # The authenticator has already counted an untrusted key.
             if value not in _CLOSED_BY_PEER and event != zmq.EVENT_HANDSHAKE_FAILED_AUTH:
                 self._refuse("handshake", f"failed with {_failure(event, value)}")
 
-    def _look_later(self, routing_id: bytes, tcp: TcpConnection | None) -> None:
-        self._to_look_at.append((routing_id, tcp))
-        if self._looking is None:
-            self._looking = self._loop.call_later(_FORGET_AFTER_S, self._forget_ended)
+    def _check_later(self, routing_id: bytes, tcp: TcpConnection | None) -> None:
+        self._to_check.append((routing_id, tcp))
+        if self._check_timer is None:
+            self._check_timer = self._loop.call_later(_FORGET_AFTER_S, self._forget_ended)
 
     def _forget_ended(self) -> None:
-        """Forget which connections have ended.
+        """Forget the connections that have ended.
 
-        Frames and events come on different ways, so an end may be told before the introduction,
-        and a descriptor be another connection's by then: what counts is what the kernel says.
+        Frames and monitor events are not ordered: a disconnect may be reported before its Hello,
+        and the descriptor may have been reused. The kernel's view therefore decides.
         """
-        self._looking = None
-        entries, self._to_look_at = self._to_look_at, []
+        self._check_timer = None
+        entries, self._to_check = self._to_check, []
         for routing_id, tcp in entries:
-            if self._scheduled:  # there is more to read, perhaps of its
-                self._look_later(routing_id, tcp)
+            if self._scheduled:  # unread frames may belong to this connection
+                self._check_later(routing_id, tcp)
             elif tcp is not None and identify(tcp.descriptor, self._port) == tcp:
                 self._routes.setdefault(tcp.descriptor, []).append((routing_id, tcp))
             else:
@@ -507,32 +494,32 @@ class Listener:
                     del self._current[connection.key]
                 self._refused.pop(routing_id, None)
 
-    def _end_a_silent_one(self) -> None:
-        """Too many handshakes at once: make room, where the system tells who said nothing yet."""
-        for descriptor in list(self._shaking)[:SILENT_LOOKED_AT_MAX]:
+    def _close_silent(self) -> None:
+        """Close the oldest connection that has not sent a complete handshake. Linux only."""
+        for descriptor in list(self._pending)[:SILENT_LOOKED_AT_MAX]:
             tcp = identify(descriptor, self._port)
             received = bytes_received(tcp) if tcp is not None else None
             if tcp is None or received is None or received >= self._silent_bytes:
-                # Gone, or it has said all there is to say: what comes of it is told soon.
-                self._shaking.pop(descriptor)
-                self._shaking[descriptor] = None
+                # It is closed or has sent its handshake, so its outcome will be reported soon.
+                self._pending.pop(descriptor)
+                self._pending[descriptor] = None
                 continue
-            del self._shaking[descriptor]
+            del self._pending[descriptor]
             self._hung_up.add(descriptor)
             hang_up(tcp)
-            self._refuse("half-open", f"{tcp.peer} connected and said nothing; too many do so")
+            self._refuse("half-open", f"closed {tcp.peer}: too many incomplete handshakes")
             return
 
 
 def _wrong_uid(sender: NodeId, meant_uid: int, self_uid: int) -> HelloRefusal:
     return HelloRefusal(
-        "wrong-uid", f"{sender} means uid {meant_uid:016x}, this is {self_uid:016x}"
+        "wrong-uid", f"{sender} expects uid {meant_uid:016x}, this is {self_uid:016x}"
     )
 
 
 def _failure(event: int, value: int) -> str:
     if event == zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL:
-        # libzmq leaves EAGAIN behind when the time for the handshake is over.
+        # libzmq reports a handshake timeout as EAGAIN.
         return "a timeout" if value == errno.EAGAIN else os.strerror(value)
     if value == zmq.PROTOCOL_ERROR_ZMTP_MECHANISM_MISMATCH:
         return "another security mechanism: one of the two nodes has keys, the other has none"

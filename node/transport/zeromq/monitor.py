@@ -1,8 +1,4 @@
-"""The event stream of one ZeroMQ socket, read on the event loop.
-
-Decides nothing; hands events to its owner (`node.transport.zeromq.links`,
-`node.transport.zeromq.listener`).
-"""
+"""Read the event stream of one ZeroMQ socket on the event loop."""
 
 from __future__ import annotations
 
@@ -19,9 +15,8 @@ _EVENTS_PER_TURN_MAX = 256
 class SocketMonitor:
     """Calls `on_event(event, value)` for each event of `socket` in the mask `events`.
 
-    Must be made before the socket binds or connects, and closed before the socket is closed:
-    libzmq's I/O thread blocks for ever when it reports to a monitor whose reader went away.
-    `name` must be unique among the living monitors of `context`.
+    Create it before the socket binds or connects, and close it before the socket: libzmq's I/O
+    thread blocks forever on a monitor without a reader. `name` must be unique within `context`.
     """
 
     __slots__ = ("_descriptor", "_loop", "_on_event", "_reader", "_scheduled", "_watched")
@@ -43,7 +38,7 @@ class SocketMonitor:
         address = f"inproc://{name}"
         self._reader = context.socket(zmq.PAIR)
         try:
-            # No mark at which the I/O thread would have to wait for us.
+            # Without a high-water mark, the I/O thread never waits for us.
             self._reader.setsockopt(zmq.RCVHWM, 0)
             self._reader.setsockopt(zmq.LINGER, 0)
             socket.monitor(address, events)
@@ -58,7 +53,7 @@ class SocketMonitor:
         self._schedule()
 
     def close(self) -> None:
-        """Stop; no event is handed out any more. Idempotent."""
+        """Stop delivering events. Idempotent."""
         if self._watched is None:
             return
         self._loop.remove_reader(self._descriptor)

@@ -1,8 +1,6 @@
-"""The keys of one transport at work: CURVE options, doorkeepers, what is logged of refusals.
+"""Apply a node's keys: CURVE options, authentication, reloading and logging of refusals.
 
-Decides when `trusted` is read again and when names in it are looked up again. Does not decide who
-may speak for whom: that is `node.transport.key_book`. Made by `node.transport.zeromq.transport`
-when there are keys, and only then imported.
+`key_book` decides which node may use which key. This module is imported only if there are keys.
 """
 
 from __future__ import annotations
@@ -22,19 +20,19 @@ from node.transport.handshake import HelloRefusal
 from node.transport.interface import Inbox, Lane
 from node.transport.key_book import REVOKED_KEY, KeyBook
 from node.transport.keys import KeyDirectory
-from node.transport.zeromq.auth import Doorkeeper
+from node.transport.zeromq.auth import Authenticator
 
 log = logging.getLogger(__name__)
 
-REREAD_S = 0.5  # a changed file counts when it was the same twice: after 0.5 to 1 s
+REREAD_S = 0.5  # a change needs two polls, so it takes effect after 0.5 to 1 s
 RESOLVE_S = 5.0
-LOGGED_MAX = 256  # subjects of refusals that are remembered as logged
+LOGGED_MAX = 256  # refusals remembered in order to log each only once
 
 
 class Security:
-    """Everything a transport does because it has keys. All methods belong to the loop's thread.
+    """The key handling of one transport. Use it only on the loop's thread.
 
-    `nodes_max` bounds the nodes whose keys are remembered.
+    `nodes_max` limits the nodes whose keys are remembered.
     """
 
     def __init__(
@@ -43,7 +41,7 @@ class Security:
         self._keys = keys
         self._book = KeyBook(keys.trusted, nodes_max=nodes_max)
         self._loop = loop
-        self._doorkeepers: dict[Lane, Doorkeeper] = {}
+        self._authenticators: dict[Lane, Authenticator] = {}
         self._inbox: Inbox | None = None
         self._changed: Callable[[], None] = _nobody
         self._logged: OrderedDict[object, None] = OrderedDict()
@@ -52,49 +50,47 @@ class Security:
         self._resolve_at = 0.0
         self._closed = False
 
-    # -- the life of the transport ------------------------------------------------------------
+    # Lifecycle
 
     async def resolve_names(self) -> bool:
-        """Look up the host names in `trusted`; True when whom a key is held to has changed."""
+        """Resolve the host names in `trusted`, and return whether an address has changed."""
         names = self._book.host_names()
         numbers = dict(zip(names, await asyncio.gather(*map(resolve, names)), strict=True))
         self._resolve_at = time.monotonic() + RESOLVE_S
         return self._book.resolved(numbers)
 
     def check_own_address(self, host: str, port: int) -> None:
-        """Raises `SettingsError` when `trusted` holds our own key to addresses that are not ours:
-        every node with the same list would refuse us."""
+        """Raise `SettingsError` if peers with the same `trusted` file would refuse this node."""
         refusal = self._book.own_fault(NodeId(host, port, 0), self._keys.pair.public)
         if refusal is not None:
             raise SettingsError(f"{self._keys.trusted_path}: {refusal}")
 
     def guard(self, lane: Lane, context: zmq.Context[zmq.Socket[bytes]]) -> None:
-        """Answer the handshakes of a lane from now on; before its listener binds."""
+        """Start authenticating the clients of a lane. Call it before the listener binds."""
 
         def is_trusted(key: bytes, host: str) -> bool:
             return self._is_trusted(lane, key, host)
 
-        self._doorkeepers[lane] = Doorkeeper(context, self._loop, is_trusted)
+        self._authenticators[lane] = Authenticator(context, self._loop, is_trusted)
 
     def open(self, inbox: Inbox, changed: Callable[[], None]) -> None:
-        """Begin to watch `trusted`; `changed` is called whenever who is trusted has changed."""
+        """Start polling `trusted`."""
         self._inbox = inbox
         self._changed = changed
-        self._timer = self._loop.call_later(REREAD_S, self._look)
+        self._timer = self._loop.call_later(REREAD_S, self._poll)
 
     def close(self, lane: Lane) -> None:
-        """Answer no handshake of this lane any more, and watch nothing. Idempotent; the listener
-        of the lane is closed already."""
+        """Stop polling and authenticating. Idempotent. Close the lane's listener first."""
         self._closed = True
         if self._timer is not None:
             self._timer.cancel()
         if self._resolving is not None:
             self._resolving.cancel()
-        if lane in self._doorkeepers:
-            self._doorkeepers.pop(lane).close()
+        if lane in self._authenticators:
+            self._authenticators.pop(lane).close()
 
-    def _look(self) -> None:
-        self._timer = self._loop.call_later(REREAD_S, self._look)
+    def _poll(self) -> None:
+        self._timer = self._loop.call_later(REREAD_S, self._poll)
         reread = self._keys.reread()
         if reread:
             self._book.replace(self._keys.trusted)
@@ -112,10 +108,10 @@ class Security:
         if changed and not self._closed:
             self._changed()
 
-    # -- options ------------------------------------------------------------------------------
+    # Socket options
 
     def listener_options(self) -> dict[int, int | bytes]:
-        """What makes a bound socket take CURVE connections only."""
+        """Return the options that make a listener accept only CURVE connections."""
         pair = self._keys.pair
         return {
             zmq.CURVE_SERVER: 1,
@@ -124,11 +120,11 @@ class Security:
         }
 
     def link_options(self) -> dict[int, int | bytes]:
-        """What a dialling socket proves itself with."""
+        """Return the options with which an outgoing socket proves this node's key."""
         pair = self._keys.pair
         return {zmq.CURVE_PUBLICKEY: pair.public, zmq.CURVE_SECRETKEY: pair.secret}
 
-    # -- who is who ---------------------------------------------------------------------------
+    # Identities
 
     def _is_trusted(self, lane: Lane, key: bytes, host: str) -> bool:
         if self._book.trusts(key):
@@ -139,14 +135,14 @@ class Security:
             )
         if self._is_new(key):
             log.warning(
-                "a connection is refused: its key is not trusted. If it is one of ours, add the "
-                "key to the trusted file",
+                "refused a connection with an untrusted key; if the node is yours, add the key to "
+                "the trusted file",
                 extra={"key": key.hex(), "host": host, "path": str(self._keys.trusted_path)},
             )
         return False
 
     def _is_new(self, subject: object) -> bool:
-        """True when nothing was logged of it since `trusted` was read."""
+        """Return True only once per subject until `trusted` is reloaded."""
         if subject in self._logged:
             return False
         self._logged[subject] = None
@@ -155,41 +151,38 @@ class Security:
         return True
 
     def introduced(self, sender: NodeId, key: bytes) -> HelloRefusal | None:
-        """Whether a connection with this key may be `sender`'s; see `KeyBook.introduced`.
-
-        A refusal is logged once per key and address.
-        """
+        """Call `KeyBook.introduced`, and log a refusal once per key and address."""
         refusal = self._book.introduced(sender, key)
         if refusal is not None and self._is_new((key, sender.address)):
             log.warning(
-                "a connection is refused: its key was removed from the trusted file"
+                "refused a connection whose key was removed from the trusted file"
                 if refusal.reason == REVOKED_KEY
-                else "a connection is refused: its key is not that of the node it says it is",
+                else "refused a connection whose key does not match the node it claims to be",
                 extra={"reason": refusal.reason, "detail": refusal.detail},
             )
         return refusal
 
     def learn(self, peer: NodeId, key: bytes) -> bool:
-        """A member record says that `peer` has this key; False when that is refused."""
+        """Store the key from a member record. Return False if it is refused."""
         refusal = self._book.recorded(peer, key)
         if refusal is not None and self._inbox is not None:
             self._inbox.frame_refused(Lane.CONTROL, refusal.reason, refusal.detail)
         return refusal is None
 
     def forget(self, peer: NodeId) -> None:
-        """It is a member no more."""
+        """See `KeyBook.forget`."""
         self._book.forget(peer)
 
     def key_of(self, peer: NodeId) -> bytes:
-        """The key its connections have proven; empty when there was none."""
+        """See `KeyBook.key_of`."""
         return self._book.key_of(peer)
 
     def server_keys(self, peer: NodeId) -> tuple[bytes, ...]:
-        """Keys of which the far end must prove one; `()`: it must not be dialled."""
+        """See `KeyBook.keys_to_dial`."""
         return self._book.keys_to_dial(peer)
 
     def why_no_key(self, peer: NodeId) -> str:
-        """In words: why `server_keys` has none."""
+        """See `KeyBook.why_no_key`."""
         return self._book.why_no_key(peer)
 
 

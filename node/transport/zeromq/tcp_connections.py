@@ -1,10 +1,7 @@
-"""What can be done from outside to a TCP connection that libzmq accepted and holds.
+"""Inspect and close TCP connections that libzmq has accepted, for which it has no API.
 
-Decides nothing; libzmq itself has no call to end one connection of a bound socket, nor one that
-tells how far its handshake is. Called by `node.transport.zeromq.listener`.
-
-A descriptor may be closed, and its number another's, before we hear of it. So it is pinned by a
-duplicate and looked at first: what is not the very connection that was meant is never touched.
+libzmq may close a descriptor, and its number may be reused, before we are notified. Each operation
+therefore duplicates the descriptor and verifies that it is still the same connection.
 """
 
 from __future__ import annotations
@@ -22,7 +19,7 @@ _INFO_BYTES = _RECEIVED_AT + 8
 
 
 class TcpConnection(NamedTuple):
-    """An accepted connection: its descriptor, the port it came to, `host:port` it came from."""
+    """An accepted connection. `peer` is the remote `host:port`."""
 
     descriptor: int
     local_port: int
@@ -30,7 +27,7 @@ class TcpConnection(NamedTuple):
 
 
 def identify(descriptor: int, local_port: int) -> TcpConnection | None:
-    """The connection to `local_port` that has this descriptor now; None when it is another's."""
+    """Return the connection to `local_port` that has this descriptor now, or None."""
     with _pinned(descriptor) as found:
         if found is None:
             return None
@@ -39,18 +36,17 @@ def identify(descriptor: int, local_port: int) -> TcpConnection | None:
 
 
 def hang_up(tcp: TcpConnection) -> bool:
-    """End a connection; to libzmq it is as if the peer had ended it. False when it is gone."""
+    """Shut a connection down, which libzmq sees as a disconnect. Return False if it is gone."""
     with _pinned(tcp.descriptor) as found:
         if found is None or _describe(found, tcp.descriptor) != tcp:
             return False
-        with contextlib.suppress(OSError):  # the peer was quicker
+        with contextlib.suppress(OSError):  # the peer closed it first
             found.shutdown(socket.SHUT_RDWR)
         return True
 
 
 def bytes_received(tcp: TcpConnection) -> int | None:
-    """How many bytes have come on a connection; None when it is gone, and where the system does
-    not tell (only Linux does)."""
+    """Return the bytes received on a connection, or None if unknown. Linux only."""
     if sys.platform != "linux":
         return None
     with _pinned(tcp.descriptor) as found:
@@ -67,7 +63,7 @@ def bytes_received(tcp: TcpConnection) -> int | None:
 
 @contextlib.contextmanager
 def _pinned(descriptor: int) -> Iterator[socket.socket | None]:
-    """The socket under a descriptor of its own, closed at the end; None when it is no socket."""
+    """Yield a socket on a duplicate of the descriptor, or None if it is not a socket."""
     found = None
     with contextlib.suppress(OSError):
         duplicate = os.dup(descriptor)
@@ -83,7 +79,7 @@ def _pinned(descriptor: int) -> Iterator[socket.socket | None]:
 
 
 def _describe(found: socket.socket, descriptor: int) -> TcpConnection | None:
-    """None for a socket that is no connection: a listener has no peer."""
+    """Return None for a socket that is not connected, such as a listener."""
     try:
         local, peer = found.getsockname(), found.getpeername()
         host, port = peer[:2]

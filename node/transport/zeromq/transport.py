@@ -1,18 +1,11 @@
-"""The sockets of a real node: two lanes over ZeroMQ.
+"""`Transport` over ZeroMQ: binds both lanes and connects their listeners and links to an `Inbox`.
 
-Decides: what is bound, what a connection says of itself, how much may wait, what is closed in
-which order. Does not decide what a frame means or when a peer is gone: it hands frames, lost links
-and drops to an `Inbox`. Implements `node.environment.interface.Transport`; built by
-`node.environment.real`.
+Each lane has one ROUTER (`listener`) and one DEALER per peer (`links`) in its own ZeroMQ context,
+so bulk data never delays the I/O thread of the control lane. The sockets are driven directly by the
+event loop, without `zmq.asyncio`.
 
-Each lane is a ROUTER that only receives (`node.transport.zeromq.listener`) and one DEALER per peer
-that only sends (`node.transport.zeromq.links`), in a ZeroMQ context of its own, so that bulk on the
-data lane never holds up the I/O thread of the control lane. Plain sockets on the running loop, no
-`zmq.asyncio`.
-
-With keys (`node.transport.zeromq.security`) only trusted ones connect, over CURVE, and each speaks
-as itself. Without keys a process is believed about its identity by whoever it reaches: bind to
-loopback, or to a network in which every process is trusted (`insecure`).
+With keys (`security`), connections use CURVE and each node can act only as itself. Without keys
+identities are not verified, so only loopback is allowed unless `insecure` is set.
 """
 
 from __future__ import annotations
@@ -49,7 +42,7 @@ log = logging.getLogger(__name__)
 
 FRAME_BYTES_MAX = 8 * 1024 * 1024
 
-_SOCKETS_MAX = 16_384  # of one context; a link takes three
+_SOCKETS_MAX = 16_384  # per context; a link uses three
 _HEAD_BYTES_MAX = 4096
 _LINGER_MS = 200
 _KEEPALIVE: dict[int, int | bytes] = {
@@ -62,20 +55,19 @@ _KEEPALIVE: dict[int, int | bytes] = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TransportLimits:
-    """How much may wait, and for how long.
+    """The size limits of a transport.
 
-    `control_frame_bytes_max`: a control frame without its head (a larger payload is dropped by
-    the sender). `control_pending_bytes_max`, `data_pending_bytes_max`: what waits for one peer.
-    `links_max`: outgoing links per lane; `control_links_max`: those of the control lane that are
-    established and not kept (above it the least recently used one is closed). `connections_max`:
-    incoming ones remembered per lane; `half_open_max`: those whose handshake is not over (above it
-    the ones that said nothing yet are ended; all of them end after `timing.handshake_s`).
-    `ports_max`: learned data ports, and keys. `frames_high_mark`: frames per link inside libzmq, on
-    each side, but `control_frames_unread_max` where the control lane is read: libzmq (4.3.5) aborts
-    the process when it stopped reading a connection at its mark, a heartbeat is among what it has
-    read, and the peer ends the connection. A blocked event loop must not reach the mark on the lane
-    that has heartbeats. `drain_frames_max`, `drain_bytes_max`: what is taken in one turn of the
-    loop, per lane.
+    - `control_frame_bytes_max`: a control frame without its head. The sender drops larger payloads.
+    - `control_pending_bytes_max`, `data_pending_bytes_max`: the queue for one peer.
+    - `links_max`: outgoing links per lane.
+    - `control_links_max`: established control links besides the kept ones, evicted in LRU order.
+    - `connections_max`, `half_open_max`: incoming connections and incomplete handshakes per lane.
+    - `ports_max`: remembered data ports and keys.
+    - `frames_high_mark`: libzmq's high-water mark per link, on each side.
+    - `control_frames_unread_max`: the receive mark of the control lane, which a blocked event loop
+      must not reach. libzmq 4.3.5 aborts the process if it has stopped reading a connection at the
+      mark, has read a heartbeat from it, and the peer disconnects.
+    - `drain_frames_max`, `drain_bytes_max`: what one lane reads in one turn of the loop.
     """
 
     control_frame_bytes_max: int = 256 * 1024
@@ -94,15 +86,14 @@ class TransportLimits:
 
 
 class ZmqTransport:
-    """`Transport` over ZeroMQ. All methods belong to the thread of `loop`.
+    """`Transport` over ZeroMQ. Use it only on the thread of `loop`.
 
-    `host` is both bound and advertised: a number, or a name (looked up when binding; peers look it
-    up themselves, and the name stays the identity). Wildcards are refused, they are nobody's
-    address. A port 0 is chosen by the system. `frame_bytes_max` (a data payload, without the head
-    of its frame) must be the same on all nodes: a sender drops what a receiver would refuse.
+    `host` is both bound and advertised, so it cannot be a wildcard. A host name stays the node's
+    identity, and peers resolve it themselves. Port 0 selects a free port. `frame_bytes_max` limits
+    a data payload and must be equal on all nodes, so that a sender drops what a receiver would
+    refuse.
 
-    `control_dropped_count` counts control payloads that were not sent. `Inbox.data_dropped` may
-    be called from within `close_links` and `close`.
+    `close_links` and `close` may call `Inbox.data_dropped`.
     """
 
     def __init__(
@@ -118,19 +109,19 @@ class ZmqTransport:
         frame_bytes_max: int = FRAME_BYTES_MAX,
         limits: TransportLimits | None = None,
     ) -> None:
-        """Raises `SettingsError` for a wildcard host, a wrong port or too small a frame."""
+        """Raises `SettingsError` for a wildcard host, an invalid port or too small a frame."""
         _check_host(host)
         _check_port("port", control_port)
         _check_port("data_port", data_port)
         if 0 < control_port == data_port:
             raise SettingsError(
-                f"data_port={data_port} is the control port as well, but each lane needs its own: "
-                f"choose another data_port, or 0 for any"
+                f"data_port={data_port} is also the control port: choose another data_port, or 0 "
+                f"for any free port"
             )
         if frame_bytes_max < FRAME_BYTES_TARGET:
             raise SettingsError(
-                f"frame_bytes_max={frame_bytes_max} is less than {FRAME_BYTES_TARGET}, up to which "
-                f"messages are sent together: raise it"
+                f"frame_bytes_max={frame_bytes_max} is too small: use at least "
+                f"{FRAME_BYTES_TARGET}, the size of a batch of messages"
             )
         self.host = host
         self.control_port = control_port
@@ -142,7 +133,7 @@ class ZmqTransport:
         self._insecure = insecure
         self._security: Security | None = None
         if keys is not None:
-            # A node without keys does without the memory of what handles them.
+            # Imported lazily, to save memory on nodes without keys.
             from node.transport.zeromq.security import Security
 
             nodes_max = (limits or TransportLimits()).ports_max
@@ -157,19 +148,18 @@ class ZmqTransport:
         self._self_id: NodeId | None = None
         self._inbox: Inbox | None = None
         self._link_number = 0
-        # data port and newest version, from member records and from introductions
+        # (data port, newest version) from member records, and from Hellos
         self._learned: OrderedDict[NodeId, tuple[int, int]] = OrderedDict()
         self._heard: OrderedDict[NodeId, tuple[int, int]] = OrderedDict()
         self._closed = False
 
-    # -- binding ------------------------------------------------------------------------------
+    # Binding
 
     async def bind(self) -> None:
-        """Bind both lanes; afterwards `control_port` and `data_port` are known.
+        """Bind both lanes and set `control_port` and `data_port`.
 
-        Raises `AddressInUseError` when a port is taken, `SettingsError` when `host` does not
-        resolve, is not an address of this machine, or is not loopback with neither keys nor
-        `insecure`, and when the trusted keys hold our own to another address.
+        Raises `AddressInUseError` if a port is taken. Raises `SettingsError` if `host` does not
+        resolve, is not local, needs keys or `insecure`, or conflicts with the `trusted` file.
         """
         assert not self._contexts, "bind is called once"
         number = await self._bind_number()
@@ -188,22 +178,20 @@ class ZmqTransport:
         numbers = await resolve(self.host)
         if not numbers:
             raise SettingsError(
-                f"host={self.host!r} does not resolve to an address, so nothing can be bound: "
-                f"use an address of this machine, or mend the name service"
+                f"host={self.host!r} does not resolve: use an address of this machine, or fix DNS"
             )
         number = numbers[0]
         if is_loopback(number) or self._security is not None:
             return number
         if not self._insecure:
             raise SettingsError(
-                f"host={self.host!r} is not loopback and this node has no keys, so anybody on the "
-                f"network could speak as a member: give it keys (--keys DIR, see `python -m node "
-                f"keygen --help`), bind to 127.0.0.1, or say insecure (--insecure) if every "
-                f"process that reaches this network is trusted"
+                f"host={self.host!r} is not loopback and this node has no keys, so any process on "
+                f"the network could act as a member: use --keys DIR (see `python -m node keygen "
+                f"--help`), bind to 127.0.0.1, or pass --insecure if the whole network is trusted"
             )
         log.warning(
             "INSECURE: bound outside loopback without keys, every process on this network can "
-            "speak as a member",
+            "act as a member",
             extra={"host": self.host},
         )
         return number
@@ -253,10 +241,10 @@ class ZmqTransport:
             raise _bind_error(lane, self.host, port, error) from error
 
     def open(self, self_id: NodeId, inbox: Inbox) -> None:
-        """Begin to deliver to `inbox`, and to send as `self_id`. `bind` comes first.
+        """Start delivering to `inbox` and sending as `self_id`. Call `bind` first.
 
-        Called again, it only changes who we are: all outgoing links are closed, what waits there
-        is dropped, and whoever means the former uid is refused.
+        A later call only changes the identity: it drops all outgoing links with their queues, and
+        refuses connections that are meant for the old uid.
         """
         assert self._contexts, "bind comes before open"
         if self._control is not None and self._data is not None:
@@ -309,7 +297,7 @@ class ZmqTransport:
                 zmq.LINGER: 0,
                 zmq.IMMEDIATE: 1,
                 zmq.SNDHWM: limits.frames_high_mark,
-                # Nothing is ever received here: what a peer sends ends the link.
+                # This socket never receives, so bound what a peer can send to it.
                 zmq.RCVHWM: 1,
                 zmq.MAXMSGSIZE: 1024,
                 zmq.RECONNECT_IVL: -1,
@@ -326,7 +314,7 @@ class ZmqTransport:
         }
 
     def _turn_begin(self) -> None:
-        """Frames are going to be handed in: what they cause is sent at the end of this turn."""
+        """Defer flushing until the listener has delivered its batch of frames."""
         if self._inbox is not None and self._control is not None and self._data is not None:
             self._inbox.turn_begin()
             self._control.in_turn = self._data.in_turn = True
@@ -347,7 +335,7 @@ class ZmqTransport:
         )
 
     def _dial_refused(self, peer: NodeId, event: int, value: int) -> None:
-        """A dial failed before or in its handshake: tell whoever can mend it why."""
+        """Record why a dial failed before or during its handshake."""
         if event == 0:
             assert self._security is not None
             self._dial_faults.note(peer.address, self._security.why_no_key(peer))
@@ -359,7 +347,7 @@ class ZmqTransport:
             self._dial_faults.suspect(peer.address, broken_off(peer.address, self.public_key))
 
     def _trust_changed(self) -> None:
-        """Whom we do not trust any more speaks no longer with us, nor we with them."""
+        """Close the connections, in both directions, of peers that are no longer trusted."""
         for listener in self._listeners.values():
             listener.drop_distrusted()
         for links in (self._control, self._data):
@@ -377,30 +365,30 @@ class ZmqTransport:
         self._control.address_lives(sender.host, sender.port)
         self._data.address_lives(sender.host, hello.data_port)
 
-    # -- sending ------------------------------------------------------------------------------
+    # Sending
 
     def learn(
         self, peer: NodeId, data_port: int, protocol_max: int, public_key: bytes = b""
     ) -> None:
-        """What a peer's member record says; believed before what it said itself.
+        """Store a peer's member record, which takes precedence over its Hello.
 
-        With keys, a record whose key is not that of the peer's connections is refused as a whole.
+        The record is ignored if its key differs from the one that the peer has proven.
         """
         if self._security is None or self._security.learn(peer, public_key):
             self._remember(self._learned, peer, data_port, protocol_max)
 
     def forget(self, peer: NodeId) -> None:
-        """It is no member any more: another process at its address may have another key."""
+        """Forget a former member, so that a process with another key can use its address."""
         self._dial_faults.end(peer.address)
         if self._security is not None:
             self._security.forget(peer)
 
     def key_of(self, peer: NodeId) -> bytes:
-        """The key that the connections of `peer` have proven; empty without keys."""
+        """Return the key that the connections of `peer` have proven, or `b""`."""
         return b"" if self._security is None else self._security.key_of(peer)
 
     def dial_faults(self) -> dict[str, str]:
-        """`host:port` → why a connection to it is refused, where only an operator can mend it."""
+        """Return the connection failures that an operator has to fix, by `host:port`."""
         return self._dial_faults.all()
 
     def _remember(
@@ -412,14 +400,14 @@ class ZmqTransport:
             known.popitem(last=False)
 
     def _known(self, peer: NodeId) -> tuple[int, int]:
-        """A peer's data port (0: unknown) and the newest version it speaks."""
+        """Return a peer's data port (0 if unknown) and its newest protocol version."""
         return self._learned.get(peer) or self._heard.get(peer) or (0, self.versions[0])
 
     def send_control(self, to: NodeId, payload: bytes) -> None:
-        """Queue one msgpack message; flushed with the others of this loop turn behind one head.
+        """Queue one msgpack message, to be batched with the others of this turn.
 
-        Not sent (too large, too much waiting, no link within `establish_s`): counted in
-        `control_dropped_count`.
+        It is dropped and counted in `control_dropped_count` if it is too large, the queue is full,
+        or no link is established within `establish_s`.
         """
         links = self._control
         assert links is not None, "open comes before send"
@@ -430,15 +418,13 @@ class ZmqTransport:
             self.control_dropped_count += 1
 
     def keep_links(self, peers: Iterable[NodeId]) -> None:
-        """Keep control links to exactly these open, with heartbeats; of the others the idle ones
-        are closed, and the least recently used beyond `control_links_max`."""
+        """Keep control links with heartbeats open to exactly these peers."""
         links = self._control
         assert links is not None, "open comes before keep_links"
         links.keep({peer: peer.port for peer in peers})
 
     def data_link(self, to: NodeId) -> DataLink | None:
-        """The link to a peer's data lane, dialled if there is none; None when its port is not
-        known, or there are too many links."""
+        """Return or dial the data link. None if the port is unknown or links are exhausted."""
         links = self._data
         assert links is not None, "open comes before send"
         outbox = links.outbox(to)
@@ -448,7 +434,7 @@ class ZmqTransport:
         return links.dial(to, port) if port else None
 
     def counters(self) -> dict[str, int]:
-        """Frames and bytes of both lanes since the start, and what became of control links."""
+        """Return the cumulative traffic and link counters."""
         counts = {"control_dropped": self.control_dropped_count}
         lanes = ((Lane.CONTROL, self._control), (Lane.DATA, self._data))
         for lane, links in lanes:
@@ -464,7 +450,7 @@ class ZmqTransport:
         return counts
 
     def link_records(self) -> list[LinkRecord]:
-        """How each outgoing link of both lanes is."""
+        """Return the state of every outgoing link."""
         lanes = ((Lane.CONTROL, self._control), (Lane.DATA, self._data))
         return [
             LinkRecord(peer, lane, state, waiting_bytes)
@@ -474,22 +460,18 @@ class ZmqTransport:
         ]
 
     def close_links(self, peer: NodeId) -> None:
-        """Forget the outgoing links to `peer`; what is queued there is dropped.
-
-        No `link_lost` follows. The next send dials anew.
-        """
+        """Drop the outgoing links to `peer` with their queues, without calling `link_lost`."""
         if self._control is not None:
             self._control.close(peer)
         if self._data is not None:
             self._data.close(peer)
 
     async def dial(self, host: str, port: int, timeout_s: float) -> DialOutcome:
-        """A bare TCP dial that is closed at once. Never raises for what it meets.
+        """Open and close a plain TCP connection, to learn whether a process is listening.
 
-        REFUSED only when a kernel said so (ECONNREFUSED) for every address of `host`. ACCEPTED
-        when a kernel accepted for any: a listener that is just dying does so too, and the one of a
-        stopped process. ANSWERED when the process there greeted: its I/O thread runs, whatever its
-        event loop does.
+        REFUSED means ECONNREFUSED from every address of `host`. ACCEPTED means that a kernel
+        accepted the connection, which it also does for a stopped or exiting process. ANSWERED means
+        that the peer's I/O thread sent a greeting, even if its event loop is blocked.
         """
         outcomes: list[DialOutcome] = []
         if not 0 < port < 65536:
@@ -509,18 +491,18 @@ class ZmqTransport:
         return DialOutcome.REFUSED if all_refused else DialOutcome.UNKNOWN
 
     async def _dial_number(self, number: str, port: int, outcomes: list[DialOutcome]) -> None:
-        """Dial one address; what is known of it is in `outcomes` even if time runs out."""
+        """Dial one address. Results go into `outcomes`, so that they survive a timeout."""
         family = socket.AF_INET6 if ":" in number else socket.AF_INET
         try:
             with socket.socket(family, socket.SOCK_STREAM) as dialler:
                 dialler.setblocking(False)
                 await self._connect(dialler, number, port)
-                # TCP lets a socket connect to itself when the system picks the dialled port.
+                # TCP connects a socket to itself if its ephemeral port equals the target port.
                 if dialler.getsockname() == dialler.getpeername():
                     outcomes.append(DialOutcome.REFUSED)
                     return
                 outcomes.append(DialOutcome.ACCEPTED)
-                # Both ends of a ZMTP connection greet without being asked.
+                # Both ends of a ZMTP connection send a greeting unprompted.
                 if await self._loop.sock_recv(dialler, 1):
                     outcomes.append(DialOutcome.ANSWERED)
         except ConnectionRefusedError:
@@ -530,8 +512,7 @@ class ZmqTransport:
                 outcomes.append(DialOutcome.UNKNOWN)
 
     async def _connect(self, dialler: socket.socket, number: str, port: int) -> None:
-        """As `loop.sock_connect`, which with uvloop loads the codec of international host names,
-        some milliseconds and a megabyte, although this is a number."""
+        """Like `loop.sock_connect`, which on uvloop loads the IDNA codec even for an IP address."""
         error = dialler.connect_ex((number, port))
         if error == errno.EINPROGRESS:
             writable: asyncio.Future[None] = self._loop.create_future()
@@ -544,10 +525,10 @@ class ZmqTransport:
         if error:
             raise OSError(error, os.strerror(error))
 
-    # -- the end ------------------------------------------------------------------------------
+    # Shutdown
 
     async def flush(self, timeout_s: float) -> None:
-        """Wait until everything queued was handed to ZeroMQ or dropped, at most `timeout_s`."""
+        """Wait at most `timeout_s` until all queued data is passed to ZeroMQ or dropped."""
         if self._control is None or self._data is None:
             return
         try:
@@ -558,10 +539,9 @@ class ZmqTransport:
             return
 
     async def close(self) -> None:
-        """Close all sockets: the data lane, then the control lane with its listener last.
+        """Close all sockets, the control listener last, and drop queued data. Idempotent.
 
-        What was handed over before has 200 ms per lane to leave; for so long, when a peer does not
-        take it, the loop stands still. What still waits is dropped. Idempotent.
+        Data that libzmq has accepted gets 200 ms per lane to be sent, which blocks the loop.
         """
         if self._closed:
             return
@@ -585,14 +565,14 @@ def _settle(waiter: asyncio.Future[None]) -> None:
 def _check_host(host: str) -> None:
     if is_wildcard(host):
         raise SettingsError(
-            f"host={host!r} means every interface and is nobody's address, so peers could not "
-            f"dial it: name the one address or host name at which peers reach this node"
+            f"host={host!r} means every interface, which peers cannot connect to: use the address "
+            f"or host name at which peers reach this node"
         )
 
 
 def _check_port(key: str, port: int) -> None:
     if not 0 <= port < 65536:
-        raise SettingsError(f"{key}={port} is no port: use 1 to 65535, or 0 for any free one")
+        raise SettingsError(f"{key}={port} is not a valid port: use 1 to 65535, or 0 for any")
 
 
 def _bind_error(
