@@ -1,4 +1,4 @@
-"""The real world a node runs in: clock, kernel facts, the end of processes, remembered members."""
+"""The production environment: clock, host facts, process watching and the state store."""
 
 from __future__ import annotations
 
@@ -35,20 +35,20 @@ from tests.node.transport.zeromq.stage import WAIT_S, on_both_loops, open_descri
 PEER = NodeId("127.0.0.1", 25520, 7)
 
 
-# -- clock and facts ---------------------------------------------------------------------------
+# Clock and host facts
 
 
-def test_the_clock_counts_seconds_since_boot() -> None:
+def test_clock_counts_seconds_since_boot() -> None:
     uptime_s = float(Path("/proc/uptime").read_text().split()[0])
     assert uptime_s == pytest.approx(boot_time_s(), abs=1.0)
 
 
-def test_the_clock_never_goes_back() -> None:
+def test_clock_is_monotonic() -> None:
     instants = [boot_time_s() for _ in range(1000)]
     assert instants == sorted(instants)
 
 
-def test_the_facts_are_those_of_this_process() -> None:
+def test_host_facts_describe_this_process() -> None:
     facts = host_facts()
     assert facts.pid == os.getpid()
     assert facts.start_ticks == start_ticks_of(os.getpid())
@@ -62,8 +62,8 @@ def test_the_facts_are_those_of_this_process() -> None:
     assert facts == host_facts()
 
 
-def test_where_a_fact_is_hidden_none_is_claimed(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Half a set of facts must never match another process's."""
+def test_one_unreadable_fact_empties_all_facts(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Incomplete facts must never match those of another process."""
     monkeypatch.setattr(zmq_environment, "start_ticks_of", lambda _: None)
     facts = host_facts()
     assert (facts.boot_id, facts.net_ns, facts.pid_ns, facts.start_ticks) == ("", 0, 0, 0)
@@ -83,7 +83,7 @@ def child(code: str = "import sys; sys.stdin.read()") -> Iterator[subprocess.Pop
             process.kill()
 
 
-def test_a_process_name_with_parentheses_and_spaces_hides_nothing() -> None:
+def test_start_time_is_parsed_despite_parentheses_in_the_process_name() -> None:
     name = "a) R (1 2 3"
     code = (
         f"import sys; open('/proc/self/comm', 'w').write({name!r})\n"
@@ -98,13 +98,13 @@ def test_a_process_name_with_parentheses_and_spaces_hides_nothing() -> None:
         assert start_ticks_of(process.pid) == before
 
 
-def test_no_process_has_no_start() -> None:
+def test_missing_process_has_no_start_time() -> None:
     with child() as process:
         pid = process.pid
     assert start_ticks_of(pid) is None
 
 
-# -- the end of processes ----------------------------------------------------------------------
+# Process exit
 
 
 class Ends:
@@ -124,20 +124,19 @@ class Ends:
 
 
 def ticks(process: subprocess.Popen[bytes]) -> int:
-    """When a living child started."""
+    """Return the start time of a running child."""
     found = start_ticks_of(process.pid)
     assert found is not None
     return found
 
 
 def state_of(process: subprocess.Popen[bytes]) -> bytes:
-    """The kernel's letter: Z is a zombie."""
+    """Return the process state; Z is a zombie."""
     return Path(f"/proc/{process.pid}/stat").read_bytes().rpartition(b")")[2].split()[0]
 
 
 @on_both_loops
-async def test_a_killed_process_is_told_once_even_as_a_zombie() -> None:
-    """A zombie nobody reaps does nothing any more: that is proof enough."""
+async def test_killed_process_is_reported_once_even_as_a_zombie() -> None:
     watch, ended = PidfdWatch(asyncio.get_running_loop()), Ends()
     before = open_descriptors()
     with child() as process:
@@ -156,8 +155,7 @@ async def test_a_killed_process_is_told_once_even_as_a_zombie() -> None:
 
 
 @on_both_loops
-async def test_a_process_that_is_gone_or_another_by_now_has_ended() -> None:
-    """The start time is compared after the pidfd was opened: a reused pid is no alibi."""
+async def test_missing_process_or_reused_pid_counts_as_exited() -> None:
     watch = PidfdWatch(asyncio.get_running_loop())
     before = open_descriptors()
     with child() as gone:
@@ -173,7 +171,7 @@ async def test_a_process_that_is_gone_or_another_by_now_has_ended() -> None:
 
 
 @on_both_loops
-async def test_an_unwatched_process_is_told_no_more() -> None:
+async def test_unwatched_process_is_not_reported() -> None:
     loop = asyncio.get_running_loop()
     watch, ended, told = PidfdWatch(loop), Ends(), Ends()
     before = open_descriptors()
@@ -210,10 +208,10 @@ def no_start(_pid: int) -> None:
     ("module", "name", "replacement"),
     [(os, "pidfd_open", no_pidfd), (zmq_environment, "start_ticks_of", no_start)],
 )
-async def test_what_the_kernel_does_not_tell_cannot_be_watched(
+async def test_unobservable_process_cannot_be_watched(
     monkeypatch: pytest.MonkeyPatch, module: object, name: str, replacement: Callable[[int], None]
 ) -> None:
-    """An old kernel, or a /proc that hides the processes of others: never taken for an end."""
+    """An old kernel or a hidden /proc must never look like an exit."""
     watch, ended = PidfdWatch(asyncio.get_running_loop()), Ends()
     before = open_descriptors()
     with child() as process:
@@ -233,13 +231,13 @@ async def test_empty_facts_cannot_be_watched() -> None:
     assert not watch.watch(PEER, os.getpid(), 0, ended)
 
 
-# -- remembered members ------------------------------------------------------------------------
+# State store
 
 ADDRESSES = ("10.0.0.5:25520", "[::1]:25521", "node-1.svc:25520")
 
 
 @pytest.mark.parametrize("kind", ["memory", "file"])
-def test_what_was_saved_is_loaded(kind: str, tmp_path: Path) -> None:
+def test_state_store_round_trips(kind: str, tmp_path: Path) -> None:
     store: StateStore = (
         MemoryStateStore() if kind == "memory" else FileStateStore(tmp_path / "new", "c/25520")
     )
@@ -252,14 +250,14 @@ def test_what_was_saved_is_loaded(kind: str, tmp_path: Path) -> None:
     assert store.load() == ()
 
 
-def test_a_file_outlives_the_process_and_leaves_no_litter(tmp_path: Path) -> None:
+def test_state_file_persists_without_temporary_files(tmp_path: Path) -> None:
     FileStateStore(tmp_path, "c/25520").save(ADDRESSES)
     assert FileStateStore(tmp_path, "c/25520").load() == ADDRESSES
     assert len(list(tmp_path.iterdir())) == 1
 
 
-def test_every_key_has_a_file_of_its_own(tmp_path: Path) -> None:
-    """No spelling of one cluster's name meets another's file, none leaves the directory (I-121)."""
+def test_every_key_has_its_own_file(tmp_path: Path) -> None:
+    """No cluster name collides with another's file or escapes the directory (I-121)."""
     keys = ["a/1", "a_1", "a_2f_1", "../a", "A/1", "ä", "a b", "a\0b", "x" * 60]
     stores = [FileStateStore(tmp_path, key) for key in keys]
     assert len({store.path for store in stores}) == len(keys)
@@ -305,7 +303,7 @@ def test_damaged_file_is_reported_as_incomplete_and_preserved(
     assert store.path.with_suffix(".damaged").read_bytes() == damaged
 
 
-def test_random_bytes_never_make_a_load_raise(
+def test_loading_random_bytes_never_raises(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     caplog.set_level(logging.CRITICAL)
@@ -319,7 +317,7 @@ def test_random_bytes_never_make_a_load_raise(
         assert isinstance(store.load(), tuple)
 
 
-def test_a_failed_save_is_told_and_the_old_file_stays(
+def test_failed_save_is_logged_and_keeps_the_old_file(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     store = FileStateStore(tmp_path, "c")
@@ -330,7 +328,7 @@ def test_a_failed_save_is_told_and_the_old_file_stays(
 
     monkeypatch.setattr(os, "fsync", full)
     store.save(("other:1",))
-    assert "could not be remembered" in caplog.text
+    assert "cannot save the member list" in caplog.text
     assert sorted(tmp_path.iterdir()) == [store.path, store.path.with_suffix(".stale")]
     assert store.load() == ADDRESSES
     assert store.recall().lineage.is_incomplete
@@ -340,7 +338,7 @@ def test_a_failed_save_is_told_and_the_old_file_stays(
     assert not store.recall().lineage.is_incomplete
 
 
-def test_a_directory_that_is_a_file_is_told_not_raised(
+def test_state_directory_that_is_a_file_only_logs(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     (tmp_path / "taken").write_text("")
@@ -351,21 +349,21 @@ def test_a_directory_that_is_a_file_is_told_not_raised(
 
 
 @pytest.mark.parametrize("below", ["", "deeper"])
-def test_a_directory_that_cannot_be_written_in_stops_the_start(tmp_path: Path, below: str) -> None:
-    """A warning at the first save would be read after the restart that needed the members."""
+def test_unwritable_state_directory_aborts_startup(tmp_path: Path, below: str) -> None:
+    """A warning at the first save would be noticed only after the restart that needs it."""
     taken = tmp_path / "taken"
     taken.write_text("")
-    with pytest.raises(SettingsError, match=r"state_dir=.* cannot be written in .*: name a direc"):
+    with pytest.raises(SettingsError, match=r"state_dir=.* is not writable .*: use a direc"):
         check_state_dir(taken / below)
     check_state_dir(tmp_path / "new" / "deep")
     assert list((tmp_path / "new" / "deep").iterdir()) == []
 
 
-# -- the whole ---------------------------------------------------------------------------------
+# Assembly
 
 
 @on_both_loops
-async def test_the_real_environment_is_made_of_the_real_parts(tmp_path: Path) -> None:
+async def test_real_environment_uses_the_real_components(tmp_path: Path) -> None:
     environment = real_environment(
         loop=asyncio.get_running_loop(), port=0, state_dir=tmp_path, cluster_name="c"
     )
@@ -391,15 +389,14 @@ async def test_without_a_port_there_are_no_sockets() -> None:
 
 
 @on_both_loops
-async def test_two_environments_draw_different_numbers() -> None:
+async def test_environments_have_independent_random_numbers() -> None:
     """Two nodes with one uid would be one member."""
     loop = asyncio.get_running_loop()
     draws = {real_environment(loop=loop).rng.getrandbits(64) for _ in range(20)}
     assert len(draws) == 20
 
 
-def test_importing_the_real_world_is_quick_and_light() -> None:
-    """Nothing that a node core does not need is loaded with it."""
+def test_import_loads_no_unneeded_modules() -> None:
     code = (
         "import sys, node.zmq_environment\n"
         "print(*sorted({name.partition('.')[0] for name in sys.modules}))"

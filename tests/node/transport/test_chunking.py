@@ -1,4 +1,4 @@
-"""Large messages in pieces: cut, put together, and what fits nowhere (I-136)."""
+"""Splitting and reassembly of large messages (I-136)."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ MIB = 1 << 20
 
 
 def arrive(streams: Streams, envelope: bytes, parts: list[bytes], number: int = 1) -> Whole | None:
-    """Feed all pieces; what the last one gave."""
+    """Add all chunks and return the result of the last."""
     whole = None
     for piece in pieces(number, envelope, parts):
         assert whole is None, "whole before its last piece"
@@ -39,7 +39,7 @@ def arrive(streams: Streams, envelope: bytes, parts: list[bytes], number: int = 
         st.sampled_from([1, 32 * 1024, PIECE_BYTES_MAX, PIECE_BYTES_MAX + 1, MIB]), max_size=4
     ),
 )
-def test_what_was_cut_is_whole_again(envelope_size: int, sizes: list[int]) -> None:
+def test_chunked_message_is_reassembled(envelope_size: int, sizes: list[int]) -> None:
     rng = random.Random(envelope_size + sum(sizes))
     envelope = rng.randbytes(envelope_size)
     parts = [rng.randbytes(size) for size in sizes]
@@ -48,7 +48,7 @@ def test_what_was_cut_is_whole_again(envelope_size: int, sizes: list[int]) -> No
     assert len(streams) == 0
 
 
-def test_no_piece_is_larger_than_its_bound_and_none_is_copied_by_the_sender() -> None:
+def test_chunks_are_bounded_and_not_copied() -> None:
     part = b"x" * (2 * PIECE_BYTES_MAX + 5)
     made = list(pieces(1, b"envelope", [part]))
     assert [len(piece.data) for piece in made] == [PIECE_BYTES_MAX, PIECE_BYTES_MAX, 5]
@@ -85,7 +85,7 @@ def begin(number: int = 1, lengths: object = (100,), envelope: object = b"e") ->
         (msgpack.packb(7), b"x"),
         (msgpack.packb([]), b"x"),
         (msgpack.packb(["1"]), b"x"),
-        (msgpack.packb([1]), b"x"),  # the middle of nothing
+        (msgpack.packb([1]), b"x"),  # a continuation without a first chunk
         (msgpack.packb([1, [5]]), b"x"),
         (begin(lengths=[]), b"x"),
         (begin(lengths=[0]), b"x"),
@@ -102,7 +102,7 @@ def begin(number: int = 1, lengths: object = (100,), envelope: object = b"e") ->
         (begin(lengths=[MIB]), b"x" * (PIECE_BYTES_MAX + 1)),
     ],
 )
-def test_what_fits_nowhere_is_refused_and_nothing_is_kept(header: bytes, data: bytes) -> None:
+def test_invalid_chunk_is_refused_and_discarded(header: bytes, data: bytes) -> None:
     streams = Streams(MIB)
     with pytest.raises(StreamError):
         streams.add(header, memoryview(data))
@@ -118,7 +118,7 @@ def test_unfinished_messages_are_bounded() -> None:
     assert len(streams) == OPEN_MAX
 
 
-def test_a_number_that_begins_twice_gives_up_the_first_message() -> None:
+def test_duplicate_number_discards_the_first_message() -> None:
     streams = Streams(MIB)
     streams.add(begin(1), memoryview(b"x"))
     with pytest.raises(StreamError):
@@ -128,7 +128,7 @@ def test_a_number_that_begins_twice_gives_up_the_first_message() -> None:
 
 @settings(max_examples=300, deadline=None)
 @given(st.lists(st.tuples(st.binary(max_size=40), st.binary(max_size=40)), max_size=12))
-def test_no_bytes_make_it_raise_anything_else(noise: list[tuple[bytes, bytes]]) -> None:
+def test_random_bytes_raise_only_stream_error(noise: list[tuple[bytes, bytes]]) -> None:
     streams = Streams(1000)
     for header, data in noise:
         try:

@@ -1,4 +1,4 @@
-"""Control frames: golden bytes, and that nothing a peer sends raises (I-132, I-133, I-140)."""
+"""Control frames: golden bytes and invalid input (I-132, I-133, I-140)."""
 
 from __future__ import annotations
 
@@ -31,21 +31,21 @@ GOLDEN: dict[object, str] = {
 }
 
 
-def test_the_head_never_changes() -> None:
+def test_head_format_is_stable() -> None:
     assert wire.encode_head(HEAD) == HEAD_BYTES
     assert wire.decode(HEAD_BYTES) == (HEAD, [], [])
 
 
 @pytest.mark.parametrize("message", list(GOLDEN))
 def test_golden_bytes(message: object) -> None:
-    """A change of these breaks running clusters: append fields with a default, never move any."""
+    """Changing these breaks running clusters: only append fields with defaults."""
     packed = wire.encode(message)
     assert packed.hex() == GOLDEN[message]
     assert wire.decode(HEAD_BYTES + packed) == (HEAD, [message], [])
 
 
-def test_no_head_can_be_taken_for_an_introduction() -> None:
-    """Whatever the cluster id: one in 256 begins with the first byte of a Hello."""
+def test_head_is_never_mistaken_for_a_hello() -> None:
+    """One cluster id in 256 begins with the first byte of a Hello."""
     for cluster_id in (MAGIC[0] << 56, 1, (1 << 64) - 1):
         for head in (
             wire.encode_data_head(cluster_id, 2),
@@ -56,7 +56,7 @@ def test_no_head_can_be_taken_for_an_introduction() -> None:
 
 
 @pytest.mark.parametrize("frame", [b"", b"TD\x01", b"TC" + bytes(10), b"TD\x04" + bytes(9)])
-def test_a_data_frame_without_our_head_is_refused(frame: bytes) -> None:
+def test_data_frame_with_an_invalid_head_is_refused(frame: bytes) -> None:
     with pytest.raises(wire.WireError):
         wire.decode_data_head(frame)
 
@@ -78,7 +78,7 @@ def test_a_member_record_survives_the_wire() -> None:
     assert refused == []
 
 
-def test_several_messages_ride_in_one_frame() -> None:
+def test_one_frame_carries_several_messages() -> None:
     frame = HEAD_BYTES + wire.encode(g.Ack(1)) + wire.encode(g.Ping(2, NODE))
     assert wire.decode(frame)[1] == [g.Ack(1), g.Ping(2, NODE)]
 
@@ -96,7 +96,7 @@ def test_several_messages_ride_in_one_frame() -> None:
         ({"tag": 2}, "malformed"),
     ],
 )
-def test_a_bad_message_is_refused_and_its_neighbours_are_read(item: object, reason: str) -> None:
+def test_invalid_message_does_not_affect_its_neighbours(item: object, reason: str) -> None:
     frame = HEAD_BYTES + wire.encode(g.Ack(1)) + msgpack.packb(item) + wire.encode(g.Ack(2))
     _, messages, refused = wire.decode(frame)
     assert messages == [g.Ack(1), g.Ack(2)]
@@ -111,14 +111,14 @@ def test_a_bad_message_is_refused_and_its_neighbours_are_read(item: object, reas
         (b"TC\x02" + HEAD_BYTES[3:], "wire-version"),
     ],
 )
-def test_a_frame_without_our_head_is_refused_whole(frame: bytes, reason: str) -> None:
+def test_control_frame_with_an_invalid_head_is_refused(frame: bytes, reason: str) -> None:
     with pytest.raises(wire.WireError) as caught:
         wire.decode(frame)
     assert caught.value.reason == reason
 
 
 @given(st.binary(max_size=200))
-def test_random_bytes_never_raise_anything_else(noise: bytes) -> None:
+def test_random_bytes_raise_only_wire_error(noise: bytes) -> None:
     for frame in (noise, HEAD_BYTES + noise):
         try:
             wire.decode(frame)
@@ -126,7 +126,7 @@ def test_random_bytes_never_raise_anything_else(noise: bytes) -> None:
             continue
 
 
-def test_random_damage_never_raises_anything_else() -> None:
+def test_corrupted_frame_raises_only_wire_error() -> None:
     rng = random.Random(5)
     whole = HEAD_BYTES + wire.encode(g.Gossip(members=(Member(NODE, name="n"),)))
     for _ in range(5_000):
@@ -143,7 +143,7 @@ def test_random_damage_never_raises_anything_else() -> None:
 @pytest.mark.parametrize(
     "item",
     [
-        [5, [[], [], [], [], float("nan")]],  # I-64: no number of ours is a float
+        [5, [[], [], [], [], float("nan")]],  # I-64: no numeric field is a float
         [5, [[], [], [], [], float("inf")]],
         [6, [-1.5]],
         [5, [[], [], [], [], 1 << 63, []]],  # too large for the field, or for a list beyond it
@@ -151,8 +151,8 @@ def test_random_damage_never_raises_anything_else() -> None:
         [9, [[], "all"]],
     ],
 )
-def test_numbers_that_are_none_reach_no_member(item: object) -> None:
-    """What is read has the annotated types; whether it is plausible membership decides."""
+def test_invalid_numbers_are_never_decoded(item: object) -> None:
+    """Decoding checks types; membership checks plausibility."""
     _, messages, refused = wire.decode(HEAD_BYTES + msgpack.packb(item))
     for message in messages:
         assert isinstance(message, g.Gossip)
@@ -160,14 +160,14 @@ def test_numbers_that_are_none_reach_no_member(item: object) -> None:
     assert len(messages) + len(refused) == 1
 
 
-def test_the_greatest_numbers_survive_the_wire_and_are_for_membership_to_refuse() -> None:
+def test_largest_numbers_round_trip() -> None:
     greatest = (1 << 64) - 1
     member = Member(NODE, incarnation=greatest, record_version=greatest, up_number=greatest)
     news = g.Gossip(members=(member,), floor=greatest)
     assert wire.decode(HEAD_BYTES + wire.encode(news))[1] == [news]
 
 
-def test_our_own_mistake_is_told_to_us() -> None:
+def test_encoding_an_untagged_class_raises() -> None:
     with pytest.raises(MessageError, match="no tag"):
         wire.encode(object())
 

@@ -1,4 +1,4 @@
-"""The introduction of a connection, as bytes and back (I-67, I-84, I-132, I-133, I-140)."""
+"""Encoding and validation of the Hello (I-67, I-84, I-132, I-133, I-140)."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def frame_of(fields: object) -> bytes:
     meant_uid=st.integers(0, 2**64 - 1),
     link_number=st.integers(0, 2**64 - 1),
 )
-def test_what_was_packed_is_read(
+def test_hello_round_trips(
     host: str, port: int, uid: int, lane: Lane, data_port: int, meant_uid: int, link_number: int
 ) -> None:
     hello = Hello(NodeId(host, port, uid), lane, data_port, meant_uid, link_number, 1, 2)
@@ -38,7 +38,7 @@ def test_what_was_packed_is_read(
 
 
 @given(st.binary(max_size=600))
-def test_no_bytes_make_it_raise(noise: bytes) -> None:
+def test_random_bytes_never_raise(noise: bytes) -> None:
     for frame in (noise, MAGIC + noise):
         assert isinstance(unpack_hello(frame, (1, 2), Lane.CONTROL), Hello | HelloRefusal)
 
@@ -84,7 +84,7 @@ def changed(index: int, value: object) -> list[object]:
         (changed(7, "3"), "bad-hello"),
     ],
 )
-def test_a_wrong_introduction_is_refused_with_its_reason(fields: object, reason: str) -> None:
+def test_invalid_hello_is_refused_with_its_reason(fields: object, reason: str) -> None:
     refusal = unpack_hello(frame_of(fields), (1, 2), Lane.CONTROL)
     assert isinstance(refusal, HelloRefusal)
     assert refusal.reason == reason
@@ -104,7 +104,7 @@ def test_a_wrong_introduction_is_refused_with_its_reason(fields: object, reason:
         (MAGIC + b"\0" * 600, "bad-hello"),
     ],
 )
-def test_what_is_no_introduction_is_refused(frame: bytes, reason: str) -> None:
+def test_other_frames_are_refused_as_no_hello(frame: bytes, reason: str) -> None:
     refusal = unpack_hello(frame, (1, 2), Lane.CONTROL)
     assert isinstance(refusal, HelloRefusal)
     assert refusal.reason == reason
@@ -113,27 +113,27 @@ def test_what_is_no_introduction_is_refused(frame: bytes, reason: str) -> None:
 @pytest.mark.parametrize(
     ("theirs", "ours"), [((1, 1), (1, 2)), ((1, 2), (1, 1)), ((2, 3), (1, 2)), ((1, 3), (2, 2))]
 )
-def test_neighbouring_versions_take_each_other(
+def test_overlapping_version_ranges_are_accepted(
     theirs: tuple[int, int], ours: tuple[int, int]
 ) -> None:
     hello = Hello(NodeId("10.0.0.5", 25520, 7), Lane.DATA, 25521, 9, 3, *theirs)
     assert unpack_hello(pack_hello(hello), ours, Lane.DATA) == hello
 
 
-def test_what_a_later_version_appends_is_ignored() -> None:
+def test_appended_fields_are_ignored() -> None:
     read = unpack_hello(frame_of([*GOOD, 3, {"what": "ever"}]), (1, 2), Lane.CONTROL)
     assert isinstance(read, Hello)
     assert (read.version_min, read.version_max) == (1, 3)
 
 
-def test_all_versions_are_named() -> None:
+def test_version_refusal_names_both_ranges() -> None:
     refusal = unpack_hello(frame_of([*changed(0, 7), 9]), (1, 2), Lane.CONTROL)
     assert isinstance(refusal, HelloRefusal)
     assert refusal.detail == "the peer speaks versions 7 to 9, this node 1 to 2"
 
 
-def test_golden_introduction() -> None:
-    """What the neighbouring versions read; change it only with the protocol."""
+def test_golden_hello() -> None:
+    """Other releases read these bytes; change them only with the protocol version."""
     hello = Hello(NodeId("10.0.0.5", 25520, 7), Lane.CONTROL, 25521, 9, 3, 1, 2)
     golden = "c1 74656e757265 99 01 00 a8 31302e302e302e35 cd63b0 07 cd63b1 09 03 02"
     assert pack_hello(hello) == bytes.fromhex(golden)

@@ -1,4 +1,4 @@
-"""Who may speak for whom, as a table: the decision behind every secured connection."""
+"""The rules that bind keys to nodes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def book(*lines: TrustedKey, nodes_max: int = 100) -> KeyBook:
 
 
 def at(key: bytes, host: str = "10.0.0.1", port: int = 25520) -> TrustedKey:
-    """A line that holds a key to an address."""
+    """A line that pins a key to an address."""
     return TrustedKey(key, host, port)
 
 
@@ -38,12 +38,12 @@ def recorded(node: NodeId, key: bytes) -> Callable[[KeyBook], object]:
 
 
 def introduced(node: NodeId, key: bytes) -> Callable[[KeyBook], object]:
-    """A connection has introduced itself before."""
+    """An earlier connection has proven this key."""
     return lambda known: known.introduced(node, key)
 
 
 def forgotten(node: NodeId, key: bytes) -> Callable[[KeyBook], object]:
-    """It was a member, and is none any more."""
+    """The member has been removed."""
 
     def both(known: KeyBook) -> None:
         known.recorded(node, key)
@@ -66,33 +66,32 @@ def forgotten(node: NodeId, key: bytes) -> Callable[[KeyBook], object]:
         ([anywhere(A), anywhere(B)], [recorded(NODE, A)], NODE, B, "wrong-key"),
         ([anywhere(A), anywhere(B)], [forgotten(NODE, A)], NODE, B, None),
         ([at(A), at(B)], [introduced(NODE, A)], NODE, B, "wrong-key"),
-        # its address is named
+        # a key is pinned to its address
         ([at(A), anywhere(B)], [], NODE, A, None),
         ([at(A), anywhere(B)], [], NODE, B, "wrong-key"),
         ([at(A), at(B)], [], NODE, B, None),
         ([at(A, port=1), anywhere(B)], [], NODE, B, None),
-        # the key is held to addresses
+        # the key is pinned to other addresses
         ([at(A)], [], ELSEWHERE, A, "wrong-key"),
         ([at(A), at(A, "10.0.0.2")], [], ELSEWHERE, A, None),
         ([at(A), anywhere(A)], [], ELSEWHERE, A, "wrong-key"),
-        # a member is known at the address, and nobody names it
+        # a member is known at the address, and no key is pinned there
         ([anywhere(A), anywhere(B)], [recorded(NODE, A)], RESTARTED, A, None),
         ([anywhere(A), anywhere(B)], [recorded(NODE, A)], RESTARTED, B, "wrong-key"),
         ([anywhere(A), anywhere(B)], [recorded(NODE, A)], ELSEWHERE, B, None),
         ([anywhere(A), anywhere(B)], [forgotten(NODE, A)], RESTARTED, B, None),
         ([anywhere(A), anywhere(B)], [introduced(NODE, A)], RESTARTED, B, None),
-        # the operator's word on an address goes before a record of another process there
+        # a pinned key takes precedence over the record of another process
         ([anywhere(A), at(B)], [recorded(NODE, A)], RESTARTED, B, None),
     ],
 )
-def test_may_this_connection_be_that_node(
+def test_incoming_key_must_match_the_claimed_node(
     lines: list[TrustedKey],
     before: list[Callable[[KeyBook], object]],
     sender: NodeId,
     key: bytes,
     verdict: str | None,
 ) -> None:
-    """A key speaks for the nodes it fits, and for no other."""
     known = book(*lines)
     for step in before:
         step(known)
@@ -117,10 +116,10 @@ def test_may_this_connection_be_that_node(
         ([anywhere(A)], [introduced(NODE, A)], NODE, (A,)),
         ([anywhere(A)], [introduced(NODE, A)], SEED, (A,)),
         ([anywhere(A)], [introduced(NODE, A)], ELSEWHERE, ()),
-        # of this very process the key is known: no other will do
+        # only the key of this process is acceptable
         ([at(A), at(B)], [introduced(NODE, B)], NODE, (B,)),
         ([at(A), at(B)], [introduced(NODE, B)], SEED, (A, B)),
-        # not trusted (any more): not dialled, whoever says that it is a member
+        # an untrusted key is not dialled, even for a member
         ([anywhere(B)], [recorded(NODE, A)], NODE, ()),
         ([anywhere(B)], [recorded(NODE, A)], SEED, ()),
         ([at(B)], [recorded(NODE, A)], NODE, ()),
@@ -129,13 +128,12 @@ def test_may_this_connection_be_that_node(
         ([at(A, "10.0.0.9")], [recorded(NODE, A)], SEED, ()),
     ],
 )
-def test_which_key_must_the_far_end_prove(
+def test_keys_expected_of_a_dialled_peer(
     lines: list[TrustedKey],
     before: list[Callable[[KeyBook], object]],
     peer: NodeId,
     keys: tuple[bytes, ...],
 ) -> None:
-    """Without a key to expect nobody is dialled."""
     known = book(*lines)
     for step in before:
         step(known)
@@ -144,9 +142,7 @@ def test_which_key_must_the_far_end_prove(
         assert "trusted" in known.why_no_key(peer)
 
 
-def test_a_record_is_hearsay_and_a_connection_is_proof() -> None:
-    """A record that gives a process another key than its connections is refused; the key of a
-    process never changes."""
+def test_proven_key_takes_precedence_over_a_member_record() -> None:
     known = book(anywhere(A), anywhere(B))
     assert known.introduced(NODE, A) is None
     refusal = known.recorded(NODE, B)
@@ -160,8 +156,8 @@ def test_a_record_is_hearsay_and_a_connection_is_proof() -> None:
     assert known.recorded(RESTARTED, B[:31]) is not None
 
 
-def test_a_revoked_key_speaks_and_is_dialled_no_more() -> None:
-    """What was bound to it stays so: the same key comes back with its line, another does not."""
+def test_revoked_key_is_refused_in_both_directions() -> None:
+    """Bindings remain: restoring the line readmits the same key, but no other."""
     known = book(anywhere(A), anywhere(B))
     assert known.introduced(NODE, A) is None
     known.replace([anywhere(B)])
@@ -175,8 +171,7 @@ def test_a_revoked_key_speaks_and_is_dialled_no_more() -> None:
     assert known.keys_to_dial(NODE) == (A,)
 
 
-def test_names_stand_for_their_numbers() -> None:
-    """A line with a host name holds its key to what the name stands for, and to nothing before."""
+def test_key_is_pinned_to_the_resolved_addresses_of_a_name() -> None:
     known = book(at(A, "node-1.example"), anywhere(B), at(C, "node-1.example"))
     assert known.host_names() == ["node-1.example"]
     assert known.introduced(NODE, A) is not None
@@ -186,7 +181,7 @@ def test_names_stand_for_their_numbers() -> None:
     assert known.introduced(RESTARTED, B) is not None
     assert known.keys_to_dial(SEED) == (A, C)
     assert not known.resolved({"node-1.example": ["10.0.0.1", "10.0.0.9"]})
-    assert not known.resolved({"node-1.example": []})  # the name service is out
+    assert not known.resolved({"node-1.example": []})  # DNS is down
     assert known.keys_to_dial(SEED) == (A, C)
     assert known.resolved({"node-1.example": ["10.0.0.2"]})
     assert known.introduced(ELSEWHERE, A) is None
@@ -197,15 +192,14 @@ def test_names_stand_for_their_numbers() -> None:
     ("written", "host"),
     [("0:0:0::1", "::1"), ("::1", "[::1]"), ("10.0.0.1", "10.0.0.1")],
 )
-def test_numbers_are_compared_as_numbers(written: str, host: str) -> None:
-    """However they are spelled."""
+def test_addresses_are_normalized(written: str, host: str) -> None:
     known = book(at(A, written), anywhere(B))
     assert known.introduced(NodeId(host, 25520, 1), A) is None
     assert known.introduced(NodeId(host, 25520, 2), B) is not None
 
 
-def test_what_is_remembered_has_a_bound() -> None:
-    """Nodes that anybody with a trusted key can invent displace each other only, never records."""
+def test_remembered_nodes_are_bounded() -> None:
+    """Identities invented by a trusted peer evict only each other, never member records."""
     known = book(anywhere(A), anywhere(B), nodes_max=10)
     assert known.recorded(NODE, B) is None
     for uid in range(1, 1000):
@@ -224,12 +218,13 @@ def test_what_is_remembered_has_a_bound() -> None:
         ([at(A, "name.example")], None),
         ([at(A, "name.example"), at(A, port=1)], None),
         ([at(B, "name.example")], None),
-        ([at(B)], "which is this node, whose key is"),
+        ([at(B)], "but this node's key is"),
         ([at(A, port=1)], "10.0.0.1:1, but the node is bound to 10.0.0.1:25520"),
     ],
 )
-def test_our_own_line(lines: list[TrustedKey], words: str | None) -> None:
-    """A list by which others would refuse us is found out at our own start."""
+def test_conflict_with_the_own_address_is_detected(
+    lines: list[TrustedKey], words: str | None
+) -> None:
     known = book(*lines)
     known.resolved({"name.example": ["127.0.1.1"]})
     fault = known.own_fault(SEED, A)

@@ -1,4 +1,4 @@
-"""The key directory: what `keygen` makes, what a start refuses, what is read again."""
+"""The key directory: `keygen`, validation at startup and reloading."""
 
 from __future__ import annotations
 
@@ -43,14 +43,12 @@ def mode_of(path: Path) -> int:
     return stat.S_IMODE(path.stat().st_mode)
 
 
-# what keygen makes
+# keygen
 
 
-def test_keygen_makes_a_directory_that_a_node_can_start_with(
+def test_keygen_creates_a_usable_directory(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Secret for the owner alone, the line for the others, and a list that has it; and it says
-    what to do next."""
     directory = tmp_path / "new" / "keys"
     assert keygen(directory, "--address", "node-1.example:25520", "--name", "web one") == 0
     assert sorted(path.name for path in directory.iterdir()) == ["public", "secret", "trusted"]
@@ -68,10 +66,9 @@ def test_keygen_makes_a_directory_that_a_node_can_start_with(
     assert keys.pair.secret.hex() not in output.out
 
 
-def test_keygen_without_an_address_says_what_seeds_need(
+def test_keygen_without_an_address_explains_what_seeds_need(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """A key alone is enough for a node that nobody has as a seed."""
     assert keygen(tmp_path / "keys") == 0
     assert len(public_line(tmp_path / "keys")) == 64
     assert "HOST:PORT" in capsys.readouterr().out
@@ -81,7 +78,6 @@ def test_keygen_without_an_address_says_what_seeds_need(
 def test_keygen_overwrites_nothing(
     tmp_path: Path, file: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Any one file that exists is left as it is, and nothing is left beside it."""
     (tmp_path / file).write_text("precious")
     assert keygen(tmp_path) == WRONG_USAGE
     assert [path.name for path in tmp_path.iterdir()] == [file]
@@ -92,18 +88,17 @@ def test_keygen_overwrites_nothing(
 @pytest.mark.parametrize(
     ("arguments", "words"),
     [
-        (["--address", "nowhere"], "is no HOST:PORT"),
-        (["--address", "host:0"], "port 0 is nobody's"),
+        (["--address", "nowhere"], "is not a valid HOST:PORT"),
+        (["--address", "host:0"], "port 0 is invalid"),
         (["--name", "two\nlines"], "printable"),
         (["--name", "a#b"], "':' and '#'"),
         (["--name", "host:1"], "':' and '#'"),
         (["--name", "x" * 256], "at most 255"),
     ],
 )
-def test_keygen_refuses_what_trusted_could_not_hold(
+def test_keygen_rejects_an_invalid_address_or_name(
     tmp_path: Path, arguments: list[str], words: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """One line that says the mend, and nothing is made."""
     assert keygen(tmp_path / "keys", *arguments) == WRONG_USAGE
     error = capsys.readouterr().err
     assert words in error
@@ -111,32 +106,31 @@ def test_keygen_refuses_what_trusted_could_not_hold(
     assert not (tmp_path / "keys").exists()
 
 
-def test_keygen_where_nothing_can_be_written(
+def test_keygen_reports_an_unwritable_directory(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """A file where the directory should be."""
+    """The path is a file."""
     (tmp_path / "file").touch()
     assert keygen(tmp_path / "file" / "keys") == WRONG_USAGE
-    assert "cannot be written" in capsys.readouterr().err
+    assert "cannot write keys" in capsys.readouterr().err
 
 
-def test_every_pair_is_a_new_one() -> None:
-    """Two pairs share nothing."""
+def test_key_pairs_are_unique() -> None:
     pairs = [new_pair() for _ in range(8)]
     assert len({key for pair in pairs for key in pair}) == 16
     assert all(len(key) == 32 for pair in pairs for key in pair)
 
 
-# what a start refuses
+# Validation at startup
 
 
 def damage_mode(file: str, mode: int) -> Callable[[Path], None]:
-    """Give a file another mode."""
+    """Change the mode of a file."""
     return lambda directory: (directory / file).chmod(mode)
 
 
 def damage_text(file: str, text: str | bytes) -> Callable[[Path], None]:
-    """Give a file another content, and leave its mode."""
+    """Change the content of a file, but not its mode."""
 
     def write(directory: Path) -> None:
         packed = text.encode() if isinstance(text, str) else text
@@ -151,23 +145,22 @@ def damage_text(file: str, text: str | bytes) -> Callable[[Path], None]:
         (damage_mode("secret", 0o640), "chmod 600"),
         (damage_mode("secret", 0o604), "chmod 600"),
         (damage_mode("trusted", 0o666), "chmod go-w"),
-        (damage_text("secret", "no key"), "holds no secret key"),
-        (damage_text("secret", ""), "holds no secret key"),
-        (damage_text("secret", f"{KEY}\n{OTHER}\n"), "holds no secret key"),
-        (damage_text("public", f"{KEY} other"), "does not belong to the secret key"),
+        (damage_text("secret", "no key"), "contains no secret key"),
+        (damage_text("secret", ""), "contains no secret key"),
+        (damage_text("secret", f"{KEY}\n{OTHER}\n"), "contains no secret key"),
+        (damage_text("public", f"{KEY} other"), "does not match the secret key"),
         (damage_text("trusted", f"# fine\n{KEY}\n{KEY[1:]}\n"), "line 3"),
-        (damage_text("trusted", "# nobody\n"), "holds no key"),
-        (damage_text("trusted", b"\xff\xfe"), "is no text"),
-        (damage_text("trusted", " " * (FILE_BYTES_MAX + 1)), "is no key file"),
+        (damage_text("trusted", "# nobody\n"), "contains no key"),
+        (damage_text("trusted", b"\xff\xfe"), "not UTF-8"),
+        (damage_text("trusted", " " * (FILE_BYTES_MAX + 1)), "is not a key file"),
         (lambda directory: (directory / "secret").unlink(), "keygen"),
-        (lambda directory: (directory / "trusted").unlink(), "there is no"),
+        (lambda directory: (directory / "trusted").unlink(), "does not exist"),
         (lambda directory: ((directory / "trusted").unlink(), (directory / "trusted").mkdir()), ""),
     ],
 )
-def test_a_directory_that_is_not_right_stops_the_start(
+def test_invalid_key_directory_aborts_startup(
     tmp_path: Path, damage: Callable[[Path], object], words: str
 ) -> None:
-    """Whatever is wrong is named, with the file; never started without keys instead."""
     directory = key_directory(tmp_path / "keys")
     damage(directory)
     with pytest.raises(SettingsError, match=str(directory)) as raised:
@@ -175,8 +168,7 @@ def test_a_directory_that_is_not_right_stops_the_start(
     assert words in str(raised.value)
 
 
-def test_a_directory_without_public_will_do(tmp_path: Path) -> None:
-    """`public` is for people: the pair is in `secret`."""
+def test_public_file_is_optional(tmp_path: Path) -> None:
     directory = key_directory(tmp_path / "keys")
     (directory / "public").unlink()
     (directory / "secret").chmod(0o400)
@@ -184,7 +176,6 @@ def test_a_directory_without_public_will_do(tmp_path: Path) -> None:
 
 
 def test_no_error_shows_the_secret(tmp_path: Path) -> None:
-    """What is wrong with a secret is told without it."""
     directory = key_directory(tmp_path / "keys")
     secret = KeyDirectory(directory).pair.secret.hex()
     for text in (f"{secret}{secret}", f"{secret} {secret}"):
@@ -194,7 +185,7 @@ def test_no_error_shows_the_secret(tmp_path: Path) -> None:
         assert secret not in str(raised.value)
 
 
-# lines
+# Parsing
 
 
 @pytest.mark.parametrize(
@@ -208,8 +199,7 @@ def test_no_error_shows_the_secret(tmp_path: Path) -> None:
         (f"{KEY} n.example:1 a b", TrustedKey(bytes.fromhex(KEY), "n.example", 1, "a b")),
     ],
 )
-def test_a_line_of_trusted(line: str, wanted: TrustedKey) -> None:
-    """`KEY [HOST:PORT] [name…]`."""
+def test_trusted_line_is_parsed(line: str, wanted: TrustedKey) -> None:
     assert parse_trusted(f"# comment\n\n{line}\n") == (wanted,)
 
 
@@ -228,31 +218,27 @@ def test_a_line_of_trusted(line: str, wanted: TrustedKey) -> None:
         f"10.0.0.1:25520 {KEY}",
     ],
 )
-def test_a_line_that_is_none(line: str) -> None:
-    """It is named by its number: a list with a mistake is not used in part."""
+def test_invalid_trusted_line_is_reported_by_number(line: str) -> None:
     with pytest.raises(ValueError, match="line 2"):
         parse_trusted(f"{KEY}\n{line}\n")
 
 
-def test_a_list_has_an_end() -> None:
-    """More keys than any cluster has are a mistake."""
+def test_trusted_keys_are_limited() -> None:
     assert len(parse_trusted(f"{KEY}\n" * TRUSTED_MAX)) == TRUSTED_MAX
     with pytest.raises(ValueError, match="more than"):
         parse_trusted(f"{KEY}\n" * (TRUSTED_MAX + 1))
 
 
 @given(st.text())
-def test_any_text_is_a_list_or_a_value_error(text: str) -> None:
-    """Nothing else is raised, whatever an editor leaves behind."""
+def test_parsing_any_text_raises_only_value_error(text: str) -> None:
     with contextlib.suppress(ValueError):
         assert all(len(line.key) == 32 for line in parse_trusted(text))
 
 
-# read again
+# Reloading
 
 
-def test_a_changed_list_is_read_when_it_has_settled(tmp_path: Path) -> None:
-    """Not while it is being written: it must be the same at two looks."""
+def test_changed_file_is_reloaded_after_two_equal_polls(tmp_path: Path) -> None:
     directory = key_directory(tmp_path / "keys")
     keys = KeyDirectory(directory)
     before = keys.trusted
@@ -281,10 +267,10 @@ def test_a_changed_list_is_read_when_it_has_settled(tmp_path: Path) -> None:
         lambda directory: (directory / "trusted").unlink(),
     ],
 )
-def test_a_list_that_went_wrong_changes_nothing(
+def test_invalid_file_keeps_the_previous_list(
     tmp_path: Path, damage: Callable[[Path], object], caplog: pytest.LogCaptureFixture
 ) -> None:
-    """The former list stays, it is said once, and the mended file counts again."""
+    """The error is logged once, and a corrected file is loaded."""
     directory = key_directory(tmp_path / "keys")
     keys = KeyDirectory(directory)
     before = keys.trusted
@@ -298,17 +284,15 @@ def test_a_list_that_went_wrong_changes_nothing(
     assert keys.trusted == (TrustedKey(bytes.fromhex(KEY)),)
 
 
-# settings
+# Settings
 
 
 def test_keys_and_insecure_contradict_each_other() -> None:
-    """Both are named."""
     with pytest.raises(SettingsError, match=r"keys='k' together with insecure.*--keys.*--insecure"):
         Settings(keys="k", insecure=True)
 
 
-def test_keys_are_a_setting_like_others(tmp_path: Path) -> None:
-    """Flag, environment and TOML."""
+def test_keys_can_be_set_by_flag_environment_or_toml(tmp_path: Path) -> None:
     config = tmp_path / "node.toml"
     config.write_text('keys = "from-file"\n')
     assert load_settings({"keys": "from-flag"}, {}, str(config)).keys == "from-flag"
@@ -320,14 +304,12 @@ def test_keys_are_a_setting_like_others(tmp_path: Path) -> None:
         Settings(keys="")
 
 
-def test_a_keyless_member_is_told_apart_at_the_join() -> None:
-    """Members agree on their protection, in words."""
+def test_use_of_keys_is_compared_at_join() -> None:
     assert ("protection", "none") in Settings().agreement()
     assert ("protection", "keys") in Settings(keys="k").agreement()
 
 
-def test_generate_is_what_keygen_calls(tmp_path: Path) -> None:
-    """From Python: the line is returned."""
+def test_generate_returns_the_public_line(tmp_path: Path) -> None:
     line = generate(tmp_path / "keys", address="[::1]:25520", name="six")
     assert line == public_line(tmp_path / "keys")
     assert line.endswith(" [::1]:25520 six")

@@ -1,4 +1,4 @@
-"""What waits for a connection: batches, order, interleaving, bounds, and what was not sent."""
+"""Send queues: batching, ordering, interleaving, limits and draining."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ KIB = 1024
 
 
 class Peer:
-    """The other end: reads frames as a node does, and keeps what arrived for whom, in order."""
+    """A receiver that records the messages for each recipient in order."""
 
     def __init__(self) -> None:
         self.streams = Streams(64 << 20)
@@ -65,7 +65,7 @@ def send(box: DataOutbox, key: str, number: int, size: int = 0) -> None:
         box.send(text.ljust(size, b".") + b"|", (key, number), key)
 
 
-def test_small_messages_leave_in_full_frames() -> None:
+def test_small_messages_are_batched_into_full_frames() -> None:
     box = outbox()
     for number in range(20):
         send(box, "a", number, 10 * KIB)
@@ -77,7 +77,7 @@ def test_small_messages_leave_in_full_frames() -> None:
     assert box.pending_bytes == 0
 
 
-def test_whoever_sends_is_woken_once_per_frame() -> None:
+def test_link_is_woken_once_per_frame() -> None:
     woken = 0
 
     def wake() -> None:
@@ -92,7 +92,7 @@ def test_whoever_sends_is_woken_once_per_frame() -> None:
 
 @pytest.mark.parametrize("seed", range(20))
 def test_every_recipient_gets_its_messages_once_and_in_order(seed: int) -> None:
-    """FIFO per pair, however large messages and small ones are mixed, whenever frames leave."""
+    """FIFO per pair, for any mix of sizes and any flush timing."""
     rng = random.Random(seed)
     box, peer = outbox(), Peer()
     sent: dict[str, list[int]] = defaultdict(list)
@@ -130,7 +130,7 @@ def test_small_messages_to_others_do_not_wait_for_a_large_one() -> None:
     assert peer.arrived == {"a": [0, 1], "b": [2]}
 
 
-def test_while_large_messages_are_under_way_numbers_are_not_to_be_used() -> None:
+def test_short_forms_are_disabled_while_streaming() -> None:
     box = outbox()
     states = [(box.is_streaming, box.takes_short)]
     send(box, "a", 0, 600 * KIB)
@@ -140,7 +140,7 @@ def test_while_large_messages_are_under_way_numbers_are_not_to_be_used() -> None
     assert states == [(False, True), (True, False), (False, True)]
 
 
-def test_a_peer_of_version_1_knows_no_numbers() -> None:
+def test_version_1_has_no_interning() -> None:
     box = outbox(version=1)
     assert box.names is None
     assert not box.takes_short
@@ -150,8 +150,8 @@ def test_a_peer_of_version_1_knows_no_numbers() -> None:
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_what_did_not_leave_comes_back_once_and_in_order(seed: int) -> None:
-    """Nothing is lost silently: each item is in a frame that left, or drained."""
+def test_unsent_items_are_drained_once_and_in_order(seed: int) -> None:
+    """Every item is either sent or drained."""
     rng = random.Random(seed)
     box = outbox()
     total = 200
@@ -170,7 +170,7 @@ def test_what_did_not_leave_comes_back_once_and_in_order(seed: int) -> None:
     assert box.pending_bytes == 0
 
 
-def test_it_is_full_by_bytes_and_takes_again_when_they_left() -> None:
+def test_queue_is_full_until_its_bytes_are_sent() -> None:
     box = outbox(pending_bytes_max=2 * (100 + ITEM_BYTES))
     states = []
     for number in range(2):
@@ -180,7 +180,7 @@ def test_it_is_full_by_bytes_and_takes_again_when_they_left() -> None:
     assert [*states, box.is_full] == [False, True, False]
 
 
-def test_short_forms_are_taken_until_a_frame_has_filled_the_queue() -> None:
+def test_short_forms_are_accepted_until_the_queue_is_full() -> None:
     box = outbox(pending_bytes_max=1000)
     for number in range(6):
         assert box.takes_short
@@ -208,8 +208,7 @@ async def test_room_waits_until_half_is_free_or_the_link_has_ended() -> None:
     assert box.is_full, "an ended link takes nothing"
 
 
-async def test_whoever_waits_for_room_leaves_some_to_those_who_cannot_wait() -> None:
-    """Senders keep below half of the bound, so an ask is not refused because of them."""
+async def test_waiting_senders_leave_capacity_for_tell_and_ask() -> None:
     box = outbox(pending_bytes_max=100 * KIB)
 
     async def sender() -> None:
@@ -229,9 +228,8 @@ async def test_whoever_waits_for_room_leaves_some_to_those_who_cannot_wait() -> 
     assert sent + len(list(box.drain())) == 50
 
 
-async def test_whoever_waits_is_not_passed_for_ever() -> None:
-    """Somebody keeps the queue between half and full: the one who waits has its turn all the
-    same, once all that was there before it has left."""
+async def test_waiting_sender_is_not_starved() -> None:
+    """The waiter proceeds although another sender keeps the queue more than half full."""
     box = outbox(pending_bytes_max=100 * KIB)
     for number in range(8):
         send(box, "a", number, 10 * KIB)
@@ -256,7 +254,7 @@ async def test_whoever_waits_is_not_passed_for_ever() -> None:
     assert order == ["first", "second"]
 
 
-async def test_one_that_gives_up_waiting_does_not_hold_up_the_next() -> None:
+async def test_cancelled_waiter_does_not_block_the_next() -> None:
     box = outbox(pending_bytes_max=1000)
     send(box, "a", 0, 2000)
     first, second = (asyncio.ensure_future(box.room()) for _ in range(2))
@@ -266,7 +264,7 @@ async def test_one_that_gives_up_waiting_does_not_hold_up_the_next() -> None:
     await asyncio.wait_for(second, 5)
 
 
-def test_answers_have_room_where_new_messages_have_none() -> None:
+def test_replies_are_accepted_when_the_queue_is_full() -> None:
     box = outbox(pending_bytes_max=1000)
     send(box, "a", 0, 1500)
     assert (box.is_full, box.is_busy, box.takes_answers) == (True, True, True)
@@ -274,7 +272,7 @@ def test_answers_have_room_where_new_messages_have_none() -> None:
     assert not box.takes_answers
 
 
-def test_while_the_peer_cannot_be_reached_nothing_is_taken() -> None:
+def test_barred_queue_rejects_messages() -> None:
     box = outbox()
     box.bar()
     states = [(box.is_full, box.takes_short)]

@@ -1,4 +1,4 @@
-"""A node one protocol version older or newer is a member like any other (I-140)."""
+"""Members with adjacent protocol versions interoperate (I-140)."""
 
 from __future__ import annotations
 
@@ -19,14 +19,12 @@ OLD, NOW, NEXT = (1, 1), (1, DATA_VERSION_MAX), (DATA_VERSION_MAX, DATA_VERSION_
 
 @message("versions.echo")
 class Echo(Ask[bytes]):
-    """Answered with what it carries."""
+    """The reply is `data`."""
 
     data: bytes
 
 
 class Mirror(Actor):
-    """Answers."""
-
     @on(Echo)
     def echo(self, msg: Echo) -> bytes:
         return msg.data

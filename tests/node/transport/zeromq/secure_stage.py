@@ -1,4 +1,4 @@
-"""What the security tests share: key directories, keyed transports, raw CURVE peers, a proxy."""
+"""Fixtures for security tests: key directories, transports, raw CURVE peers and a proxy."""
 
 from __future__ import annotations
 
@@ -32,18 +32,18 @@ POLL_S = 0.01
 
 
 def key_directory(directory: Path, *, port: int = 0, name: str = "") -> Path:
-    """A new key directory; with `port` its key is held to 127.0.0.1:port."""
+    """Create a key directory. With `port`, its key is pinned to 127.0.0.1:port."""
     generate(directory, address=f"{HOST}:{port}" if port else "", name=name)
     return directory
 
 
 def public_line(directory: Path) -> str:
-    """What a node gives to the others."""
+    """Return the line in `public`."""
     return (directory / PUBLIC_FILE).read_text().strip()
 
 
 def trust(directory: Path, lines: Sequence[str]) -> None:
-    """Make these the trusted keys, as `mv` does: in one step."""
+    """Replace the trusted keys atomically."""
     part = directory / "trusted.part"
     part.write_text("".join(f"{line}\n" for line in lines))
     part.chmod(0o644)
@@ -51,7 +51,7 @@ def trust(directory: Path, lines: Sequence[str]) -> None:
 
 
 def trust_each_other(directories: Sequence[Path]) -> None:
-    """All of them trust all of them."""
+    """Make all directories trust each other."""
     lines = [public_line(directory) for directory in directories]
     for directory in directories:
         trust(directory, lines)
@@ -68,7 +68,7 @@ def trusted_key(key: bytes, port: int = 0, host: str = HOST) -> TrustedKey:
 
 
 class Keyed(NamedTuple):
-    """An open transport with keys, and what it was told."""
+    """An open transport with keys, and its recorded events."""
 
     id: NodeId
     transport: ZmqTransport
@@ -76,7 +76,7 @@ class Keyed(NamedTuple):
     keys: KeyDirectory | None
 
     async def trusts(self, *lines: str) -> None:
-        """Change `trusted` to its own line and these, and wait until that counts."""
+        """Trust only its own line and these, and wait for the reload."""
         keys = self.keys
         assert keys is not None
         directory = keys.trusted_path.parent
@@ -87,7 +87,7 @@ class Keyed(NamedTuple):
 
     @property
     def line(self) -> str:
-        """What it gives to the others."""
+        """Its line for `trusted`."""
         assert self.keys is not None
         return public_line(self.keys.trusted_path.parent)
 
@@ -119,7 +119,7 @@ class KeyedStage:
             await transport.close()
 
     def directories(self, *names: str) -> tuple[list[Path], list[int]]:
-        """A key directory and a free port for each name; all of them trust all of them."""
+        """Create a free port and a mutually trusted key directory for each name."""
         ports = free_ports(len(names))
         made = [
             key_directory(self._directory / name, port=port, name=name)
@@ -182,14 +182,14 @@ def say(dealer: zmq.Socket[bytes], frame: bytes) -> None:
 
 
 async def until(fact: Callable[[], object]) -> None:
-    """Wait for a fact that nobody tells of."""
+    """Poll until `fact()` is true."""
     async with asyncio.timeout(WAIT_S):
         while not fact():
             await asyncio.sleep(POLL_S)
 
 
 async def until_fault(node: Keyed, peer: NodeId) -> None:
-    """Send to `peer` until the node knows what an operator has to mend."""
+    """Send to `peer` until the node reports a dial fault."""
 
     def faulty() -> bool:
         node.transport.send_control(peer, b"x")
@@ -199,7 +199,7 @@ async def until_fault(node: Keyed, peer: NodeId) -> None:
 
 
 async def until_event(monitor: zmq.Socket[bytes], mask: int) -> tuple[int, int]:
-    """The first event of a kind that a monitor tells of: the event and its value."""
+    """Return the first matching monitor event and its value."""
     async with asyncio.timeout(WAIT_S):
         while True:
             try:
@@ -242,7 +242,7 @@ class Proxy:
 
 
 def stranger() -> KeyPair:
-    """A key pair nobody trusts."""
+    """An untrusted key pair."""
     return new_pair()
 
 

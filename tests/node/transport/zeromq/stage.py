@@ -1,4 +1,4 @@
-"""What the tests of the real sockets share: a recorder, transports, raw peers, child processes."""
+"""Fixtures for socket tests: a recording inbox, transports, raw peers and child processes."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ WAIT_S = 20.0
 
 
 def on_both_loops(scenario: Callable[..., Awaitable[None]]) -> Callable[..., None]:
-    """Run a coroutine test on uvloop and on stock asyncio, whatever loop the run has."""
+    """Run a coroutine test on both uvloop and asyncio."""
 
     @functools.wraps(scenario)
     def test(loop_kind: str, **fixtures: object) -> None:
@@ -54,7 +54,7 @@ def on_both_loops(scenario: Callable[..., Awaitable[None]]) -> Callable[..., Non
 
 
 def send_data(transport: ZmqTransport, to: NodeId, payload: bytes) -> None:
-    """Queue a payload that is its own item; one that is not taken is reported as dropped."""
+    """Queue a payload as its own item, or report it as dropped."""
     link = transport.data_link(to)
     if link is None or link.is_full:
         assert transport._inbox is not None
@@ -64,7 +64,7 @@ def send_data(transport: ZmqTransport, to: NodeId, payload: bytes) -> None:
 
 
 class RecordingInbox:
-    """An `Inbox` that only writes down what it is told."""
+    """An `Inbox` that records its calls."""
 
     def __init__(self) -> None:
         self.control: list[tuple[NodeId, bytes]] = []
@@ -100,7 +100,7 @@ class RecordingInbox:
             self._changed.set()
 
     def turn_begin(self) -> None:
-        """Nothing waits for it here."""
+        """Do nothing."""
 
     def turn_end(self) -> None:
         self.turns += 1
@@ -119,7 +119,7 @@ class RecordingInbox:
         self._changed.set()
 
     async def until(self, fact: Callable[[], object]) -> None:
-        """Wait until `fact()` holds; it is looked at after each record."""
+        """Wait until `fact()` is true, checking after each recorded call."""
         async with asyncio.timeout(WAIT_S):
             while not fact():
                 self._changed.clear()
@@ -136,15 +136,15 @@ class RecordingInbox:
         return b"".join(frame[len(DATA_HEAD) :] for _, frame in self.data)
 
     async def until_control(self, count: int) -> None:
-        """Wait for the so many-th control frame."""
+        """Wait for the nth control frame."""
         await self.until(lambda: len(self.control) >= count)
 
     async def until_data(self, count: int) -> None:
-        """Wait for the so many-th data frame."""
+        """Wait for the nth data frame."""
         await self.until(lambda: len(self.data) >= count)
 
     async def until_refused(self, count: int, reason: str, lane: Lane = Lane.CONTROL) -> None:
-        """Wait for the so many-th refusal of a kind."""
+        """Wait for the nth refusal with this reason."""
         await self.until(lambda: self.refused[lane, reason] >= count)
 
 
@@ -237,7 +237,7 @@ def hello(
     meant_uid: int = 0,
     link_number: int = 1,
 ) -> bytes:
-    """An introduction as bytes."""
+    """An encoded Hello."""
     return pack_hello(Hello(sender, lane, data_port, meant_uid, link_number, 1, 2))
 
 
@@ -320,7 +320,7 @@ sys.stdout.flush(); os.close(1); sys.stdin.read()
 
 @contextmanager
 def heir() -> Iterator[set[str]]:
-    """What a child inherits that closes no descriptor by itself; it lives until the end."""
+    """List what a child inherits if it closes no descriptor; the child lives until the exit."""
     child = subprocess.Popen(
         [sys.executable, "-c", LISTING],
         stdin=subprocess.PIPE,
@@ -354,7 +354,7 @@ while True:
 
 
 class Process:
-    """A child process with two bound ROUTERs that swallow what comes."""
+    """A child process with two bound ROUTERs that discard their input."""
 
     def __init__(self) -> None:
         self._process = subprocess.Popen(
@@ -378,7 +378,7 @@ class Process:
         self._process.kill()
 
     def reap(self) -> None:
-        """Wait for its end."""
+        """Wait for it to exit."""
         self._process.wait()
         assert self._process.stdout is not None
         self._process.stdout.close()
@@ -386,7 +386,7 @@ class Process:
 
 @contextmanager
 def process() -> Iterator[Process]:
-    """A child that is gone at the end."""
+    """A child process that is killed on exit."""
     child = Process()
     try:
         yield child

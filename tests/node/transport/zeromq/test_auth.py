@@ -1,4 +1,4 @@
-"""The doorkeeper asked as libzmq asks it: what it lets in, and that no request is left lying."""
+"""The ZAP authenticator, with requests in libzmq's format."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import pytest
 import zmq
 
-from node.transport.zeromq.auth import ZAP_DOMAIN, ZAP_ENDPOINT, Doorkeeper
+from node.transport.zeromq.auth import ZAP_DOMAIN, ZAP_ENDPOINT, Authenticator
 from tests.node.transport.zeromq.secure_stage import POLL_S
 from tests.node.transport.zeromq.stage import HOST, WAIT_S, on_both_loops
 
@@ -19,18 +19,18 @@ DOMAIN = ZAP_DOMAIN.encode()
 
 
 class Asker:
-    """A context with a doorkeeper that trusts one key, and a socket that asks it."""
+    """An authenticator that trusts one key, and a client socket."""
 
     def __init__(self, socket: zmq.Socket[bytes], asked: list[tuple[bytes, str]]) -> None:
         self._socket = socket
         self.asked = asked
 
     def ask(self, *request: bytes) -> None:
-        """One request, at once."""
+        """Send one request."""
         self._socket.send_multipart([b"", *request], zmq.NOBLOCK)
 
     async def answer(self) -> list[bytes]:
-        """The next answer."""
+        """Wait for the next reply."""
         async with asyncio.timeout(WAIT_S):
             while not self._socket.poll(0):
                 await asyncio.sleep(POLL_S)
@@ -39,7 +39,7 @@ class Asker:
 
 @asynccontextmanager
 async def asker() -> AsyncIterator[Asker]:
-    """One, closed at the end."""
+    """Yield the fixture and close it afterwards."""
     asked: list[tuple[bytes, str]] = []
 
     def is_trusted(key: bytes, host: str) -> bool:
@@ -49,7 +49,7 @@ async def asker() -> AsyncIterator[Asker]:
         return key == KEY
 
     context: zmq.Context[zmq.Socket[bytes]] = zmq.Context()
-    doorkeeper = Doorkeeper(context, asyncio.get_running_loop(), is_trusted)
+    authenticator = Authenticator(context, asyncio.get_running_loop(), is_trusted)
     socket = context.socket(zmq.DEALER)
     socket.setsockopt(zmq.LINGER, 0)
     socket.connect(ZAP_ENDPOINT)
@@ -57,13 +57,13 @@ async def asker() -> AsyncIterator[Asker]:
         yield Asker(socket, asked)
     finally:
         socket.close()
-        doorkeeper.close()
-        doorkeeper.close()
+        authenticator.close()
+        authenticator.close()
         context.term()
 
 
 @on_both_loops
-async def test_only_a_trusted_key_is_let_in() -> None:
+async def test_only_a_trusted_key_is_accepted() -> None:
     """200 with the key in hex for a trusted one, 400 for any other; both echo the request's id."""
     async with asker() as client:
         client.ask(b"1.0", b"7", DOMAIN, HOST.encode(), b"", b"CURVE", KEY)
@@ -86,8 +86,8 @@ async def test_only_a_trusted_key_is_let_in() -> None:
     ],
 )
 @on_both_loops
-async def test_anything_else_is_turned_away(request_parts: list[bytes]) -> None:
-    """Other mechanisms, other versions, half a key: 400, and nobody's key is looked at."""
+async def test_malformed_request_is_refused(request_parts: list[bytes]) -> None:
+    """Another mechanism, another version or a short key gets 400 without a trust check."""
     async with asker() as client:
         client.ask(*request_parts)
         assert (await client.answer())[2] == b"400"
@@ -95,8 +95,8 @@ async def test_anything_else_is_turned_away(request_parts: list[bytes]) -> None:
 
 
 @on_both_loops
-async def test_every_request_is_answered_however_many_wait() -> None:
-    """The descriptor tells of requests once; those beyond what one turn answers are not lost."""
+async def test_requests_beyond_one_batch_are_answered() -> None:
+    """The descriptor is edge-triggered and signals only once."""
     async with asker() as client:
         numbers = [b"%d" % number for number in range(500)]
         for number in numbers:

@@ -1,4 +1,4 @@
-"""Control links of the real transport: which are kept open, and which are closed in silence."""
+"""Which control links the transport keeps open, and which it closes."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ async def until(fact: Callable[[], object]) -> None:
             await asyncio.sleep(0.005)
 
 
-# -- kept links --------------------------------------------------------------------------------
+# Kept links
 
 
 @on_both_loops
-async def test_a_frozen_process_is_told_on_kept_links_and_on_no_other() -> None:
-    """A stopped process keeps its sockets; only a heartbeat finds out (link evidence)."""
+async def test_frozen_process_is_detected_only_on_kept_links() -> None:
+    """A stopped process keeps its sockets, so only a heartbeat detects it."""
     quick = limits(heartbeat_interval_s=0.1, heartbeat_timeout_s=0.3, keep_delay_s=0.0)
     async with Stage() as stage:
         a, other = await stage.node(1, limits=quick), await stage.node(2, limits=quick)
@@ -65,7 +65,7 @@ async def test_a_frozen_process_is_told_on_kept_links_and_on_no_other() -> None:
 
 
 @on_both_loops
-async def test_a_kept_link_is_dialled_without_a_word_until_somebody_is_there() -> None:
+async def test_kept_link_is_redialled_silently_until_the_peer_listens() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(keep_delay_s=0.0))
         with process() as child:
@@ -89,7 +89,7 @@ async def test_a_kept_link_is_dialled_without_a_word_until_somebody_is_there() -
 
 
 @on_both_loops
-async def test_nothing_is_lost_when_a_link_becomes_kept_or_is_kept_no_more(
+async def test_changing_the_kept_links_loses_nothing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Its connection is replaced while frames are sent: each arrives once, and in order.
@@ -130,8 +130,8 @@ async def test_nothing_is_lost_when_a_link_becomes_kept_or_is_kept_no_more(
 
 
 @on_both_loops
-async def test_links_that_are_kept_do_not_beat_before_the_set_is_at_rest() -> None:
-    """While a cluster forms the set changes all the time: one dial for the last of them."""
+async def test_changes_to_the_kept_links_are_debounced() -> None:
+    """The set changes constantly while a cluster forms; only the last one is dialled."""
     async with Stage() as stage:
         a, b, c = await stage.node(1), await stage.node(2), await stage.node(3)
         for number in range(20):
@@ -141,11 +141,11 @@ async def test_links_that_are_kept_do_not_beat_before_the_set_is_at_rest() -> No
         assert a.transport.counters()["control_links_dialled"] == 1
 
 
-# -- links that nobody uses ----------------------------------------------------------------------
+# Idle links
 
 
 @on_both_loops
-async def test_an_idle_link_is_closed_in_silence_and_dialled_by_the_next_send() -> None:
+async def test_idle_link_closes_silently_and_the_next_send_redials() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(idle_s=0.3, unkept_idle_s=0.05, keep_delay_s=0.0))
         b, c = await stage.node(2), await stage.node(3)
@@ -162,7 +162,7 @@ async def test_an_idle_link_is_closed_in_silence_and_dialled_by_the_next_send() 
 
 
 @on_both_loops
-async def test_the_least_recently_used_link_gives_way_and_nothing_is_lost() -> None:
+async def test_least_recently_used_link_is_evicted_without_loss() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(control_links_max=3, keep_delay_s=0.0))
         peers = [await stage.node(number) for number in range(2, 9)]
@@ -186,8 +186,8 @@ async def test_the_least_recently_used_link_gives_way_and_nothing_is_lost() -> N
 
 
 @on_both_loops
-async def test_a_link_on_which_something_waits_is_not_closed() -> None:
-    """A stopped process does not read: what waits for it stays, however many others are open."""
+async def test_link_with_queued_data_is_not_closed() -> None:
+    """The peer is stopped, so its queue never drains."""
     limits_ = limits(control_links_max=1, idle_s=0.1, unkept_idle_s=0.05)
     async with Stage() as stage:
         a, b = await stage.node(1, limits=limits_), await stage.node(2)
@@ -197,7 +197,7 @@ async def test_a_link_on_which_something_waits_is_not_closed() -> None:
             await a.transport.flush(WAIT_S)
             child.stop()
             payload = bytes(60_000)
-            while a.transport.control_dropped_count == 0:  # until nothing more may wait
+            while a.transport.control_dropped_count == 0:  # fill the queue
                 a.transport.send_control(peer, payload)
                 await asyncio.sleep(0.001)
             dropped_count = a.transport.control_dropped_count
@@ -209,7 +209,7 @@ async def test_a_link_on_which_something_waits_is_not_closed() -> None:
 
 
 @on_both_loops
-async def test_a_thousand_connections_that_ended_are_forgotten() -> None:
+async def test_closed_connections_are_forgotten() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(redial_min_s=0.0))
         b = await stage.node(2)
@@ -228,8 +228,8 @@ async def test_a_thousand_connections_that_ended_are_forgotten() -> None:
 
 
 @on_both_loops
-async def test_three_hundred_that_dial_at_once_are_all_let_in() -> None:
-    """A cluster that starts at once: nobody is taken for one who has nothing to say."""
+async def test_three_hundred_simultaneous_connections_are_accepted() -> None:
+    """None of them is mistaken for a silent connection."""
     count = 300
     async with Stage() as stage:
         node = await stage.node(2)

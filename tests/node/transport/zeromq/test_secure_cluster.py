@@ -1,4 +1,4 @@
-"""Whole members with keys: they form a cluster, and strangers stay outside and are told why."""
+"""Member processes with keys form a cluster and refuse other nodes."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ class Keys:
         self._names = names
 
     def line(self, index: int) -> str:
-        """What a member gives to the others."""
+        """Its line for `trusted`."""
         return public_line(self.directories[index])
 
     def key(self, index: int) -> str:
@@ -63,7 +63,7 @@ class Keys:
         return self.line(index).split()[0]
 
     def trust(self, index: int, others: Sequence[int]) -> None:
-        """One trusts itself and these."""
+        """Make one member trust itself and these."""
         trust(self.directories[index], [self.line(other) for other in (index, *others)])
 
     def start(self, index: int, **options: Any) -> Member:
@@ -78,7 +78,7 @@ class Keys:
 
 
 def explain_of(member: Member) -> str:
-    """What `/cluster` says of the wait."""
+    """Return the `explain` field of `/cluster`."""
     assert member.http is not None
     with closing(http.client.HTTPConnection(member.http, timeout=10)) as connection:
         try:
@@ -88,9 +88,8 @@ def explain_of(member: Member) -> str:
             return ""  # it is just starting
 
 
-def test_a_foreign_key_is_refused_and_both_sides_say_why(members: Members) -> None:
-    """Two nodes with keys form a cluster; a third with a foreign key is refused, says by whom,
-    and is let in, without a restart of anybody, once its line is added."""
+def test_untrusted_key_is_refused_and_both_sides_log_why(members: Members) -> None:
+    """The refused node joins, without any restart, once its line is added."""
     keys = Keys(members, "abc")
     keys.trust(0, [1])
     keys.trust(1, [0])
@@ -111,8 +110,7 @@ def test_a_foreign_key_is_refused_and_both_sides_say_why(members: Members) -> No
     members.wait("nothing is refused any more", lambda: refusal not in explain_of(c))
 
 
-def test_a_member_without_keys_is_told_that_it_needs_them(members: Members) -> None:
-    """It does not wait in silence for a cluster that it cannot enter."""
+def test_member_without_keys_reports_that_it_needs_them(members: Members) -> None:
     keys = Keys(members, "a")
     a = keys.start(0)
     members.wait_all_up([a])
@@ -123,8 +121,7 @@ def test_a_member_without_keys_is_told_that_it_needs_them(members: Members) -> N
     assert a.up_members() == {a.address}
 
 
-def test_a_seed_without_a_line_is_not_dialled(members: Members) -> None:
-    """Without a key to expect of the seed its address is not trusted: the log has the mend."""
+def test_seed_without_a_pinned_key_is_not_dialled(members: Members) -> None:
     keys = Keys(members, "ab")
     keys.trust(0, [1])
     a = keys.start(0)
@@ -136,8 +133,7 @@ def test_a_seed_without_a_line_is_not_dialled(members: Members) -> None:
 
 
 def test_a_singleton_moves_between_keyed_members_under_load(members: Members) -> None:
-    """Both lanes under CURVE: every number told to a singleton that moves is handled once, in
-    order (I-53 with keys)."""
+    """Every message is handled once and in order (I-53 with keys)."""
     keys = Keys(members, "ab")
     trust_each_other(keys.directories)
     host = keys.start(0, app=f"{APPS}:sink_singleton")
@@ -160,14 +156,12 @@ def test_a_singleton_moves_between_keyed_members_under_load(members: Members) ->
 
 
 def unreachable(observer: Member, subject: Member) -> bool:
-    """True when one has held the other unreachable."""
+    """Return whether one member has marked the other unreachable."""
     return any(line.detail.startswith(subject.address) for line in observer.seen("unreachable"))
 
 
 @pytest.mark.slow
-def test_a_revoked_member_is_cut_off(members: Members) -> None:
-    """Its line is removed on the others while all run: to them it is unreachable, and it is told
-    that its key is not trusted; the others go on."""
+def test_revoked_member_is_isolated(members: Members) -> None:
     keys = Keys(members, "abc")
     trust_each_other(keys.directories)
     three = [keys.start(index) for index in range(3)]
@@ -183,21 +177,19 @@ def test_a_revoked_member_is_cut_off(members: Members) -> None:
 
 
 def refused_count_is(system: ActorSystem, count: int) -> bool:
-    """So many joins were dropped because of their keys."""
+    """Count the joins that were dropped because of their keys."""
     return system.counters()["control-refused-wrong-key"] == count
 
 
 class Joiner(RecordingInbox):
-    """Speaks the control lane as a process that is in no cluster."""
+    """A control-lane peer that is not a member."""
 
     def control_head(self) -> bytes:
         return wire.encode_head(Head())
 
 
 @on_both_loops
-async def test_a_joiner_shows_the_key_it_has_proven(tmp_path: Path) -> None:
-    """A join with another key in the record than on the connection is dropped before membership
-    sees it; with its own key the same request is answered."""
+async def test_join_record_must_have_the_key_of_its_connection(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         (first, second), (port, other) = stage.directories("a", "b")
         system = await ActorSystem.start(
@@ -253,7 +245,7 @@ async def test_members_know_each_others_keys(tmp_path: Path) -> None:
 
 
 def _outside_address() -> str | None:
-    """An address of this machine that is not loopback; nothing is sent."""
+    """Return a non-loopback address of this machine, without sending anything."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
             probe.connect(("192.0.2.1", 9))
@@ -267,7 +259,6 @@ def _outside_address() -> str | None:
 async def test_with_keys_any_host_may_be_bound(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """Outside loopback a node needs keys; with them there is no warning, and no `insecure`."""
     host = _outside_address()
     if host is None:
         pytest.skip("this machine has no address but loopback")
@@ -287,8 +278,7 @@ async def test_with_keys_any_host_may_be_bound(
 
 
 @on_both_loops
-async def test_wrong_keys_leave_nothing_bound(tmp_path: Path) -> None:
-    """A system with a damaged key directory does not start, and its port is free afterwards."""
+async def test_invalid_keys_leave_no_port_bound(tmp_path: Path) -> None:
     directory = key_directory(tmp_path / "keys")
     (directory / "secret").chmod(0o644)
     port = free_port()

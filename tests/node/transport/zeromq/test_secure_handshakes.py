@@ -1,4 +1,4 @@
-"""Keys on real sockets: who gets in, who does not, and who may say that it is whom."""
+"""Authentication and identity checks on real sockets."""
 
 from __future__ import annotations
 
@@ -41,13 +41,12 @@ OUTCOME = FAILED | zmq.EVENT_HANDSHAKE_SUCCEEDED
 
 
 def heard_nothing(node: Keyed) -> bool:
-    """True when no frame was handed on."""
+    """Return whether no frame was delivered."""
     return not node.inbox.control and not node.inbox.data
 
 
 @on_both_loops
-async def test_nodes_that_trust_each_other_talk_both_ways(tmp_path: Path) -> None:
-    """Right keys: frames arrive, and the key of the connection is known for the node."""
+async def test_mutually_trusted_nodes_exchange_frames(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         a.transport.send_control(b.id, b"to b")
@@ -64,8 +63,7 @@ async def test_nodes_that_trust_each_other_talk_both_ways(tmp_path: Path) -> Non
 
 
 @on_both_loops
-async def test_a_seed_is_dialled_by_address_with_the_key_that_names_it(tmp_path: Path) -> None:
-    """Nobody is known yet: the line of `trusted` gives the key, and the answer finds its way."""
+async def test_seed_is_dialled_with_the_key_pinned_to_its_address(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         a.transport.send_control(NodeId(HOST, b.transport.control_port, 0), b"who is there?")
@@ -75,7 +73,6 @@ async def test_a_seed_is_dialled_by_address_with_the_key_that_names_it(tmp_path:
 
 @on_both_loops
 async def test_both_lanes_refuse_an_unknown_key_before_any_frame(tmp_path: Path) -> None:
-    """A stranger learns that it is refused; its key and address are counted on the other side."""
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         for lane, port in lanes(b):
@@ -95,7 +92,7 @@ async def test_both_lanes_refuse_an_unknown_key_before_any_frame(tmp_path: Path)
 async def test_a_refusal_is_logged_once_per_key(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """Counted each time, logged once with the whole key: it can be copied into `trusted`."""
+    """The log has the whole key, so that it can be copied into `trusted`."""
     caplog.set_level(logging.WARNING)
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
@@ -110,32 +107,30 @@ async def test_a_refusal_is_logged_once_per_key(
 
 @on_both_loops
 async def test_both_lanes_refuse_a_peer_without_keys(tmp_path: Path) -> None:
-    """Plain ZMTP does not get as far as a frame."""
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         for lane, port in lanes(b):
             dealer, monitor = stage.dealer(port, own=None, server=None)
             say(dealer, hello(NodeId(HOST, 7, 7), lane=lane))
-            # Both sides see the mismatch; who ends it first is the faster one.
+            # Both sides see the mismatch, and either may close the connection first.
             event, _ = await until_event(monitor, OUTCOME)
             assert event & FAILED
         assert heard_nothing(b)
 
 
 @on_both_loops
-async def test_a_node_without_keys_says_what_it_lacks(
+async def test_key_mismatch_is_reported_on_both_sides(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """It is told, and logged, that the others want keys; the other way round as well."""
     caplog.set_level(logging.WARNING)
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         bare = await stage.node(None, 0, 13)
         await until_fault(bare, b.id)
-        # Whoever sees the mismatch first ends the connection, so the words are not always the same.
+        # The message depends on which side closes the connection first.
         why = bare.transport.dial_faults()[b.id.address]
         assert why.startswith(f"refused: {b.id.address} ")
-        assert "want" in why
+        assert "require" in why
         assert "this node has none" in why
         await b.trusts(line_of(new_pair(), bare.transport.control_port))
         await until_fault(b, bare.id)
@@ -146,10 +141,9 @@ async def test_a_node_without_keys_says_what_it_lacks(
 
 
 @on_both_loops
-async def test_the_refused_node_says_by_whom(
+async def test_refused_node_names_the_refusing_peer(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """A node with foreign keys that knows the cluster's says "key not trusted by HOST:PORT"."""
     caplog.set_level(logging.WARNING)
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
@@ -166,13 +160,12 @@ async def test_the_refused_node_says_by_whom(
 
 
 @on_both_loops
-async def test_the_far_end_must_prove_the_key_of_its_address(tmp_path: Path) -> None:
-    """Another process at a trusted address gets nothing: it cannot show that address' key."""
+async def test_dialled_peer_must_prove_the_key_of_its_address(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         port = free_port()
         fake = await stage.node(key_directory(tmp_path / "fake", port=port), port, 13)
-        # `a` takes the address of the impostor for one of b's, whose key it knows.
+        # `a` expects b's key at the impostor's address.
         await a.trusts(f"{b.transport.public_key.hex()} {HOST}:{port}")
         meant = NodeId(HOST, port, 0)
         await until_fault(a, meant)
@@ -184,10 +177,9 @@ async def test_the_far_end_must_prove_the_key_of_its_address(tmp_path: Path) -> 
 
 
 @on_both_loops
-async def test_without_a_key_to_expect_nobody_is_dialled(
+async def test_peer_without_a_known_key_is_not_dialled(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """An address that no line of `trusted` names is not dialled, and the log says the mend."""
     caplog.set_level(logging.WARNING)
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
@@ -196,7 +188,7 @@ async def test_without_a_key_to_expect_nobody_is_dialled(
         await until_fault(a, unknown)
         (why,) = a.transport.dial_faults().values()
         assert why == (
-            f"no line of trusted names {b.id.address}: write that address behind its key, "
+            f"no line of trusted names {b.id.address}: add the address after its key, "
             f"`KEY {b.id.address}`"
         )
         assert why in [vars(record).get("why") for record in caplog.records]
@@ -205,7 +197,7 @@ async def test_without_a_key_to_expect_nobody_is_dialled(
 async def say_hello(
     stage: KeyedStage, node: Keyed, own: KeyPair, sender: NodeId, lane: Lane, number: int = 1
 ) -> zmq.Socket[bytes]:
-    """A client with a trusted key says that it is `sender`, and sends one frame; its monitor."""
+    """Send one frame as `sender` with a trusted key, and return the monitor."""
     port = dict(lanes(node))[lane]
     dealer, monitor = stage.dealer(port, own=own, server=node.transport.public_key)
     event, _ = await until_event(monitor, OUTCOME)
@@ -217,18 +209,17 @@ async def say_hello(
 
 @pytest.mark.parametrize("lane", [Lane.CONTROL, Lane.DATA])
 @on_both_loops
-async def test_a_trusted_key_does_not_speak_for_another_node(tmp_path: Path, lane: Lane) -> None:
-    """A forged sender with a valid foreign key is refused, by each of the ways to know better."""
+async def test_trusted_key_cannot_impersonate_another_node(tmp_path: Path, lane: Lane) -> None:
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         insider, restarted = new_pair(), NodeId(HOST, a.id.port, 99)
         await b.trusts(line_of(insider), a.line)
-        # By the line that names a's address.
+        # Refused by the key pinned to a's address.
         await say_hello(stage, b, insider, a.id, lane)
         await b.inbox.until_refused(1, "wrong-key", lane)
         await say_hello(stage, b, insider, restarted, lane)
         await b.inbox.until_refused(2, "wrong-key", lane)
-        # By a's own connection, when its address is not named any more.
+        # Refused by the key of a's own connection, once its address has no pinned key.
         a.transport.send_control(b.id, b"here is a")
         await b.inbox.until_control(1)
         await b.trusts(line_of(insider), a.transport.public_key.hex())
@@ -239,8 +230,7 @@ async def test_a_trusted_key_does_not_speak_for_another_node(tmp_path: Path, lan
 
 
 @on_both_loops
-async def test_a_key_that_is_held_to_an_address_speaks_for_no_other(tmp_path: Path) -> None:
-    """`KEY HOST:PORT` gives a key one place, also beside places that nobody else claims."""
+async def test_pinned_key_is_refused_at_other_addresses(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         held = new_pair()
@@ -255,8 +245,7 @@ async def test_a_key_that_is_held_to_an_address_speaks_for_no_other(tmp_path: Pa
 
 
 @on_both_loops
-async def test_a_process_that_was_bound_to_a_key_keeps_it(tmp_path: Path) -> None:
-    """The first connection of a process binds it: a second key for it is refused, and ended."""
+async def test_process_cannot_change_its_key(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         first, second, node = new_pair(), new_pair(), NodeId(HOST, 9, 5)
@@ -274,10 +263,9 @@ async def test_a_process_that_was_bound_to_a_key_keeps_it(tmp_path: Path) -> Non
 
 
 @on_both_loops
-async def test_a_revoked_key_is_out_at_once(
+async def test_revocation_closes_connections_in_both_directions(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """A line removed while the node runs: its connections end, both ways, and no new one comes."""
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         a.transport.send_control(b.id, b"1")
@@ -286,9 +274,9 @@ async def test_a_revoked_key_is_out_at_once(
         await a.inbox.until_control(1)
         await b.trusts()
         await b.inbox.until_refused(1, "revoked-key")
-        logged = {record.message for record in caplog.records if "is refused" in record.message}
-        assert logged == {"a connection is refused: its key was removed from the trusted file"}
-        # a's link was hung up on; b's own to a is gone without a word.
+        logged = {record.message for record in caplog.records if "refused a" in record.message}
+        assert logged == {"refused a connection whose key was removed from the trusted file"}
+        # b shut down a's link, and closed its own link to a silently.
         await a.inbox.until(lambda: (b.id, Lane.CONTROL) in a.inbox.lost)
         a.transport.send_control(b.id, b"3")
         await b.inbox.until_refused(1, "unknown-key")
@@ -298,7 +286,7 @@ async def test_a_revoked_key_is_out_at_once(
         await until(b.transport.dial_faults)
         assert "is not in trusted" in b.transport.dial_faults()[a.id.address]
         assert len(b.inbox.control) == len(a.inbox.control) == 1
-        # The line is back: so is a, without a restart of either.
+        # Restoring the line readmits a without a restart.
         await b.trusts(a.line)
 
         def again() -> bool:
@@ -310,24 +298,25 @@ async def test_a_revoked_key_is_out_at_once(
 
 
 @on_both_loops
-async def test_a_bad_line_revokes_nobody(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    """A damaged list on the way is logged once, and the former list stays."""
+async def test_invalid_trusted_file_revokes_nothing(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         a.transport.send_control(b.id, b"1")
         await b.inbox.until_control(1)
         assert b.keys is not None
         trust(b.keys.trusted_path.parent, [b.line, "no key at all"])
-        await until(lambda: any("cannot be read again" in r.message for r in caplog.records))
+        await until(lambda: any("cannot reload" in r.message for r in caplog.records))
         a.transport.send_control(b.id, b"2")
         await b.inbox.until_control(2)
         assert not b.inbox.refused
-        assert sum("cannot be read again" in r.message for r in caplog.records) == 1
+        assert sum("cannot reload" in r.message for r in caplog.records) == 1
 
 
 @on_both_loops
 async def test_a_key_can_be_replaced_without_a_gap(tmp_path: Path) -> None:
-    """Two lines for one address: the far end is reached with whichever key it has by now."""
+    """With two lines for one address, either key is accepted."""
     async with KeyedStage(tmp_path) as stage:
         (first, second), (port, other) = stage.directories("a", "b")
         renewed = key_directory(tmp_path / "b2", port=other)
@@ -346,8 +335,7 @@ async def test_a_key_can_be_replaced_without_a_gap(tmp_path: Path) -> None:
 
 
 @on_both_loops
-async def test_a_recorded_handshake_played_again_delivers_nothing(tmp_path: Path) -> None:
-    """Every byte of a session, sent again by somebody on the way: no frame comes of it."""
+async def test_replayed_handshake_delivers_nothing(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         client, node = new_pair(), NodeId(HOST, 9, 5)
@@ -375,9 +363,8 @@ async def test_a_recorded_handshake_played_again_delivers_nothing(tmp_path: Path
 
 
 @on_both_loops
-async def test_a_man_in_the_middle_with_a_key_of_his_own_is_refused(tmp_path: Path) -> None:
-    """Who relays between two nodes is neither of them: the dialler finds the wrong key, and the
-    dialled node a stranger's."""
+async def test_man_in_the_middle_is_refused(tmp_path: Path) -> None:
+    """The dialling node sees the wrong key, and the dialled node an untrusted one."""
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         port = free_port()
@@ -398,30 +385,27 @@ async def test_a_man_in_the_middle_with_a_key_of_his_own_is_refused(tmp_path: Pa
 
 
 @on_both_loops
-async def test_a_start_with_a_list_that_holds_our_key_elsewhere_is_refused(
+async def test_own_key_pinned_to_another_address_aborts_startup(
     tmp_path: Path,
 ) -> None:
-    """Everybody with the same list would refuse this node: it says so before it joins anything."""
     async with KeyedStage(tmp_path) as stage:
         here, elsewhere = free_ports(2)
         directory = key_directory(tmp_path / "a", port=elsewhere)
         with pytest.raises(SettingsError, match=f"{HOST}:{elsewhere}, but the node is bound to"):
             await stage.node(directory, here, 11)
         trust(directory, [line_of(new_pair(), here), public_line(directory).split()[0]])
-        with pytest.raises(SettingsError, match="which is this node, whose key is"):
+        with pytest.raises(SettingsError, match="but this node's key is"):
             await stage.node(directory, here, 11)
 
 
 @on_both_loops
-async def test_a_close_waits_for_no_handshake(tmp_path: Path) -> None:
-    """Handshakes that nobody answered any more do not hold up the end of a node."""
+async def test_close_does_not_wait_for_pending_handshakes(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         for _ in range(20):
             stage.dealer(b.transport.control_port, own=new_pair(), server=b.transport.public_key)
             stage.dealer(b.transport.data_port, own=new_pair(), server=b.transport.public_key)
-        # Let the I/O threads get as far as the question, while this thread, whose loop would
-        # answer it, looks away.
+        # Block the loop until the I/O threads have sent their ZAP requests.
         with contextlib.closing(socket.create_connection((HOST, b.transport.control_port))) as late:
             late.recv(1)
         async with asyncio.timeout(WAIT_S):
@@ -429,9 +413,8 @@ async def test_a_close_waits_for_no_handshake(tmp_path: Path) -> None:
 
 
 @on_both_loops
-async def test_handshakes_wait_while_the_loop_stands_still(tmp_path: Path) -> None:
-    """A node that is busy for a moment answers all of them afterwards: the doorkeeper's socket
-    tells of its requests only once."""
+async def test_handshakes_complete_after_a_blocked_loop(tmp_path: Path) -> None:
+    """The authenticator's descriptor signals only once for all waiting requests."""
     async with KeyedStage(tmp_path) as stage:
         _, b = await stage.pair()
         clients = [new_pair() for _ in range(100)]

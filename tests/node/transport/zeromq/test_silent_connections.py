@@ -1,4 +1,4 @@
-"""Connections that say nothing: they are cut short, and nobody else waits for them."""
+"""Connections that never complete the handshake are closed and delay no other peer."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ SILENT_COUNT = 2_000
 
 
 class Silence:
-    """Silent connections to some ports; those that were ended are opened again by `renew`."""
+    """Silent connections to some ports. `renew` replaces the closed ones."""
 
     def __init__(self, ports: list[int], count: int) -> None:
         self._ports = ports
@@ -53,7 +53,7 @@ class Silence:
             connection.close()
 
     def renew(self) -> None:
-        """Forget those that were ended, and open as many anew."""
+        """Replace the closed connections."""
         living = [connection for connection in self._open if not _ended(connection)]
         for connection in {*self._open} - {*living}:
             connection.close()
@@ -66,7 +66,7 @@ class Silence:
         self._open = living
 
     def living(self) -> int:
-        """How many have not been ended."""
+        """Count the open connections."""
         return sum(not _ended(connection) for connection in self._open)
 
 
@@ -76,7 +76,7 @@ def _at_most_living(silence: Silence, count: int) -> bool:
 
 def _ended(connection: socket.socket) -> bool:
     try:
-        # The other side greets; it is the end that counts.
+        # Skip the greeting and look for EOF.
         while connection.recv(4096):
             pass
     except BlockingIOError:
@@ -88,7 +88,7 @@ def _ended(connection: socket.socket) -> bool:
 
 @pytest.fixture
 def many_descriptors() -> Iterator[None]:
-    """As many descriptors as the command line would take for itself."""
+    """Raise the descriptor limit as the command line does."""
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     wanted = 65_536 if hard == resource.RLIM_INFINITY else min(hard, 65_536)
     resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
@@ -98,8 +98,8 @@ def many_descriptors() -> Iterator[None]:
 
 @pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
 @on_both_loops
-async def test_only_so_many_half_open_connections_are_kept(tmp_path: Path, keyed: bool) -> None:
-    """The oldest silent ones are ended at once; a peer that speaks gets in between them."""
+async def test_half_open_connections_are_limited(tmp_path: Path, keyed: bool) -> None:
+    """The oldest silent ones are closed immediately, and a real peer still connects."""
     at_most = 32
     bounds = TransportLimits(half_open_max=at_most, timing=LinkTiming(handshake_s=30.0))
     async with KeyedStage(tmp_path) as stage:
@@ -118,8 +118,7 @@ async def test_only_so_many_half_open_connections_are_kept(tmp_path: Path, keyed
 
 
 @on_both_loops
-async def test_the_deadline_of_the_handshake_ends_the_rest(tmp_path: Path) -> None:
-    """Who says nothing, or not enough, is gone after `handshake_s`."""
+async def test_handshake_timeout_closes_silent_connections(tmp_path: Path) -> None:
     async with KeyedStage(tmp_path) as stage:
         (first,), (port,) = stage.directories("a")
         a = await stage.node(
@@ -142,9 +141,8 @@ def _memory_bytes(member: Member) -> int:
 @pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 @pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
-def test_2000_silent_connections_stop_nobody(tmp_path: Path, keyed: bool) -> None:
-    """While 2,000 silent connections are held open on both lanes of a member, renewed whenever it
-    ends them, others join and its singleton moves; its memory does not grow with them."""
+def test_2000_silent_connections_do_not_block_joins(tmp_path: Path, keyed: bool) -> None:
+    """Members join and a singleton moves, and memory does not grow with the connections."""
     with Members(tmp_path, loop=loop_name()) as members:
         ports = free_ports(3)
         arguments: list[list[str]] = [[], [], []]
@@ -181,8 +179,7 @@ def test_2000_silent_connections_stop_nobody(tmp_path: Path, keyed: bool) -> Non
         assert grown_bytes < 32 * 1024 * 1024, f"{grown_bytes / 1e6:.1f} MB for {silence.opened}"
 
 
-def test_only_the_very_connection_that_was_meant_is_ended() -> None:
-    """A descriptor that is another's by now is left alone: of another port, a file, or closed."""
+def test_reused_descriptor_is_not_shut_down() -> None:
     with socket.create_server((HOST, 0)) as listener:
         port = listener.getsockname()[1]
         with socket.create_connection((HOST, port)) as client:

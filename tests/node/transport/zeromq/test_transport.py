@@ -1,4 +1,4 @@
-"""The real transport: real sockets on loopback, real processes, hostile bytes."""
+"""The ZeroMQ transport, with loopback sockets, child processes and invalid input."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ STRANGER = NodeId(HOST, 1234, 77)
 FDS = "/proc/self/fd/"
 
 
-# -- messages ---------------------------------------------------------------------------------
+# Messages
 
 
 @on_both_loops
-async def test_payloads_of_one_turn_arrive_as_one_frame_from_whom_sent_them() -> None:
-    """The head comes once per control frame, and the sender is the connection's (I-67)."""
+async def test_payloads_of_one_turn_arrive_in_one_frame_with_their_sender() -> None:
+    """Each control frame has one head, and its sender is that of the connection (I-67)."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         meet(a, b)
@@ -73,8 +73,8 @@ async def test_payloads_of_one_turn_arrive_as_one_frame_from_whom_sent_them() ->
 
 
 @on_both_loops
-async def test_who_introduced_itself_can_be_answered_on_both_lanes() -> None:
-    """The introduction teaches the data port; nobody has to learn it from a member record."""
+async def test_hello_enables_replies_on_both_lanes() -> None:
+    """The Hello includes the data port, so no member record is needed."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         a.transport.send_control(NodeId(HOST, b.id.port, 0), b"is somebody there?")
@@ -96,7 +96,7 @@ async def test_data_for_a_peer_whose_port_is_unknown_is_reported_at_once() -> No
 
 
 @on_both_loops
-async def test_frames_are_filled_to_a_target_and_larger_payloads_ride_alone() -> None:
+async def test_small_payloads_are_batched_and_large_ones_are_sent_alone() -> None:
     """Order holds across small, large and oversized payloads."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
@@ -129,7 +129,7 @@ async def test_frames_are_filled_to_a_target_and_larger_payloads_ride_alone() ->
 @on_both_loops
 @pytest.mark.parametrize("seed", [1, 2])
 async def test_a_million_envelopes_arrive_once_and_in_order(seed: int, how_many: HowMany) -> None:
-    """FIFO holds across coalescing, back-pressure and any drain budget (no lost edge)."""
+    """FIFO holds across batching, backpressure and any drain budget."""
     rng = random.Random(seed)
     count = how_many(short=100_000, long=1_000_000)
     async with Stage() as stage:
@@ -163,7 +163,6 @@ async def test_a_million_envelopes_arrive_once_and_in_order(seed: int, how_many:
 
 @on_both_loops
 async def test_a_burst_larger_than_all_buffers_arrives_whole() -> None:
-    """Back-pressure: the socket takes no more for a while, then everything, in order."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2, limits=limits(drain_frames_max=1))
         meet(a, b)
@@ -177,8 +176,7 @@ async def test_a_burst_larger_than_all_buffers_arrives_whole() -> None:
 
 
 @on_both_loops
-async def test_a_seed_and_the_member_it_turned_out_to_be_are_two_links() -> None:
-    """Both go on: "whoever is there" and the process itself."""
+async def test_seed_address_and_its_member_have_separate_links() -> None:
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         seed = NodeId(HOST, b.id.port, 0)
@@ -191,8 +189,8 @@ async def test_a_seed_and_the_member_it_turned_out_to_be_are_two_links() -> None
 
 
 @on_both_loops
-async def test_what_the_peer_would_refuse_is_dropped_by_the_sender_and_the_link_lives() -> None:
-    """A frame the peer must refuse would cost the link (I-136)."""
+async def test_sender_drops_oversized_payload_and_keeps_the_link() -> None:
+    """The peer would close the connection (I-136)."""
     async with Stage() as stage:
         a = await stage.node(1, frame_bytes_max=100_000)
         b = await stage.node(2, frame_bytes_max=100_000)
@@ -209,7 +207,7 @@ async def test_what_the_peer_would_refuse_is_dropped_by_the_sender_and_the_link_
 
 
 @on_both_loops
-async def test_a_dead_data_lane_to_a_living_member_fails_sends_at_once_and_is_shown() -> None:
+async def test_dead_data_lane_fails_sends_immediately_and_is_reported() -> None:
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         meet(a, b)
@@ -237,14 +235,14 @@ async def test_a_dead_data_lane_to_a_living_member_fails_sends_at_once_and_is_sh
         }
 
 
-# -- what waits, and for how long --------------------------------------------------------------
+# Queues and dialling
 
 
 @on_both_loops
-async def test_what_waits_for_a_silent_peer_is_bounded_and_then_reported() -> None:
-    """Everything is bounded; beyond it the newest is dropped, and nothing is lost silently."""
+async def test_queue_for_a_silent_peer_is_bounded_and_then_dropped() -> None:
+    """The newest messages are dropped, and every drop is reported."""
     async with Stage() as stage:
-        with socket.create_server((HOST, 0)) as silent:  # its kernel accepts, it says nothing
+        with socket.create_server((HOST, 0)) as silent:  # its kernel accepts, but it never greets
             port: int = silent.getsockname()[1]
             a = await stage.node(
                 1,
@@ -270,7 +268,7 @@ async def test_what_waits_for_a_silent_peer_is_bounded_and_then_reported() -> No
 
 
 @on_both_loops
-async def test_a_seed_that_is_not_there_yet_is_dialled_until_it_is() -> None:
+async def test_seed_is_redialled_until_it_listens() -> None:
     async with Stage() as stage:
         a = await stage.node(1)
         port = await turn_away_one(
@@ -282,8 +280,7 @@ async def test_a_seed_that_is_not_there_yet_is_dialled_until_it_is() -> None:
 
 
 @on_both_loops
-async def test_a_process_whose_kernel_refuses_is_not_waited_for() -> None:
-    """A certain process was meant and nobody listens: what waits is reported at once."""
+async def test_refused_connection_drops_the_queue_immediately() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(establish_s=300))
         peer = NodeId(HOST, free_port(), 5)
@@ -296,8 +293,7 @@ async def test_a_process_whose_kernel_refuses_is_not_waited_for() -> None:
 
 
 @on_both_loops
-async def test_only_a_path_that_failed_of_late_refuses_at_once() -> None:
-    """What failed long ago may have healed: the first message waits for the attempt."""
+async def test_only_a_recent_failure_rejects_messages_immediately() -> None:
     failing_s = 0.3
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(failing_s=failing_s, redial_max_s=0.05))
@@ -318,8 +314,8 @@ async def test_only_a_path_that_failed_of_late_refuses_at_once() -> None:
 
 
 @on_both_loops
-async def test_failing_dials_come_ever_more_slowly() -> None:
-    """No dial storm, however much is sent: the fifth dial comes 50 + 100 + 200 + 400 ms later."""
+async def test_failing_dials_back_off() -> None:
+    """However much is sent, the fifth dial comes after 50 + 100 + 200 + 400 ms."""
     loop = asyncio.get_running_loop()
     with socket.create_server((HOST, 0), backlog=128) as slammer:
         slammer.setblocking(False)
@@ -341,8 +337,7 @@ async def test_failing_dials_come_ever_more_slowly() -> None:
 
 
 @on_both_loops
-async def test_a_peer_that_introduces_itself_is_dialled_without_waiting() -> None:
-    """After a failure the next dial is far away here; being heard from brings it near."""
+async def test_incoming_hello_cancels_the_backoff() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(establish_s=300, redial_min_s=300, redial_max_s=300))
         port = await turn_away_one(
@@ -355,9 +350,8 @@ async def test_a_peer_that_introduces_itself_is_dialled_without_waiting() -> Non
 
 
 @on_both_loops
-async def test_an_attempt_that_hangs_is_begun_anew_when_its_peer_is_heard() -> None:
-    """Its first packets went into a cut that is over now: what the kernel would repeat, and when,
-    is not waited for."""
+async def test_incoming_hello_restarts_a_stale_dial() -> None:
+    """A partition dropped its SYN; the link does not wait for the retransmission."""
     loop = asyncio.get_running_loop()
     async with Stage() as stage, asyncio.timeout(WAIT_S):
         a = await stage.node(1, limits=limits(establish_s=300, handshake_s=300))
@@ -391,14 +385,13 @@ async def test_links_are_bounded() -> None:
         assert a.transport.control_dropped_count == 2
 
 
-# -- links that end ----------------------------------------------------------------------------
+# Lost links
 
 
 @on_both_loops
-async def test_kill_9_of_the_peer_is_told_once_per_lane(
+async def test_killed_peer_is_reported_once_per_lane(
     record_property: Callable[[str, object], None],
 ) -> None:
-    """A killed process closes its sockets, and the link says so (link evidence)."""
     async with Stage() as stage:
         a = await stage.node(1)
         with process() as child:
@@ -414,7 +407,7 @@ async def test_kill_9_of_the_peer_is_told_once_per_lane(
             await a.inbox.until(lambda: len(a.inbox.lost) == 2)
             assert sorted(a.inbox.lost, key=str) == [(peer, Lane.CONTROL), (peer, Lane.DATA)]
             child.reap()
-            # Both ports are refused from now on, nothing more is said of the lost link.
+            # Both ports now refuse connections, and the loss is not reported again.
             send_data(a.transport, peer, b"too late")
             await a.inbox.until(lambda: a.inbox.dropped)
             assert a.inbox.dropped == [(peer, b"too late")]
@@ -423,8 +416,8 @@ async def test_kill_9_of_the_peer_is_told_once_per_lane(
 
 
 @on_both_loops
-async def test_a_restart_on_the_same_port_gets_nothing_that_was_meant_for_the_old_process() -> None:
-    """What waited for a process dies with it: here some megabytes behind a stopped one (I-70)."""
+async def test_restarted_process_receives_nothing_meant_for_its_predecessor() -> None:
+    """Several megabytes are queued for a stopped process when it is killed (I-70)."""
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(heartbeat_timeout_s=600.0))
         with process() as child:
@@ -464,18 +457,18 @@ async def test_every_frame_for_another_uid_is_dropped_and_counted() -> None:
         a.transport.send_control(b.id, b"for uid 2")
         await b.inbox.until_control(1)
         assert b.inbox.control == [(a.id, HEAD + b"for uid 2")]
-        assert b.inbox.refused == {(Lane.CONTROL, "wrong-uid"): 4}  # the introduction and three
+        assert b.inbox.refused == {(Lane.CONTROL, "wrong-uid"): 4}  # the Hello and three frames
         assert f"{99:016x}" in b.inbox.details[0]
 
 
 @on_both_loops
-async def test_close_links_drops_what_waits_says_nothing_and_the_next_send_dials_anew() -> None:
+async def test_close_links_drops_the_queue_silently_and_the_next_send_redials() -> None:
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         meet(a, b)
         send_data(a.transport, b.id, b"one")
         await b.inbox.until_data(1)
-        send_data(a.transport, b.id, b"two")  # leaves at once, and is followed
+        send_data(a.transport, b.id, b"two")  # sent immediately
         send_data(a.transport, b.id, b"three")
         send_data(a.transport, b.id, b"four")
         a.transport.close_links(b.id)
@@ -483,7 +476,7 @@ async def test_close_links_drops_what_waits_says_nothing_and_the_next_send_dials
         send_data(a.transport, b.id, b"anew")
         await b.inbox.until(lambda: (a.id, DATA_HEAD + b"anew") in b.inbox.data)
         arrived = [frame for _, frame in b.inbox.data]
-        # The one that had left may have been on its way, or not.
+        # The first payload may or may not have been delivered.
         assert [frame for frame in arrived if frame != DATA_HEAD + b"two"] == [
             DATA_HEAD + b"one",
             DATA_HEAD + b"anew",
@@ -492,11 +485,11 @@ async def test_close_links_drops_what_waits_says_nothing_and_the_next_send_dials
         assert not b.inbox.refused
 
 
-# -- who speaks --------------------------------------------------------------------------------
+# Sender identity
 
 
 @on_both_loops
-async def test_frames_on_a_connection_without_introduction_are_refused() -> None:
+async def test_frames_without_a_hello_are_refused() -> None:
     async with Stage() as stage:
         b = await stage.node(2)
         raw = stage.raw(b)
@@ -515,7 +508,7 @@ async def test_frames_on_a_connection_without_introduction_are_refused() -> None
 
 @on_both_loops
 async def test_the_identity_of_a_connection_never_changes() -> None:
-    """A second introduction is refused, the first one stands (I-131)."""
+    """A second Hello is refused (I-131)."""
     async with Stage() as stage:
         b = await stage.node(2)
         raw = stage.raw(b)
@@ -528,8 +521,8 @@ async def test_the_identity_of_a_connection_never_changes() -> None:
 
 
 @on_both_loops
-async def test_only_the_whole_magic_makes_an_introduction() -> None:
-    """A frame of an introduced connection may begin with any single byte."""
+async def test_hello_requires_the_complete_magic() -> None:
+    """An ordinary frame may begin with any single byte."""
     async with Stage() as stage:
         b = await stage.node(2)
         raw = stage.raw(b)
@@ -543,9 +536,7 @@ async def test_only_the_whole_magic_makes_an_introduction() -> None:
 
 
 @on_both_loops
-async def test_a_later_connection_replaces_the_earlier_one_in_whichever_order_they_are_read() -> (
-    None
-):
+async def test_newer_connection_supersedes_the_older_in_either_read_order() -> None:
     """A clean reconnect works, and frames of one sender never overtake each other (I-131)."""
     async with Stage() as stage:
         b = await stage.node(2)
@@ -565,8 +556,8 @@ async def test_a_later_connection_replaces_the_earlier_one_in_whichever_order_th
 
 
 @on_both_loops
-async def test_another_wire_version_is_refused_by_name() -> None:
-    """Neither side misreads the other (I-140)."""
+async def test_incompatible_wire_version_is_refused() -> None:
+    """I-140."""
     async with Stage() as stage:
         a, b = await stage.node(1, versions=(3, 4)), await stage.node(2)
         a.transport.send_control(b.id, b"in words of version 4")
@@ -577,7 +568,7 @@ async def test_another_wire_version_is_refused_by_name() -> None:
 
 
 @on_both_loops
-async def test_remembered_connections_are_bounded_and_the_silent_ones_go_first() -> None:
+async def test_least_recently_active_connection_is_evicted() -> None:
     async with Stage() as stage:
         b = await stage.node(2, limits=limits(connections_max=3))
         raws = [stage.raw(b) for _ in range(4)]
@@ -599,7 +590,7 @@ async def test_remembered_connections_are_bounded_and_the_silent_ones_go_first()
 
 
 @on_both_loops
-async def test_a_flood_of_refused_introductions_displaces_no_member() -> None:
+async def test_flood_of_refused_hellos_displaces_no_member() -> None:
     async with Stage() as stage:
         b = await stage.node(2, limits=limits(connections_max=8))
         member = stage.raw(b)
@@ -617,10 +608,8 @@ async def test_a_flood_of_refused_introductions_displaces_no_member() -> None:
 
 
 @on_both_loops
-async def test_a_node_that_takes_a_new_uid_introduces_itself_anew_and_refuses_the_old_name() -> (
-    None
-):
-    """Nobody walks on under an old uid (I-70)."""
+async def test_new_uid_sends_new_hellos_and_refuses_the_old_uid() -> None:
+    """I-70."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         meet(a, b)
@@ -642,8 +631,8 @@ async def test_a_node_that_takes_a_new_uid_introduces_itself_anew_and_refuses_th
 
 
 @on_both_loops
-async def test_a_connection_that_names_itself_to_zeromq_is_refused() -> None:
-    """A name that a peer chose could come back on another connection and inherit its identity."""
+async def test_peer_chosen_routing_id_is_refused() -> None:
+    """The id could be reused on another connection, which would inherit the identity."""
     async with Stage() as stage:
         b = await stage.node(2)
         raw = stage.raw(b, routing_id=b"mine")
@@ -653,7 +642,7 @@ async def test_a_connection_that_names_itself_to_zeromq_is_refused() -> None:
         assert not b.inbox.control
 
 
-# -- hostile bytes -----------------------------------------------------------------------------
+# Invalid input
 
 
 async def assert_alive(stage: Stage, node: Node) -> None:
@@ -685,7 +674,7 @@ def talk(port: int, request: bytes) -> bytes:
 
 
 @on_both_loops
-async def test_an_http_client_is_turned_away_and_counted() -> None:
+async def test_http_client_is_refused_and_counted() -> None:
     async with Stage() as stage:
         b = await stage.node(2)
         request = b"GET /health HTTP/1.1\r\nHost: x\r\n\r\n"
@@ -699,7 +688,7 @@ async def test_an_http_client_is_turned_away_and_counted() -> None:
 
 
 @on_both_loops
-async def test_a_connection_that_says_nothing_is_closed_and_counted() -> None:
+async def test_silent_connection_is_closed_and_counted() -> None:
     async with Stage() as stage:
         b = await stage.node(2, limits=limits(handshake_s=0.2))
         for begun in (b"", b"\xff", b"\xff" + b"\0" * 8 + b"\x7f\x03NULL"):
@@ -709,8 +698,8 @@ async def test_a_connection_that_says_nothing_is_closed_and_counted() -> None:
 
 
 @on_both_loops
-async def test_a_bare_dial_is_no_refused_connection() -> None:
-    """Peers dial so to learn whether this process lives; that must not look like an attack."""
+async def test_tcp_probe_is_not_counted_as_a_refusal() -> None:
+    """Peers probe like this to learn whether the process is alive."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
         for _ in range(5):
@@ -810,7 +799,7 @@ async def test_a_giant_frame_ends_its_connection_only() -> None:
 
 @on_both_loops
 async def test_a_giant_message_of_many_parts_does_not_hold_up_the_loop() -> None:
-    """Its parts are taken within the budget of a turn, none is mistaken for a frame."""
+    """Its parts are read within the budget of a turn, and none is mistaken for a frame."""
     async with Stage() as stage:
         b = await stage.node(2)
         raw = stage.raw(b)
@@ -832,7 +821,7 @@ class RaisingInbox(RecordingInbox):
 
 
 @on_both_loops
-async def test_an_inbox_that_raises_does_not_make_the_lane_deaf() -> None:
+async def test_lane_keeps_reading_after_the_inbox_raises() -> None:
     """The descriptor is edge-triggered: an exception must not swallow the edge."""
     errors: list[object] = []
     asyncio.get_running_loop().set_exception_handler(
@@ -848,15 +837,17 @@ async def test_an_inbox_that_raises_does_not_make_the_lane_deaf() -> None:
         assert [str(error) for error in errors] == ["the node has a bug"]
 
 
-# -- binding -----------------------------------------------------------------------------------
+# Binding
 
 
 @pytest.mark.parametrize("host", ["0.0.0.0", "::", "[::]", "*", "", "0:0:0:0:0:0:0:0"])
-def test_a_wildcard_is_nobodys_address(host: str) -> None:
+def test_wildcard_host_is_rejected(host: str) -> None:
     """I-84."""
     loop = asyncio.SelectorEventLoop()
     try:
-        with pytest.raises(SettingsError, match=r"host=.* means every interface .* name the one"):
+        with pytest.raises(
+            SettingsError, match=r"host=.* means every interface .* use the address"
+        ):
             ZmqTransport(host, 0, loop=loop)
     finally:
         loop.close()
@@ -868,11 +859,11 @@ def test_a_wildcard_is_nobodys_address(host: str) -> None:
         (-1, 0, 1 << 20, "port=-1"),
         (65536, 0, 1 << 20, "port=65536"),
         (25520, 70000, 1 << 20, "data_port=70000"),
-        (25520, 25520, 1 << 20, "data_port=25520 is the control port"),
+        (25520, 25520, 1 << 20, "data_port=25520 is also the control port"),
         (0, 0, 1000, "frame_bytes_max=1000"),
     ],
 )
-def test_wrong_numbers_are_refused(
+def test_invalid_ports_and_frame_size_are_rejected(
     port: int, data_port: int, frame_bytes_max: int, text: str
 ) -> None:
     loop = asyncio.SelectorEventLoop()
@@ -884,10 +875,10 @@ def test_wrong_numbers_are_refused(
 
 
 @on_both_loops
-async def test_outside_loopback_needs_keys_or_a_clear_word(
+async def test_non_loopback_host_needs_keys_or_insecure(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    """A documentation address is not ours, so nothing is ever bound here (I-148)."""
+    """The address is reserved for documentation, so nothing is bound (I-148)."""
     loop = asyncio.get_running_loop()
     with pytest.raises(SettingsError, match=r"not loopback .*--insecure"):
         await ZmqTransport("192.0.2.1", 0, loop=loop).bind()
@@ -906,7 +897,7 @@ async def test_a_host_that_does_not_resolve_is_named() -> None:
 
 
 @on_both_loops
-async def test_a_port_in_use_is_named_with_its_mend_and_nothing_stays_open() -> None:
+async def test_port_in_use_is_reported_and_nothing_stays_open() -> None:
     async with Stage() as stage:
         a = await stage.node(1)
         loop = asyncio.get_running_loop()
@@ -937,7 +928,7 @@ async def test_names_and_both_families_work(host: str) -> None:
 
 
 @on_both_loops
-async def test_a_peer_whose_name_does_not_resolve_is_an_undeliverable_one() -> None:
+async def test_messages_to_an_unresolvable_peer_are_dropped() -> None:
     async with Stage() as stage:
         a = await stage.node(1, limits=limits(establish_s=0.1))
         peer = NodeId("no..such", 25520, 5)
@@ -947,11 +938,11 @@ async def test_a_peer_whose_name_does_not_resolve_is_an_undeliverable_one() -> N
         assert a.inbox.dropped == [(peer, b"x")]
 
 
-# -- dialling ----------------------------------------------------------------------------------
+# TCP probes
 
 
 @on_both_loops
-async def test_only_a_kernels_refusal_is_a_refusal() -> None:
+async def test_probe_reports_refused_only_for_econnrefused() -> None:
     async with Stage() as stage:
         a = await stage.node(1)
         dial = a.transport.dial
@@ -983,12 +974,12 @@ async def dial_and_keep(port: int) -> socket.socket:
     return kept
 
 
-# -- the end -----------------------------------------------------------------------------------
+# Shutdown
 
 
 @on_both_loops
-async def test_what_was_flushed_arrives_although_the_node_closes_at_once() -> None:
-    """A leave is the last thing a node says."""
+async def test_flushed_data_arrives_despite_an_immediate_close() -> None:
+    """A member closes directly after announcing its leave."""
     async with Stage() as stage:
         b = await stage.node(1000)
         for number in range(20):
@@ -1004,7 +995,7 @@ async def test_what_was_flushed_arrives_although_the_node_closes_at_once() -> No
 
 
 @on_both_loops
-async def test_flush_gives_up_in_time_and_close_reports_what_was_left() -> None:
+async def test_flush_times_out_and_close_reports_the_rest() -> None:
     async with Stage() as stage:
         with socket.create_server((HOST, 0)) as silent:
             port: int = silent.getsockname()[1]
@@ -1024,8 +1015,7 @@ async def test_flush_gives_up_in_time_and_close_reports_what_was_left() -> None:
 
 
 @on_both_loops
-async def test_flush_does_not_wait_for_a_seed_that_nobody_serves() -> None:
-    """A leaver whose seed is gone ends at once."""
+async def test_flush_does_not_wait_for_an_absent_seed() -> None:
     async with Stage() as stage:
         a = await stage.node(1)
         port = free_port()
@@ -1042,7 +1032,7 @@ def open_sockets() -> set[str]:
 
 
 def accepts(port: int) -> bool:
-    """Whether somebody listens."""
+    """Return whether the port is listening."""
     with socket.socket() as dialler:
         return dialler.connect_ex((HOST, port)) == 0
 
@@ -1072,7 +1062,7 @@ async def test_the_control_listener_is_the_last_to_close() -> None:
 
 
 @on_both_loops
-async def test_no_socket_reaches_a_child_process() -> None:
+async def test_child_process_inherits_no_socket() -> None:
     """All sockets are close-on-exec: a child that outlives us must not keep our ports open."""
     async with Stage() as stage:
         a, b = await stage.node(1), await stage.node(2)
