@@ -12,6 +12,8 @@ from collections.abc import Callable
 
 import zmq
 
+from node.transport.zeromq.monitor import EdgeReader
+
 ZAP_ENDPOINT = "inproc://zeromq.zap.01"
 ZAP_DOMAIN = "tenure"
 
@@ -35,41 +37,18 @@ class Authenticator:
         loop: asyncio.AbstractEventLoop,
         is_trusted: Callable[[bytes, str], bool],
     ) -> None:
-        self._loop = loop
         self._is_trusted = is_trusted
-        self._scheduled = False
         self._socket: zmq.Socket[bytes] | None = context.socket(zmq.REP)
         self._socket.setsockopt(zmq.LINGER, 0)
         self._socket.bind(ZAP_ENDPOINT)
-        self._descriptor = int(self._socket.getsockopt(zmq.FD))
-        loop.add_reader(self._descriptor, self._answer)
-        # The descriptor is edge-triggered: a request before add_reader would never be told.
-        self._schedule()
+        self._edge = EdgeReader(loop, self._socket, self._answer_requests)
 
     def close(self) -> None:
         """Stop replying; pending handshakes fail. Idempotent. Close the listeners first."""
         if self._socket is not None:
-            self._loop.remove_reader(self._descriptor)
+            self._edge.close()
             self._socket.close(0)
             self._socket = None
-
-    def _schedule(self) -> None:
-        if not self._scheduled:
-            self._scheduled = True
-            self._loop.call_soon(self._answer_again)
-
-    def _answer_again(self) -> None:
-        self._scheduled = False
-        self._answer()
-
-    def _answer(self) -> None:
-        drained = False
-        try:
-            drained = self._answer_requests()
-        finally:
-            # The descriptor does not signal again for requests that are already waiting.
-            if not drained:
-                self._schedule()
 
     def _answer_requests(self) -> bool:
         """Reply to a limited number of requests. Return True when none is left."""

@@ -18,83 +18,28 @@ from __future__ import annotations
 import asyncio
 import math
 import time
-from collections import OrderedDict
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from functools import partial
 from typing import Generic, TypeVar
 
 import zmq
 
 from gossip.membership import NodeId
-from node.addresses import endpoint, packed_number, resolve, without_brackets
+from node.addresses import packed_number, resolve, without_brackets
 from node.transport.outbox import Frame, Outbox
-from node.transport.zeromq.auth import ZAP_DOMAIN
-from node.transport.zeromq.monitor import SocketMonitor
+from node.transport.zeromq.dialer import Backoff, Dialer, Wire
+from node.transport.zeromq.limits import LinkTiming as LinkTiming
+from node.transport.zeromq.monitor import HANDSHAKE_FAILED
 
-_PACES_MAX = 4096
 STALE_ATTEMPT_S = 0.25
 """A dial that is this old is restarted when a Hello arrives from its address."""
 _QUIET_LINGER_MS = 200  # lets a silently closed link deliver what libzmq has accepted
 _REPLACED_AFTER_S = 0.02  # time for data on the old connection to arrive
 # After sending this much on one link, yield to the event loop.
 _FLUSH_BYTES_MAX = 4 * 1024 * 1024
-_HANDSHAKE_FAILED = (
-    zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL
-    | zmq.EVENT_HANDSHAKE_FAILED_PROTOCOL
-    | zmq.EVENT_HANDSHAKE_FAILED_AUTH
-)
-_EVENTS = (
-    zmq.EVENT_HANDSHAKE_SUCCEEDED | zmq.EVENT_DISCONNECTED | zmq.EVENT_CLOSED | _HANDSHAKE_FAILED
-)
 
 
 Queue = TypeVar("Queue", bound=Outbox)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LinkTiming:
-    """The timeouts and delays of outgoing links, in seconds.
-
-    - `establish_s`: how long payloads wait for a link. `connect_s`, `handshake_s`: one attempt.
-    - `redial_min_s` to `redial_max_s`: the exponential backoff between dials to one address.
-    - `failing_s`: for this long after a failed dial, a new link rejects messages immediately.
-    - `heartbeat_interval_s`, `heartbeat_timeout_s`: ZMTP heartbeats, which detect a frozen peer.
-    - `unacked_s`: a link is lost if TCP data stays unacknowledged for this long.
-    - `idle_s`: closes an unused control link; `unkept_idle_s` applies if it was kept before.
-    - `keep_delay_s`: delays changes to the kept links, which are frequent while a cluster forms.
-    """
-
-    establish_s: float = 2.0
-    connect_s: float = 1.0
-    handshake_s: float = 2.0
-    redial_min_s: float = 0.05
-    redial_max_s: float = 0.5
-    failing_s: float = 5.0
-    heartbeat_interval_s: float = 1.0
-    heartbeat_timeout_s: float = 3.0
-    unacked_s: float = 10.0
-    idle_s: float = 30.0
-    unkept_idle_s: float = 1.0
-    keep_delay_s: float = 0.5
-
-
-class _Wire:
-    """A socket that connects to one peer, and its monitor."""
-
-    __slots__ = ("descriptor", "has_heartbeat", "monitor", "socket")
-
-    def __init__(self, socket: zmq.Socket[bytes], *, has_heartbeat: bool) -> None:
-        self.socket = socket
-        self.has_heartbeat = has_heartbeat
-        self.monitor: SocketMonitor | None = None
-        self.descriptor = -1
-
-    def close(self, linger_ms: int) -> None:
-        """Close the monitor, then the socket."""
-        if self.monitor is not None:
-            self.monitor.close()
-        self.socket.close(linger_ms)
 
 
 class _Link(Generic[Queue]):
@@ -105,6 +50,7 @@ class _Link(Generic[Queue]):
     """
 
     __slots__ = (
+        "address",
         "blocked",
         "dialled_at",
         "dirty",
@@ -118,7 +64,6 @@ class _Link(Generic[Queue]):
         "on_hold",
         "outbox",
         "peer",
-        "port",
         "redial",
         "replace",
         "resolving",
@@ -132,7 +77,7 @@ class _Link(Generic[Queue]):
 
     def __init__(self, peer: NodeId, port: int) -> None:
         self.peer = peer
-        self.port = port
+        self.address = (peer.host, port)
         self.held: Frame | None = None  # built, but not yet accepted by the socket
         self.hello: bytes | None = None  # not yet sent
         self.key = b""  # the key that the peer must prove, if any
@@ -144,21 +89,13 @@ class _Link(Generic[Queue]):
         self.dialled_at = 0.0
         self.sent_at = 0.0
         self.number = ""  # the numeric address that was dialled
-        self.wire: _Wire | None = None
+        self.wire: Wire | None = None
         self.socket: zmq.Socket[bytes] | None = None  # `wire.socket`, for the hot path
-        self.next_wire: _Wire | None = None
+        self.next_wire: Wire | None = None
         self.replace: asyncio.TimerHandle | None = None
         self.redial: asyncio.TimerHandle | None = None
         self.resolving: asyncio.Task[None] | None = None
         self.give_up: asyncio.TimerHandle | None = None
-
-
-@dataclass(slots=True)
-class _Pace:
-    """The backoff state of one address."""
-
-    failure_count: int = 0
-    next_at: float = 0.0
 
 
 class Links(Generic[Queue]):
@@ -175,13 +112,12 @@ class Links(Generic[Queue]):
 
     def __init__(
         self,
-        context: zmq.Context[zmq.Socket[bytes]],
+        dialer: Dialer,
         loop: asyncio.AbstractEventLoop,
         timing: LinkTiming,
         *,
         links_max: int,
         open_max: int | None,
-        options: dict[int, int | bytes],
         server_keys: Callable[[NodeId], tuple[bytes, ...]] | None,
         refused: Callable[[NodeId, int, int], None],
         hello: Callable[[NodeId], bytes],
@@ -189,12 +125,11 @@ class Links(Generic[Queue]):
         dropped: Callable[[NodeId, object], None],
         lost: Callable[[NodeId], None],
     ) -> None:
-        self._context = context
+        self._dialer = dialer
         self._loop = loop
         self._timing = timing
         self._links_max = links_max
         self._open_max = open_max
-        self._options = options
         self._server_keys = server_keys
         self._refused = refused
         self._hello = hello
@@ -204,17 +139,21 @@ class Links(Generic[Queue]):
         self._links: dict[NodeId, _Link[Queue]] = {}
         self._dirty: list[_Link[Queue]] = []
         self.in_turn = False  # `flush_turn` will be called, so no callback is needed
-        self._paces: OrderedDict[tuple[str, int], _Pace] = OrderedDict()
+        self._backoff = Backoff(timing)
         self._idle_waiters: list[asyncio.Future[None]] = []
         self._kept: dict[NodeId, int] = {}  # peer -> port
         self._keep_timer: asyncio.TimerHandle | None = None
         self._idle_timer: asyncio.TimerHandle | None = None
         self._closed = False
         self._up_count = 0
-        self.dialled_count = 0
         self.closed_idle_count = 0
         self.frames_sent = 0
         self.bytes_sent = 0
+
+    @property
+    def dialled_count(self) -> int:
+        """The number of connections attempted."""
+        return self._dialer.dialled_count
 
     def outbox(self, to: NodeId) -> Queue | None:
         """Return the queue of the link to `to`, if there is a link."""
@@ -228,8 +167,7 @@ class Links(Generic[Queue]):
         link: _Link[Queue] = _Link(to, port)
         link.outbox = self._make_outbox(to, lambda: self._woken(link))
         self._links[to] = link
-        pace = self._paces.get((to.host, port))
-        if pace is not None and self._is_failing(pace):
+        if self._backoff.is_failing(link.address):
             link.outbox.bar()
         link.give_up = self._loop.call_later(self._timing.establish_s, self._give_up, link)
         self._dial_when_allowed(link)
@@ -254,8 +192,7 @@ class Links(Generic[Queue]):
         """Return the peer, the `LinkRecord` state and the queued bytes of each link."""
         found = []
         for peer, link in self._links.items():
-            pace = self._paces.get((peer.host, link.port))
-            failing = pace is not None and pace.failure_count > 0
+            failing = self._backoff.has_failed(link.address)
             state = "up" if link.up else "failing" if failing else "dialling"
             found.append((peer, state, link.outbox.pending_bytes))
         return found
@@ -294,11 +231,11 @@ class Links(Generic[Queue]):
         An older attempt is restarted: a partition may have dropped its SYN, which the kernel would
         retransmit only after a second.
         """
-        if self._paces.pop((host, port), None) is None:
+        if not self._backoff.reset((host, port)):
             return
         stale_at = time.monotonic() - STALE_ATTEMPT_S
         for link in list(self._links.values()):
-            if link.port != port or link.peer.host != host:
+            if link.address != (host, port):
                 continue
             if link.redial is not None:
                 self._dial_when_allowed(link)
@@ -316,8 +253,7 @@ class Links(Generic[Queue]):
             await waiter
 
     def _can_deliver(self, link: _Link[Queue]) -> bool:
-        pace = self._paces.get((link.peer.host, link.port))
-        return link.up or (link.peer.uid != 0 and (pace is None or pace.failure_count == 0))
+        return link.up or (link.peer.uid != 0 and not self._backoff.has_failed(link.address))
 
     def _wake_idle(self) -> None:
         waiters, self._idle_waiters = self._idle_waiters, []
@@ -423,17 +359,9 @@ class Links(Generic[Queue]):
 
     # Dialling
 
-    def _pace_of(self, link: _Link[Queue]) -> _Pace:
-        key = (link.peer.host, link.port)
-        pace = self._paces.setdefault(key, _Pace())
-        self._paces.move_to_end(key)
-        if len(self._paces) > _PACES_MAX:
-            self._paces.popitem(last=False)
-        return pace
-
     def _dial_when_allowed(self, link: _Link[Queue]) -> None:
         self._cancel_dial(link)
-        delay_s = self._pace_of(link).next_at - time.monotonic()
+        delay_s = self._backoff.delay_s(link.address)
         if delay_s > 0:
             link.redial = self._loop.call_later(delay_s, self._dial, link)
         else:
@@ -441,9 +369,8 @@ class Links(Generic[Queue]):
 
     def _dial(self, link: _Link[Queue]) -> None:
         link.redial = None
-        pace = self._pace_of(link)
         link.dialled_at = time.monotonic()
-        pace.next_at = link.dialled_at + self._timing.redial_min_s
+        self._backoff.dialled(link.address, link.dialled_at)
         if packed_number(link.peer.host) is not None:
             self._connect(link, without_brackets(link.peer.host))
         else:
@@ -454,7 +381,7 @@ class Links(Generic[Queue]):
         link.resolving = None
         if numbers:
             # Try the addresses of a name in turn.
-            self._connect(link, numbers[self._pace_of(link).failure_count % len(numbers)])
+            self._connect(link, numbers[self._backoff.attempt(link.address) % len(numbers)])
         else:
             self._attempt_failed(link, at_once=False)
 
@@ -467,50 +394,20 @@ class Links(Generic[Queue]):
                 self._attempt_failed(link, at_once=False)
                 return
             # During a key rotation there are two keys. Try them in turn.
-            link.key = keys[self._pace_of(link).failure_count % len(keys)]
+            link.key = keys[self._backoff.attempt(link.address) % len(keys)]
         link.wire = self._open_wire(link)
         if link.wire is None:
             self._attempt_failed(link, at_once=False)
         else:
             link.socket = link.wire.socket
 
-    def _open_wire(self, link: _Link[Queue]) -> _Wire | None:
-        """Connect. Return None if no descriptor is left or libzmq rejects the address."""
-        self.dialled_count += 1
-        has_heartbeat = link.peer in self._kept
-        wire = None
-        try:
-            socket = self._context.socket(zmq.DEALER)
-            wire = _Wire(socket, has_heartbeat=has_heartbeat)
-            for option, value in self._options.items():
-                socket.setsockopt(option, value)
-            socket.setsockopt(zmq.IPV6, int(":" in link.number))
-            socket.setsockopt_string(zmq.ZAP_DOMAIN, ZAP_DOMAIN)  # require ZMTP 3
-            if link.key:
-                socket.setsockopt(zmq.CURVE_SERVERKEY, link.key)
-            if has_heartbeat:
-                timing = self._timing
-                socket.setsockopt(zmq.HEARTBEAT_IVL, int(timing.heartbeat_interval_s * 1000))
-                socket.setsockopt(zmq.HEARTBEAT_TIMEOUT, int(timing.heartbeat_timeout_s * 1000))
-            wire.descriptor = int(socket.getsockopt(zmq.FD))
-            wire.monitor = SocketMonitor(
-                self._context,
-                socket,
-                self._loop,
-                name=f"link-{self.dialled_count}",
-                events=_EVENTS,
-                on_event=partial(self._on_event, link, wire),
-            )
-            socket.connect(endpoint(link.number, link.port))
-        except zmq.ZMQError:
-            if wire is not None:
-                wire.close(0)
-            return None
-        return wire
+    def _open_wire(self, link: _Link[Queue]) -> Wire | None:
+        on_event, is_kept = partial(self._on_event, link), link.peer in self._kept
+        return self._dialer.connect(link.number, link.address[1], link.key, is_kept, on_event)
 
     # Monitor events
 
-    def _on_event(self, link: _Link[Queue], wire: _Wire, event: int, value: int) -> None:
+    def _on_event(self, link: _Link[Queue], wire: Wire, event: int, value: int) -> None:
         if wire is link.next_wire:
             self._on_next_wire(link, wire, event)
         elif event == zmq.EVENT_HANDSHAKE_SUCCEEDED:
@@ -518,20 +415,15 @@ class Links(Generic[Queue]):
         elif link.up:
             # The event is DISCONNECTED or CLOSED. Back off, in case the peer accepts connections
             # only to close them.
-            self._pace_of(link).next_at = link.dialled_at + self._timing.redial_min_s
+            self._backoff.dialled(link.address, link.dialled_at)
             self._end(link)
             self._lost(link.peer)
         else:
-            if event & _HANDSHAKE_FAILED:
+            if event & HANDSHAKE_FAILED:
                 self._refused(link.peer, event, value)
             elapsed_s = time.monotonic() - link.dialled_at
             refused = event == zmq.EVENT_CLOSED and elapsed_s < self._timing.connect_s
             self._attempt_failed(link, at_once=refused)
-
-    def _is_failing(self, pace: _Pace) -> bool:
-        """Return whether a dial failed recently. After an old failure, messages wait as usual."""
-        failed_at = pace.next_at
-        return bool(pace.failure_count) and time.monotonic() < failed_at + self._timing.failing_s
 
     def _established(self, link: _Link[Queue]) -> None:
         link.up = True
@@ -540,7 +432,7 @@ class Links(Generic[Queue]):
         if link.give_up is not None:
             link.give_up.cancel()
             link.give_up = None
-        self.address_lives(link.peer.host, link.port)
+        self.address_lives(*link.address)
         link.hello = self._hello(link.peer)
         assert link.socket is not None
         link.socket.getsockopt(zmq.EVENTS)  # makes the socket attach its new pipe
@@ -554,11 +446,7 @@ class Links(Generic[Queue]):
 
     def _attempt_failed(self, link: _Link[Queue], *, at_once: bool) -> None:
         self._close_sockets(link, 0)
-        pace = self._pace_of(link)
-        timing = self._timing
-        pause_s = min(timing.redial_max_s, timing.redial_min_s * 2.0 ** min(pace.failure_count, 16))
-        pace.failure_count += 1
-        pace.next_at = max(pace.next_at, time.monotonic() + pause_s)
+        self._backoff.failed(link.address, pause=True)
         if at_once and link.peer.uid != 0:
             self._end(link)
         else:
@@ -570,9 +458,7 @@ class Links(Generic[Queue]):
     def _give_up(self, link: _Link[Queue]) -> None:
         link.give_up = None
         if link.socket is not None:
-            pace = self._pace_of(link)
-            pace.failure_count += 1
-            pace.next_at = max(pace.next_at, time.monotonic())
+            self._backoff.failed(link.address, pause=False)
         self._end(link)
 
     def _end(self, link: _Link[Queue], linger_ms: int = 0) -> None:
@@ -646,7 +532,7 @@ class Links(Generic[Queue]):
             connect_s = self._timing.connect_s + self._timing.handshake_s
             link.replace = self._loop.call_later(connect_s, self._renewal_failed, link)
 
-    def _on_next_wire(self, link: _Link[Queue], wire: _Wire, event: int) -> None:
+    def _on_next_wire(self, link: _Link[Queue], wire: Wire, event: int) -> None:
         if event != zmq.EVENT_HANDSHAKE_SUCCEEDED or link.blocked:
             self._renewal_failed(link)
             return
@@ -665,7 +551,7 @@ class Links(Generic[Queue]):
         if was_on_hold:
             self._flush(link)
 
-    def _replace(self, link: _Link[Queue], wire: _Wire) -> None:
+    def _replace(self, link: _Link[Queue], wire: Wire) -> None:
         link.replace = None
         old, link.wire, link.next_wire = link.wire, wire, None
         assert old is not None

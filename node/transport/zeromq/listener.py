@@ -20,8 +20,6 @@ limited batch, runs the actors that it woke and flushes what they sent.
 from __future__ import annotations
 
 import asyncio
-import errno
-import os
 from collections import OrderedDict
 from collections.abc import Callable
 from typing import NamedTuple
@@ -33,31 +31,21 @@ from node.addresses import endpoint
 from node.transport.handshake import MAGIC, Hello, HelloRefusal, unpack_hello
 from node.transport.interface import Inbox, Lane, LinkMemory
 from node.transport.zeromq.auth import ZAP_DOMAIN
-from node.transport.zeromq.monitor import SocketMonitor
-from node.transport.zeromq.tcp_connections import TcpConnection, bytes_received, hang_up, identify
+from node.transport.zeromq.half_open import HandshakeTracker
+from node.transport.zeromq.limits import TransportLimits
+from node.transport.zeromq.monitor import HANDSHAKE_FAILED, SocketMonitor
+from node.transport.zeromq.tcp_connections import TcpConnection, hang_up, identify
 
-_HANDSHAKE_FAILED = (
-    zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL
-    | zmq.EVENT_HANDSHAKE_FAILED_PROTOCOL
-    | zmq.EVENT_HANDSHAKE_FAILED_AUTH
-)
 _EVENTS = (
     zmq.EVENT_ACCEPTED
     | zmq.EVENT_ACCEPT_FAILED
     | zmq.EVENT_DISCONNECTED
     | zmq.EVENT_HANDSHAKE_SUCCEEDED
-    | _HANDSHAKE_FAILED
+    | HANDSHAKE_FAILED
 )
 _SPARSE_BYTES = 512
 _ALONE_MIN = 8  # after this many single frames in a row, expect another single frame
-_CLOSED_BY_PEER = (errno.EPIPE, errno.ECONNRESET)
 _FORGET_AFTER_S = 1.0  # time to read what a closed connection had sent
-
-# The minimum size of a client's handshake: the greeting and READY, or with CURVE the greeting,
-# HELLO and INITIATE.
-SILENT_BYTES = 64 + 40
-SILENT_BYTES_CURVE = 64 + 202 + 259
-SILENT_LOOKED_AT_MAX = 16  # connections inspected per excess connection
 
 
 class _Source(NamedTuple):
@@ -103,6 +91,7 @@ class Listener:
     so a flood of them displaces no member. Entries expire soon after their connection ends.
 
     `authorise(sender, key)` returns why a key is refused for `sender`; it is None without keys.
+    `on_hello` receives each accepted Hello before any frame of its connection is delivered.
     """
 
     def __init__(
@@ -112,41 +101,38 @@ class Listener:
         loop: asyncio.AbstractEventLoop,
         *,
         versions: tuple[int, int],
-        connections_max: int,
-        drain_frames_max: int,
-        drain_bytes_max: int,
+        limits: TransportLimits,
         message_bytes_max: int,
         turn_begin: Callable[[], None],
         turn_end: Callable[[], None],
-        half_open_max: int,
+        on_hello: Callable[[Hello], None],
         authorise: Callable[[NodeId, bytes], HelloRefusal | None] | None,
     ) -> None:
         self._lane = lane
         self._context = context
         self._loop = loop
         self._versions = versions
-        self._connections_max = connections_max
-        self._drain_frames_max = drain_frames_max
-        self._drain_bytes_max = drain_bytes_max
+        self._connections_max = limits.connections_max
+        self._drain_frames_max = limits.drain_frames_max
+        self._drain_bytes_max = limits.drain_bytes_max
         self._message_bytes_max = message_bytes_max
         self._turn_begin = turn_begin
         self._turn_end = turn_end
-        self._half_open_max = half_open_max
+        self._on_hello = on_hello
         self._authorise = authorise
-        self._silent_bytes = SILENT_BYTES if authorise is None else SILENT_BYTES_CURVE
+        self._handshakes = HandshakeTracker(
+            limits.half_open_max, self._refuse, has_keys=authorise is not None
+        )
         self._port = 0
         self._introduced: OrderedDict[bytes, _Connection] = OrderedDict()
         self._refused: OrderedDict[bytes, HelloRefusal] = OrderedDict()
         self._current: dict[tuple[NodeId, int], bytes] = {}
-        self._pending: dict[int, None] = {}  # descriptors with a handshake in progress
-        self._hung_up: set[int] = set()  # descriptors that we have shut down
         # Known connections by descriptor. There can be several, because the frames of a closed
         # connection may be read after its descriptor has been reused.
         self._routes: dict[int, list[tuple[bytes, TcpConnection]]] = {}
         self._to_check: list[tuple[bytes, TcpConnection | None]] = []
         self._ended_early: set[int] = set()  # descriptors that closed before a Hello was read
         self._check_timer: asyncio.TimerHandle | None = None
-        self._handshake_failed = False
         self.frames_received = 0
         self.bytes_received = 0
         self._alone_count = 0
@@ -155,7 +141,6 @@ class Listener:
         self._scheduled = False
         self._self_uid = 0
         self._inbox: Inbox | None = None
-        self._welcome: Callable[[Hello], None] = _nobody_else
         self._socket: zmq.Socket[bytes] | None = None
         self._descriptor = -1
         self._monitor: SocketMonitor | None = None
@@ -185,17 +170,11 @@ class Listener:
         self._port = int(bytes(bound).rstrip(b"\0").rpartition(b":")[2])
         return self._port
 
-    def open(
-        self,
-        self_uid: int,
-        inbox: Inbox,
-        welcome: Callable[[Hello], None],
-    ) -> None:
+    def open(self, self_uid: int, inbox: Inbox) -> None:
         """Start delivering frames to `inbox`."""
         assert self._socket is not None, "bind comes before open"
         self._self_uid = self_uid
         self._inbox = inbox
-        self._welcome = welcome
         self._descriptor = int(self._socket.getsockopt(zmq.FD))
         self._loop.add_reader(self._descriptor, self._drain)
         # The descriptor is edge-triggered and does not signal frames that arrived earlier.
@@ -419,7 +398,7 @@ class Listener:
         )
         self._introduced[routing_id] = connection
         self._current[connection.key] = routing_id
-        self._welcome(hello)
+        self._on_hello(hello)
         return None
 
     def _remember_refused(self, routing_id: bytes, refusal: HelloRefusal) -> None:
@@ -435,40 +414,14 @@ class Listener:
             self._inbox.frame_refused(self._lane, reason, detail)
 
     def _on_event(self, event: int, value: int) -> None:
-        """Handle a monitor event."""
-        if event == zmq.EVENT_ACCEPTED:
-            self._pending[value] = None
-            if len(self._pending) > self._half_open_max:
-                self._close_silent()
-        elif event == zmq.EVENT_HANDSHAKE_SUCCEEDED:
-            # The event does not identify the connection. Removing the oldest keeps the count right,
-            # and any mismatch is resolved at the disconnect.
-            if self._pending:
-                del self._pending[next(iter(self._pending))]
-        elif event == zmq.EVENT_DISCONNECTED:
+        if event == zmq.EVENT_DISCONNECTED:
             ended = self._routes.pop(value, None)
             if ended is not None:
                 for one in ended:
                     self._check_later(*one)
             else:
                 self._ended_early.add(value)
-            failed, self._handshake_failed = self._handshake_failed, False
-            if value in self._hung_up:
-                self._hung_up.discard(value)
-            elif value in self._pending:
-                del self._pending[value]
-                if not failed:
-                    self._refuse("foreign", "a connection that does not speak ZMTP 3")
-            elif failed and self._pending:
-                del self._pending[next(iter(self._pending))]
-        elif event == zmq.EVENT_ACCEPT_FAILED:
-            self._refuse("handshake", f"accept failed: {os.strerror(value)}")
-        elif event & _HANDSHAKE_FAILED:
-            # libzmq reports the disconnect directly after the failure.
-            self._handshake_failed = True
-            # The authenticator has already counted an untrusted key.
-            if value not in _CLOSED_BY_PEER and event != zmq.EVENT_HANDSHAKE_FAILED_AUTH:
-                self._refuse("handshake", f"failed with {_failure(event, value)}")
+        self._handshakes.on_event(event, value, self._port)
 
     def _check_later(self, routing_id: bytes, tcp: TcpConnection | None) -> None:
         self._to_check.append((routing_id, tcp))
@@ -494,37 +447,8 @@ class Listener:
                     del self._current[connection.key]
                 self._refused.pop(routing_id, None)
 
-    def _close_silent(self) -> None:
-        """Close the oldest connection that has not sent a complete handshake. Linux only."""
-        for descriptor in list(self._pending)[:SILENT_LOOKED_AT_MAX]:
-            tcp = identify(descriptor, self._port)
-            received = bytes_received(tcp) if tcp is not None else None
-            if tcp is None or received is None or received >= self._silent_bytes:
-                # It is closed or has sent its handshake, so its outcome will be reported soon.
-                self._pending.pop(descriptor)
-                self._pending[descriptor] = None
-                continue
-            del self._pending[descriptor]
-            self._hung_up.add(descriptor)
-            hang_up(tcp)
-            self._refuse("half-open", f"closed {tcp.peer}: too many incomplete handshakes")
-            return
-
 
 def _wrong_uid(sender: NodeId, meant_uid: int, self_uid: int) -> HelloRefusal:
     return HelloRefusal(
         "wrong-uid", f"{sender} expects uid {meant_uid:016x}, this is {self_uid:016x}"
     )
-
-
-def _failure(event: int, value: int) -> str:
-    if event == zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL:
-        # libzmq reports a handshake timeout as EAGAIN.
-        return "a timeout" if value == errno.EAGAIN else os.strerror(value)
-    if value == zmq.PROTOCOL_ERROR_ZMTP_MECHANISM_MISMATCH:
-        return "another security mechanism: one of the two nodes has keys, the other has none"
-    return f"ZMTP error {value:#x}"
-
-
-def _nobody_else(_hello: Hello) -> None:
-    """Until `open`."""

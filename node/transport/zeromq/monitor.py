@@ -1,4 +1,4 @@
-"""Read the event stream of one ZeroMQ socket on the event loop."""
+"""Read ZeroMQ sockets and their monitor events on the event loop."""
 
 from __future__ import annotations
 
@@ -8,8 +8,49 @@ from collections.abc import Callable
 
 import zmq
 
+HANDSHAKE_FAILED = (
+    zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL
+    | zmq.EVENT_HANDSHAKE_FAILED_PROTOCOL
+    | zmq.EVENT_HANDSHAKE_FAILED_AUTH
+)
 _EVENT = struct.Struct("=Hi")
 _EVENTS_PER_TURN_MAX = 256
+
+
+class EdgeReader:
+    """Calls `read()` until it returns True (nothing left) whenever `socket` may have input.
+
+    A ZeroMQ descriptor is edge-triggered: it does not signal input that is already waiting.
+    """
+
+    __slots__ = ("_descriptor", "_loop", "_read", "_scheduled")
+
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop, socket: zmq.Socket[bytes], read: Callable[[], bool]
+    ) -> None:
+        self._loop = loop
+        self._read = read
+        self._descriptor = int(socket.getsockopt(zmq.FD))
+        loop.add_reader(self._descriptor, self._drain)
+        self._scheduled = True
+        loop.call_soon(self._drain_again)
+
+    def close(self) -> None:
+        """Stop watching the socket. A call of `read` that is already scheduled still happens."""
+        self._loop.remove_reader(self._descriptor)
+
+    def _drain_again(self) -> None:
+        self._scheduled = False
+        self._drain()
+
+    def _drain(self) -> None:
+        drained = False
+        try:
+            drained = self._read()
+        finally:
+            if not drained and not self._scheduled:
+                self._scheduled = True
+                self._loop.call_soon(self._drain_again)
 
 
 class SocketMonitor:
@@ -19,7 +60,7 @@ class SocketMonitor:
     thread blocks forever on a monitor without a reader. `name` must be unique within `context`.
     """
 
-    __slots__ = ("_descriptor", "_loop", "_on_event", "_reader", "_scheduled", "_watched")
+    __slots__ = ("_edge", "_on_event", "_reader", "_watched")
 
     def __init__(
         self,
@@ -31,10 +72,8 @@ class SocketMonitor:
         events: int,
         on_event: Callable[[int, int], None],
     ) -> None:
-        self._loop = loop
         self._on_event = on_event
         self._watched: zmq.Socket[bytes] | None = socket
-        self._scheduled = False
         address = f"inproc://{name}"
         self._reader = context.socket(zmq.PAIR)
         try:
@@ -47,36 +86,16 @@ class SocketMonitor:
             socket.monitor(None, 0)
             self._reader.close()
             raise
-        self._descriptor = int(self._reader.getsockopt(zmq.FD))
-        loop.add_reader(self._descriptor, self._read)
-        # The descriptor is edge-triggered: an event before add_reader would never be told.
-        self._schedule()
+        self._edge = EdgeReader(loop, self._reader, self._read_events)
 
     def close(self) -> None:
         """Stop delivering events. Idempotent."""
         if self._watched is None:
             return
-        self._loop.remove_reader(self._descriptor)
+        self._edge.close()
         self._watched.monitor(None, 0)
         self._watched = None
         self._reader.close()
-
-    def _schedule(self) -> None:
-        if not self._scheduled:
-            self._scheduled = True
-            self._loop.call_soon(self._read_again)
-
-    def _read_again(self) -> None:
-        self._scheduled = False
-        self._read()
-
-    def _read(self) -> None:
-        drained = False
-        try:
-            drained = self._read_events()
-        finally:
-            if not drained:  # the budget ran out, or an owner raised: the edge is spent, go on
-                self._schedule()
 
     def _read_events(self) -> bool:
         for _ in range(_EVENTS_PER_TURN_MAX):

@@ -10,6 +10,7 @@ import logging
 import time
 from collections import OrderedDict
 from collections.abc import Callable
+from functools import partial
 
 import zmq
 
@@ -32,18 +33,23 @@ LOGGED_MAX = 256  # refusals remembered in order to log each only once
 class Security:
     """The key handling of one transport. Use it only on the loop's thread.
 
-    `nodes_max` limits the nodes whose keys are remembered.
+    `changed()` reports a change of the trusted keys. `nodes_max` is passed to the `KeyBook`.
     """
 
     def __init__(
-        self, keys: KeyDirectory, loop: asyncio.AbstractEventLoop, *, nodes_max: int
+        self,
+        keys: KeyDirectory,
+        loop: asyncio.AbstractEventLoop,
+        changed: Callable[[], None],
+        *,
+        nodes_max: int,
     ) -> None:
         self._keys = keys
         self._book = KeyBook(keys.trusted, nodes_max=nodes_max)
         self._loop = loop
         self._authenticators: dict[Lane, Authenticator] = {}
         self._inbox: Inbox | None = None
-        self._changed: Callable[[], None] = _nobody
+        self._changed = changed
         self._logged: OrderedDict[object, None] = OrderedDict()
         self._timer: asyncio.TimerHandle | None = None
         self._resolving: asyncio.Task[None] | None = None
@@ -67,16 +73,12 @@ class Security:
 
     def guard(self, lane: Lane, context: zmq.Context[zmq.Socket[bytes]]) -> None:
         """Start authenticating the clients of a lane. Call it before the listener binds."""
-
-        def is_trusted(key: bytes, host: str) -> bool:
-            return self._is_trusted(lane, key, host)
-
+        is_trusted = partial(self._is_trusted, lane)
         self._authenticators[lane] = Authenticator(context, self._loop, is_trusted)
 
-    def open(self, inbox: Inbox, changed: Callable[[], None]) -> None:
+    def open(self, inbox: Inbox) -> None:
         """Start polling `trusted`."""
         self._inbox = inbox
-        self._changed = changed
         self._timer = self._loop.call_later(REREAD_S, self._poll)
 
     def close(self, lane: Lane) -> None:
@@ -184,7 +186,3 @@ class Security:
     def why_no_key(self, peer: NodeId) -> str:
         """See `KeyBook.why_no_key`."""
         return self._book.why_no_key(peer)
-
-
-def _nobody() -> None:
-    """Until `open`."""

@@ -13,11 +13,8 @@ from __future__ import annotations
 import asyncio
 import errno
 import logging
-import os
-import socket
 from collections import OrderedDict
 from collections.abc import Iterable
-from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 import zmq
@@ -31,8 +28,11 @@ from node.transport.handshake import Hello, pack_hello
 from node.transport.interface import DataLink, Inbox, Lane, LinkRecord
 from node.transport.outbox import FRAME_BYTES_TARGET, ControlOutbox, DataOutbox
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
-from node.transport.zeromq.links import Links, LinkTiming
+from node.transport.zeromq.dialer import Dialer
+from node.transport.zeromq.limits import TransportLimits as TransportLimits
+from node.transport.zeromq.links import Links
 from node.transport.zeromq.listener import Listener
+from node.transport.zeromq.probe import probe
 
 if TYPE_CHECKING:
     from node.transport.keys import KeyDirectory
@@ -51,38 +51,6 @@ _KEEPALIVE: dict[int, int | bytes] = {
     zmq.TCP_KEEPALIVE_INTVL: 10,
     zmq.TCP_KEEPALIVE_CNT: 3,
 }
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TransportLimits:
-    """The size limits of a transport.
-
-    - `control_frame_bytes_max`: a control frame without its head. The sender drops larger payloads.
-    - `control_pending_bytes_max`, `data_pending_bytes_max`: the queue for one peer.
-    - `links_max`: outgoing links per lane.
-    - `control_links_max`: established control links besides the kept ones, evicted in LRU order.
-    - `connections_max`, `half_open_max`: incoming connections and incomplete handshakes per lane.
-    - `ports_max`: remembered data ports and keys.
-    - `frames_high_mark`: libzmq's high-water mark per link, on each side.
-    - `control_frames_unread_max`: the receive mark of the control lane, which a blocked event loop
-      must not reach. libzmq 4.3.5 aborts the process if it has stopped reading a connection at the
-      mark, has read a heartbeat from it, and the peer disconnects.
-    - `drain_frames_max`, `drain_bytes_max`: what one lane reads in one turn of the loop.
-    """
-
-    control_frame_bytes_max: int = 256 * 1024
-    control_pending_bytes_max: int = 4 * 1024 * 1024
-    data_pending_bytes_max: int = 64 * 1024 * 1024
-    links_max: int = 4096
-    control_links_max: int = 64
-    connections_max: int = 4096
-    half_open_max: int = 512
-    ports_max: int = 16_384
-    frames_high_mark: int = 32
-    control_frames_unread_max: int = 2048
-    drain_frames_max: int = 64
-    drain_bytes_max: int = 2 * 1024 * 1024
-    timing: LinkTiming = field(default_factory=LinkTiming)
 
 
 class ZmqTransport:
@@ -131,16 +99,16 @@ class ZmqTransport:
         self._loop = loop
         self.versions = versions
         self._insecure = insecure
+        self._limits = limits or TransportLimits()
         self._security: Security | None = None
         if keys is not None:
             # Imported lazily, to save memory on nodes without keys.
             from node.transport.zeromq.security import Security
 
-            nodes_max = (limits or TransportLimits()).ports_max
-            self._security = Security(keys, loop, nodes_max=nodes_max)
+            nodes_max = self._limits.ports_max
+            self._security = Security(keys, loop, self._trust_changed, nodes_max=nodes_max)
         self._dial_faults = DialFaults()
         self._frame_bytes_max = frame_bytes_max
-        self._limits = limits or TransportLimits()
         self._contexts: dict[Lane, zmq.Context[zmq.Socket[bytes]]] = {}
         self._listeners: dict[Lane, Listener] = {}
         self._control: Links[ControlOutbox] | None = None
@@ -209,13 +177,11 @@ class ZmqTransport:
             context,
             self._loop,
             versions=self.versions,
-            connections_max=limits.connections_max,
-            drain_frames_max=limits.drain_frames_max,
-            drain_bytes_max=limits.drain_bytes_max,
+            limits=limits,
             message_bytes_max=self._frame_bytes_max,
             turn_begin=self._turn_begin,
             turn_end=self._turn_end,
-            half_open_max=limits.half_open_max,
+            on_hello=self._on_introduced,
             authorise=None if security is None else security.introduced,
         )
         payload_bytes_max = (
@@ -257,14 +223,10 @@ class ZmqTransport:
         self._self_id = self_id
         self._inbox = inbox
         limits = self._limits
-        control_bytes_max, data_bytes_max = (
-            limits.control_pending_bytes_max,
-            limits.data_pending_bytes_max,
-        )
         self._control = Links(
             **self._link_options(Lane.CONTROL, inbox),
             make_outbox=lambda _peer, wake: ControlOutbox(
-                inbox.control_head, wake, pending_bytes_max=control_bytes_max
+                inbox.control_head, wake, pending_bytes_max=limits.control_pending_bytes_max
             ),
             dropped=self._control_dropped,
         )
@@ -274,39 +236,39 @@ class ZmqTransport:
                 inbox.data_head,
                 wake,
                 version=min(self.versions[1], self._known(peer)[1]),
-                pending_bytes_max=data_bytes_max,
+                pending_bytes_max=limits.data_pending_bytes_max,
             ),
             dropped=inbox.data_dropped,
         )
         for listener in self._listeners.values():
-            listener.open(self_id.uid, inbox, self._on_introduced)
+            listener.open(self_id.uid, inbox)
         if self._security is not None:
-            self._security.open(inbox, self._trust_changed)
+            self._security.open(inbox)
 
     def _link_options(self, lane: Lane, inbox: Inbox) -> dict[str, Any]:
         limits = self._limits
         timing = limits.timing
         security = self._security
+        options: dict[int, int | bytes] = {
+            zmq.LINGER: 0,
+            zmq.IMMEDIATE: 1,
+            zmq.SNDHWM: limits.frames_high_mark,
+            # This socket never receives, so bound what a peer can send to it.
+            zmq.RCVHWM: 1,
+            zmq.MAXMSGSIZE: 1024,
+            zmq.RECONNECT_IVL: -1,
+            zmq.CONNECT_TIMEOUT: int(timing.connect_s * 1000),
+            zmq.HANDSHAKE_IVL: int(timing.handshake_s * 1000),
+            zmq.TCP_MAXRT: int(timing.unacked_s * 1000),
+            **_KEEPALIVE,
+            **({} if security is None else security.link_options()),
+        }
         return {
-            "context": self._contexts[lane],
+            "dialer": Dialer(self._contexts[lane], self._loop, timing, options),
             "loop": self._loop,
             "timing": timing,
             "links_max": limits.links_max,
             "open_max": limits.control_links_max if lane is Lane.CONTROL else None,
-            "options": {
-                zmq.LINGER: 0,
-                zmq.IMMEDIATE: 1,
-                zmq.SNDHWM: limits.frames_high_mark,
-                # This socket never receives, so bound what a peer can send to it.
-                zmq.RCVHWM: 1,
-                zmq.MAXMSGSIZE: 1024,
-                zmq.RECONNECT_IVL: -1,
-                zmq.CONNECT_TIMEOUT: int(timing.connect_s * 1000),
-                zmq.HANDSHAKE_IVL: int(timing.handshake_s * 1000),
-                zmq.TCP_MAXRT: int(timing.unacked_s * 1000),
-                **_KEEPALIVE,
-                **({} if security is None else security.link_options()),
-            },
             "server_keys": None if security is None else security.server_keys,
             "refused": self._dial_refused,
             "hello": lambda peer: self._hello(peer, lane),
@@ -467,63 +429,8 @@ class ZmqTransport:
             self._data.close(peer)
 
     async def dial(self, host: str, port: int, timeout_s: float) -> DialOutcome:
-        """Open and close a plain TCP connection, to learn whether a process is listening.
-
-        REFUSED means ECONNREFUSED from every address of `host`. ACCEPTED means that a kernel
-        accepted the connection, which it also does for a stopped or exiting process. ANSWERED means
-        that the peer's I/O thread sent a greeting, even if its event loop is blocked.
-        """
-        outcomes: list[DialOutcome] = []
-        if not 0 < port < 65536:
-            return DialOutcome.UNKNOWN
-        try:
-            async with asyncio.timeout(timeout_s):
-                for number in await resolve(host):
-                    await self._dial_number(number, port, outcomes)
-                    if DialOutcome.ANSWERED in outcomes:
-                        return DialOutcome.ANSWERED
-        except TimeoutError:
-            accepted = DialOutcome.ACCEPTED in outcomes
-            return DialOutcome.ACCEPTED if accepted else DialOutcome.UNKNOWN
-        if DialOutcome.ACCEPTED in outcomes:
-            return DialOutcome.ACCEPTED
-        all_refused = bool(outcomes) and set(outcomes) == {DialOutcome.REFUSED}
-        return DialOutcome.REFUSED if all_refused else DialOutcome.UNKNOWN
-
-    async def _dial_number(self, number: str, port: int, outcomes: list[DialOutcome]) -> None:
-        """Dial one address. Results go into `outcomes`, so that they survive a timeout."""
-        family = socket.AF_INET6 if ":" in number else socket.AF_INET
-        try:
-            with socket.socket(family, socket.SOCK_STREAM) as dialler:
-                dialler.setblocking(False)
-                await self._connect(dialler, number, port)
-                # TCP connects a socket to itself if its ephemeral port equals the target port.
-                if dialler.getsockname() == dialler.getpeername():
-                    outcomes.append(DialOutcome.REFUSED)
-                    return
-                outcomes.append(DialOutcome.ACCEPTED)
-                # Both ends of a ZMTP connection send a greeting unprompted.
-                if await self._loop.sock_recv(dialler, 1):
-                    outcomes.append(DialOutcome.ANSWERED)
-        except ConnectionRefusedError:
-            outcomes.append(DialOutcome.REFUSED)
-        except OSError:
-            if not outcomes or outcomes[-1] is not DialOutcome.ACCEPTED:
-                outcomes.append(DialOutcome.UNKNOWN)
-
-    async def _connect(self, dialler: socket.socket, number: str, port: int) -> None:
-        """Like `loop.sock_connect`, which on uvloop loads the IDNA codec even for an IP address."""
-        error = dialler.connect_ex((number, port))
-        if error == errno.EINPROGRESS:
-            writable: asyncio.Future[None] = self._loop.create_future()
-            self._loop.add_writer(dialler, _settle, writable)
-            try:
-                await writable
-            finally:
-                self._loop.remove_writer(dialler)
-            error = dialler.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
-        if error:
-            raise OSError(error, os.strerror(error))
+        """See `probe`."""
+        return await probe(host, port, timeout_s)
 
     # Shutdown
 
@@ -555,11 +462,6 @@ class ZmqTransport:
                 self._security.close(lane)
             if lane in self._contexts:
                 self._contexts[lane].term()
-
-
-def _settle(waiter: asyncio.Future[None]) -> None:
-    if not waiter.done():
-        waiter.set_result(None)
 
 
 def _check_host(host: str) -> None:
