@@ -169,10 +169,7 @@ async def test_dialled_peer_must_prove_the_key_of_its_address(tmp_path: Path) ->
         await a.trusts(f"{b.transport.public_key.hex()} {HOST}:{port}")
         meant = NodeId(HOST, port, 0)
         await until_fault(a, meant)
-        assert (
-            "its key is not the one that the trusted file"
-            in a.transport.dial_faults()[f"{HOST}:{port}"]
-        )
+        assert "its key differs from the one in" in a.transport.dial_faults()[f"{HOST}:{port}"]
         assert heard_nothing(fake)
 
 
@@ -378,10 +375,7 @@ async def test_man_in_the_middle_is_refused(tmp_path: Path) -> None:
         await b.inbox.until_refused(1, "unknown-key")
         assert heard_nothing(m)
         assert heard_nothing(b)
-        assert (
-            "its key is not the one that the trusted file"
-            in a.transport.dial_faults()[victim.address]
-        )
+        assert "its key differs from the one in" in a.transport.dial_faults()[victim.address]
 
 
 @on_both_loops

@@ -845,9 +845,7 @@ def test_wildcard_host_is_rejected(host: str) -> None:
     """I-84."""
     loop = asyncio.SelectorEventLoop()
     try:
-        with pytest.raises(
-            SettingsError, match=r"host=.* means every interface .* use the address"
-        ):
+        with pytest.raises(SettingsError, match=r"host=.* means every interface.* use the address"):
             ZmqTransport(host, 0, loop=loop)
     finally:
         loop.close()
