@@ -76,13 +76,14 @@ MOVED = {
     "zmq_auth": "transport.zeromq.auth",
     "zmq_environment": "environment.real",
     "zmq_links": "transport.zeromq.links",
-    "zmq_listener": "transport.zeromq.listener",
+    "zmq_listener": "transport.zeromq.listener transport.zeromq.half_open",
     "zmq_monitor": "transport.zeromq.monitor",
     "zmq_security": "transport.zeromq.security",
     "zmq_transport": "transport.zeromq.transport",
 }
 # Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
 RENAMED = {
+    "zmq_auth.Doorkeeper": "transport.zeromq.auth.Authenticator",
     "authority.LOSSES_MAX": "actors.driving.CANCELS_MAX",
     "cli.Door": "cli.member.HttpServer",
     "cli.LEFT_IN_ORDER": "exit_codes.OK",
