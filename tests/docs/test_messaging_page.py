@@ -34,7 +34,7 @@ def test_first_example_returns_the_remaining_stock(page):
 
 
 def test_full_mailbox_raises(page):
-    assert "the mailbox is full: 2 messages wait" in asyncio.run(page["bounded"]())
+    assert "the mailbox is full (2 messages)" in asyncio.run(page["bounded"]())
 
 
 def test_address_resolves_to_a_remote_ref(page):

@@ -97,7 +97,7 @@ def test_an_application_that_fails(members: Members, app: str, text: str) -> Non
     ("host", "text"),
     [
         ("192.0.2.1", "--insecure"),  # anybody in reach could join
-        ("0.0.0.0", "name the one address"),  # I-84: nobody's address
+        ("0.0.0.0", "use the address"),  # I-84
     ],
 )
 def test_outside_loopback_without_keys(members: Members, host: str, text: str) -> None:
@@ -139,7 +139,7 @@ def in_its_application(members: Members, app: str) -> Member:
 @pytest.mark.parametrize("seed", ["a..b:25520", f"{'x' * 70}:25520", "[::1:5", "a:b"])
 def test_a_malformed_seed(members: Members, seed: str) -> None:
     """Exit code 2 before anything is bound."""
-    member = ends_with(members, 2, f"seed={seed!r} is no HOST:PORT", seeds=[seed])
+    member = ends_with(members, 2, f"seed={seed!r} is not a valid HOST:PORT", seeds=[seed])
     assert "bound" not in member.log()
 
 
