@@ -1,9 +1,4 @@
-"""Whoever waits for an answer: an ask of this process, or one that came from another node.
-
-Decides: how an answer or an error reaches the asker, and that only the first one counts. Made by
-`node.actors.ref` and `node.remote.endpoint`, used by `node.actors.cell` when a handler returned or
-raised.
-"""
+"""The two kinds of pending ask, local and remote. Only the first reply or failure counts."""
 
 from __future__ import annotations
 
@@ -17,16 +12,16 @@ from node.serialization.schema import ValueSchema
 
 if TYPE_CHECKING:
     from node.actors.ref import ActorRef
-    from node.remote.endpoint import Remote
+    from node.actors.routing import Replying
 
 
 class LocalAsk:
-    """A coroutine of this process waits in `ActorRef.ask`.
+    """An ask that a local coroutine awaits in `ActorRef.ask`.
 
-    The outcome is kept beside the future, which only wakes: a future that holds an exception
-    nobody fetches (the asker was cancelled meanwhile) would be reported by asyncio as lost.
-    `corr` and `node` are set once the ask went to another node. `asked` and `timeout_s` are for
-    the error's text; `bucket` is where it waits in the `TimerWheel`.
+    The outcome is stored beside the future, because asyncio reports a future's exception as never
+    retrieved if the caller was cancelled. `corr` and `node` are set once the ask is sent to another
+    node. `asked` and `timeout_s` go into the timeout error, and `bucket` is the ask's place in the
+    `TimerWheel`.
     """
 
     __slots__ = (
@@ -59,8 +54,9 @@ class LocalAsk:
         self.node: NodeId | None = None
 
     def answer(self, value: object) -> None:
-        """Wake the asker. An answer of another type than the ask's fails it, and raises
-        `MessageError`; only flat types are checked inside a process."""
+        """Complete the ask. A reply of the wrong type fails it and raises `MessageError`; only flat
+        types are checked within a process.
+        """
         if self.schema.is_flat:
             try:
                 self.schema.check(value)
@@ -72,30 +68,30 @@ class LocalAsk:
             self.future.set_result(None)
 
     def complete(self, value: object) -> None:
-        """Wake the asker with an answer of the right type."""
+        """Complete the ask with a reply whose type has been checked."""
         if not self.future.done():
             self.value = value
             self.future.set_result(None)
 
     def fail(self, error: TenureError) -> None:
-        """Wake the asker with an error."""
+        """Fail the ask."""
         if not self.future.done():
             self.error = error
             self.future.set_result(None)
 
     def expire(self) -> None:
-        """Time is up."""
+        """Fail the ask with a timeout."""
         whom, why = ("", "") if self.asked is None else self.asked.silence(self)
         text = f"no answer{whom and ' from '}{whom} within {self.timeout_s:g} s"
         self.fail(AskTimeoutError(f"{text}: {why}" if why else text))
 
 
 class RemoteAsk:
-    """An ask that came from `node`; the answer travels back under `corr`."""
+    """An ask from `node`, whose reply is sent back with the correlation id `corr`."""
 
     __slots__ = ("_is_done", "_remote", "cls", "corr", "node")
 
-    def __init__(self, remote: Remote, node: NodeId, corr: int, cls: type) -> None:
+    def __init__(self, remote: Replying, node: NodeId, corr: int, cls: type) -> None:
         self._remote = remote
         self._is_done = False
         self.node = node
@@ -103,8 +99,7 @@ class RemoteAsk:
         self.cls = cls
 
     def answer(self, value: object) -> None:
-        """Send the answer. One that does not fit the ask's type fails the ask, and raises
-        `MessageError`."""
+        """Send the reply. One of the wrong type fails the ask and raises `MessageError`."""
         if self._is_done:
             return
         self._is_done = True
@@ -116,13 +111,13 @@ class RemoteAsk:
             raise
 
     def fail(self, error: TenureError) -> None:
-        """Send an error."""
+        """Send a failure."""
         if not self._is_done:
             self._is_done = True
             self._remote.send_failure(self.node, self.corr, error)
 
     def hand_on(self) -> None:
-        """Another node answers from now on."""
+        """Leave the reply to the node that the ask was forwarded to."""
         self._is_done = True
 
 

@@ -1,11 +1,4 @@
-"""References to actors, wherever they run.
-
-Decides: what `tell` and `ask` promise, and when two refs are equal. Does not decide how a message
-reaches another node: that is `node.remote.endpoint`. Refs are made by the runtime and travel in
-messages.
-
-Use a ref only on the thread of its system's event loop.
-"""
+"""`ActorRef`: a reference to a local or remote actor, with `tell`, `send` and `ask`."""
 
 from __future__ import annotations
 
@@ -18,6 +11,7 @@ from node.actors.ask import LocalAsk
 from node.actors.mailbox import BATCH, Delivery
 from node.errors import SendTimeoutError
 from node.serialization.messages import Ask
+from node.serialization.payloads import require_wire_name
 from node.serialization.schema import ANSWERS, CHECKS, Extension
 
 if TYPE_CHECKING:
@@ -35,16 +29,16 @@ TIMEOUT_MAX_S = 1e9
 
 
 class ActorRef(Extension, Generic[M_contra]):
-    """Address of an actor: node, `path`, and `uid` of the actor (0: whoever is at the path).
+    """The address of an actor: its node, `path` and `uid` (0 means any actor at that path).
 
-    Refs are equal when these three are. A message to an actor of this process is passed as the
-    object it is; to another node it is copied over the wire.
+    Two refs are equal if these three are. A message to a local actor is passed by reference; a
+    message to another node is serialized. Refs can be sent in messages. Use a ref only on the
+    thread of its system's event loop.
     """
 
     __slots__ = ("_cell", "_node", "_runtime", "link", "names", "path", "target", "uid")
 
-    # For `node.remote.endpoint`: by which number an actor of another node is known on which
-    # connection.
+    # Cached by `node.remote`: the connection to a remote actor, and its interned number there.
     link: DataLink | None
     names: Names | None
     target: int
@@ -53,7 +47,7 @@ class ActorRef(Extension, Generic[M_contra]):
         self, runtime: Runtime, node: NodeId | None, path: str, uid: int, cell: Cell | None = None
     ) -> None:
         self._runtime = runtime
-        self._node = node  # None: here
+        self._node = node  # None for a local actor
         self._cell = cell
         self.link = self.names = None
         self.path = path
@@ -61,28 +55,31 @@ class ActorRef(Extension, Generic[M_contra]):
 
     @property
     def node(self) -> NodeId:
-        """The process run where the actor lives."""
+        """The member that runs the actor."""
         return self._runtime.here if self._node is None else self._node
 
     @property
     def is_local(self) -> bool:
-        """True when the actor belongs to this process."""
+        """Whether the actor belongs to this system."""
         return self._node is None
 
     @property
     def address(self) -> str:
-        """`host:port/path`, for people."""
+        """The human-readable address, `host:port/path`."""
         return f"{self.node.address}{self.path}"
 
     def tell(self, message: M_contra, sender: ActorRef[Any] | None = None) -> None:
-        """Send, and do not wait. Arrives at most once; in order per sender and recipient.
+        """Send a message without waiting. Delivery is at most once, ordered per sender and
+        recipient.
 
-        What cannot be delivered becomes a `DeadLetter` event. Raises `MessageError` when a field
-        of the message has the wrong type, or when a message that is no `@message` is sent to
-        another node or to a singleton; `MailboxFullError` when the actor is one of this process,
-        its mailbox is full, and it was spawned with `when_full="fail"`; `WrongThreadError` on
-        another thread than the event loop's; `WrongProcessError` in a forked child. Never raises
-        for what a peer or the recipient does.
+        An undeliverable message becomes a `DeadLetter` event.
+
+        Raises:
+            MessageError: A field has the wrong type, or a message for another node or a singleton
+                is not a `@message`.
+            MailboxFullError: The actor is local, has `when_full="fail"`, and its mailbox is full.
+            WrongThreadError: The caller is not on the event loop's thread.
+            WrongProcessError: The caller is in a forked child.
         """
         if get_ident() != self._runtime._thread:
             self._runtime.check_thread()
@@ -96,9 +93,15 @@ class ActorRef(Extension, Generic[M_contra]):
                 raise error
         elif self._node is None:
             CHECKS[type(message)](message)
-            self._runtime.send(self, Delivery(message, sender, None, self.path, self.uid))
+            self.route(Delivery(message, sender, None, self.path, self.uid))
         else:
             self._runtime.remote.tell(self, message, sender)
+
+    def route(self, delivery: Delivery) -> None:
+        """Deliver to this local address through the runtime. For internal use."""
+        if self._runtime.router(self.path, self.uid) is not None:
+            require_wire_name(type(delivery.message))  # fail even while the recipient is local
+        self._runtime.deliver(delivery, None)
 
     async def send(
         self,
@@ -106,28 +109,28 @@ class ActorRef(Extension, Generic[M_contra]):
         sender: ActorRef[Any] | None = None,
         timeout_s: float | None = None,
     ) -> None:
-        """Send as `tell`, and wait until there is room: for whoever sends faster than is handled.
+        """Send a message with backpressure: like `tell`, but wait until there is capacity.
 
-        To another node: room on the link to it. In this process: room in the mailbox of an actor
-        that was spawned with `when_full="wait"`; who waits longest is served first. Otherwise as
-        `tell`, but it lets the actor work from time to time. That it returns does not mean that
-        the message arrived.
+        For a remote actor it waits for the connection's queue. For a local actor with
+        `when_full="wait"` it waits for the mailbox, first come, first served. Otherwise it yields
+        to the event loop from time to time. Returning does not mean that the message arrived.
 
-        Raises `SendTimeoutError` when there was no room within `timeout_s` (None: no limit); the
-        message is not sent then. Raises `MailboxFullError` when an actor would wait for room in
-        its own mailbox, which it alone can make; else as `tell`.
+        Raises:
+            SendTimeoutError: There was no capacity within `timeout_s` (None: no limit), and the
+                message was not sent.
+            MailboxFullError: An actor would wait for its own mailbox. See also `tell`.
         """
         if get_ident() != self._runtime._thread:
             self._runtime.check_thread()
         if timeout_s is not None and not 0.0 < timeout_s < TIMEOUT_MAX_S:
-            raise ValueError(f"timeout_s={timeout_s} must be greater than 0: give seconds, or None")
+            raise ValueError(f"invalid timeout_s={timeout_s}: expected positive seconds or None")
         cell = self._cell
         if cell is None:
             if self._node is not None:
                 await self._within(self._runtime.remote.room(self._node), timeout_s)
             self.tell(message, sender)
-            if self._runtime.remote.sent_enough():
-                await asyncio.sleep(0)  # the loop has other work too
+            if self._runtime.should_yield():
+                await asyncio.sleep(0)
             return
         CHECKS[type(message)](message)
         item = message if sender is None else Delivery(message, sender, None, self.path, self.uid)
@@ -137,7 +140,7 @@ class ActorRef(Extension, Generic[M_contra]):
                 await self._within(taken, timeout_s)
             except SendTimeoutError:
                 if not taken.done() or taken.cancelled():
-                    raise  # else it was taken in the very moment
+                    raise  # otherwise the mailbox accepted it just as the timeout fired
         elif cell.waiting_count > BATCH:
             await asyncio.sleep(0)
 
@@ -147,20 +150,22 @@ class ActorRef(Extension, Generic[M_contra]):
                 await room
         except TimeoutError as error:
             raise SendTimeoutError(
-                f"no room for a message to {self.address} within {timeout_s:g} s; it was not sent: "
-                f"send less, or wait longer"
+                f"no capacity for a message to {self.address} within {timeout_s:g} s, so it was "
+                f"not sent; send less, or raise timeout_s"
             ) from error
 
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
-        """Send, and wait for the answer: what the actor's handler returns.
+        """Send a message and return the reply, which is the return value of the actor's handler.
 
-        Raises `AskTimeoutError` after `timeout_s`; `ActorFailedError` when the handler raised or
-        answered with another type; `UnhandledMessageError` when no handler takes the message;
-        `DeadActorError`, at once, when the actor is known to be gone; `MailboxFullError`, at once,
-        when its mailbox is full (with `when_full="wait"` the ask waits); `MessageError`,
-        `WrongThreadError` and `WrongProcessError` as `tell`; `ValueError` when `timeout_s` is no
-        number of seconds greater than 0 and less than 1e9. All timeouts share one timer: one may
-        end 1 % late, or 10 ms if that is more, and never early.
+        All timeouts share one timer, so a timeout may fire 1 % or 10 ms late, but never early.
+
+        Raises:
+            AskTimeoutError: No reply arrived within `timeout_s`.
+            ActorFailedError: The handler raised, or returned a value of the wrong type.
+            UnhandledMessageError: The actor has no handler for the message.
+            DeadActorError: The actor is known to have terminated.
+            MailboxFullError: The mailbox is full; with `when_full="wait"` the ask waits instead.
+            ValueError: `timeout_s` is not between 0 and 1e9. Other errors are as for `tell`.
         """
         try:
             is_bounded = 0.0 < timeout_s < TIMEOUT_MAX_S
@@ -168,8 +173,8 @@ class ActorRef(Extension, Generic[M_contra]):
             is_bounded = False
         if not is_bounded:
             raise ValueError(
-                f"timeout_s={timeout_s!r} must be greater than 0 and less than {TIMEOUT_MAX_S:g} "
-                f"seconds: every ask has a limit"
+                f"invalid timeout_s={timeout_s!r}: every ask needs a timeout greater than 0 and "
+                f"less than {TIMEOUT_MAX_S:g} seconds"
             )
         kind = type(message)
         runtime = self._runtime
@@ -185,12 +190,12 @@ class ActorRef(Extension, Generic[M_contra]):
                 cell.put(Delivery(message, None, pending, self.path, self.uid))
             elif self._node is None:
                 CHECKS[kind](message)
-                runtime.send(self, Delivery(message, None, pending, self.path, self.uid))
+                self.route(Delivery(message, None, pending, self.path, self.uid))
             else:
                 runtime.remote.ask(self, message, pending)
             await pending.future
         finally:
-            if pending.bucket is not None:  # as `timers.remove`
+            if pending.bucket is not None:  # `timers.remove`, inlined
                 pending.bucket.pop(pending, None)
             if pending.corr:
                 runtime.remote.forget(pending)
@@ -200,10 +205,10 @@ class ActorRef(Extension, Generic[M_contra]):
         return answer
 
     def silence(self, ask: LocalAsk) -> tuple[str, str]:
-        """Who did not answer this ask, and why as far as this node knows: words for people."""
+        """Return the recipient of an ask that timed out, and the cause if it is known."""
         found: list[tuple[str, str] | None] = []
         runtime = self._runtime
-        runtime.isolate(lambda: found.append(runtime.silence(ask, self.path)))
+        runtime.isolate(lambda: found.append(runtime.explain_timeout(ask, self.path)))
         return (found[0] if found else None) or (self.address, "")
 
     def __eq__(self, other: object) -> bool:

@@ -1,8 +1,7 @@
-"""All machines of a node joined to one: the whole wiring on one screen.
+"""Compose a member's state machines into one, and route events between them.
 
-Decides which machine hears which event, in which order. Does not decide anything a machine
-decides. Is itself a machine (`handle`, `tick`, `deadline`); driven by `node.control.driver`, and by
-the testkit through it. Keeps the last `FLIGHT_RECORD_MAX` steps for a failure report.
+`READERS` lists the machines that receive each event, in order. `NodeCore` is itself a pure state
+machine, driven by `node.control.driver`. It keeps its last steps for failure reports.
 """
 
 from __future__ import annotations
@@ -103,7 +102,7 @@ OTHERS = (*SINGLETON_MESSAGES, *DOWNING_MESSAGES, *SHARDING_MESSAGES, Relay, Rel
 RELAYABLE = (*DOWNING_RELAYABLE, HandOverAsk, HandOverAnswer)
 
 COORDINATOR_PREFIX = "sharding."
-"""The coordinator of a sharded type is the singleton of this name: level and lease protect it."""
+"""Prefix of the singleton that coordinates a sharded type."""
 
 GOSSIP, DOWNING, SINGLETON, EVERY_SINGLETON = "gossip", "downing", "singleton", "every singleton"
 REGION, COORDINATOR, EVERY_REGION = "region", "coordinator", "every region and coordinator"
@@ -122,7 +121,7 @@ READERS: dict[type, tuple[str, ...]] = {
     MembersDoomed: (GOSSIP,),
     Paused: (GOSSIP, DOWNING, EVERY_SINGLETON),
     MembershipView: (DOWNING, EVERY_SINGLETON, EVERY_REGION),
-    PeerMessage: (SINGLETON,),  # or DOWNING, REGION, COORDINATOR, by the message
+    PeerMessage: (SINGLETON,),  # or DOWNING, REGION or COORDINATOR, depending on the message
     LinkChanged: (DOWNING,),
     ContactWanted: (DOWNING,),
     DownRequested: (DOWNING,),
@@ -139,7 +138,7 @@ READERS: dict[type, tuple[str, ...]] = {
     InstanceStarted: (SINGLETON,),
     InstanceStopped: (SINGLETON,),
     InstanceFailed: (SINGLETON,),
-    LeaveStarted: (EVERY_SINGLETON,),  # a coordinator's once the region beside it is empty
+    LeaveStarted: (EVERY_SINGLETON,),  # a coordinator gets it once its local region is empty
     RegionRequested: (REGION,),
     CoordinatorAt: (REGION,),
     ShardsWanted: (REGION,),
@@ -154,12 +153,12 @@ READERS: dict[type, tuple[str, ...]] = {
 
 @dataclass(frozen=True, slots=True)
 class AllReleased:
-    """Fact: after `LeaveStarted` nothing unique runs here any more."""
+    """Published after `LeaveStarted`, once no singleton or shard runs on this member."""
 
 
 @dataclass(frozen=True, slots=True)
 class ProxyRequested:
-    """Event: messages to this type begin here, without hosting it: a manager that only routes."""
+    """Event: track a singleton's host for a proxy, without becoming a candidate."""
 
     type_name: str
     settings: SingletonSettings
@@ -181,46 +180,52 @@ class _Timed(Protocol):
 
 def _type_of(event: object) -> str:
     subject = event.message if isinstance(event, PeerMessage) else event
-    name: str = getattr(subject, "type_name")  # noqa: B009 - every event that is routed so has it
+    name: str = getattr(subject, "type_name")  # noqa: B009  # every event routed by type has it
     return name
 
 
 class NodeCore:
-    """The composition of one node's machines.
+    """The composition of one member's state machines.
 
-    gossip: this node's membership. downing: its resolver. rng: shared by the singleton machines.
-    `may_act(singleton)` says whether a coordinator that is here may act now (contact, and the lease
-    if it has one), `token_of(singleton)` the latest fencing token; both are set by the shell.
+    `may_act(singleton)` returns whether a local shard coordinator has authority now, and
+    `token_of(singleton)` its latest fencing token. The singleton machines share `rng`.
     """
 
-    def __init__(self, gossip: GossipMachine, downing: DowningMachine, rng: random.Random) -> None:
+    def __init__(
+        self,
+        gossip: GossipMachine,
+        downing: DowningMachine,
+        rng: random.Random,
+        *,
+        may_act: Callable[[str], bool] = lambda singleton: True,
+        token_of: Callable[[str], int] = lambda singleton: 0,
+    ) -> None:
         self.gossip = gossip
         self.downing = downing
         self.singletons: dict[str, SingletonMachine] = {}
         self.regions: dict[str, RegionMachine] = {}
         self.coordinators: dict[str, CoordinatorMachine] = {}
-        self.may_act: Callable[[str], bool] = lambda singleton: True
-        self.token_of: Callable[[str], int] = lambda singleton: 0
+        self.may_act = may_act
+        self.token_of = token_of
         self.counters: Counter[str] = Counter()
         self.record: deque[tuple[float, object, tuple[object, ...]]] = deque(
             maxlen=FLIGHT_RECORD_MAX
         )
         self._rng = rng
-        self._types: dict[str, str] = {}  # singleton → what our member record shows of it
+        self._types: dict[str, str] = {}  # each singleton's label in the member record
         self._released: set[str] | None = None
-        self._view_read: MembershipView | None = None  # the last that went to the managers
+        # the last view given to the singleton machines
+        self._view_read: MembershipView | None = None
         self._leaves = False
         self._has_exited = False
         self._contact_wanted = False
         self._inbox: deque[object] = deque()
         self._out: list[object] = []
 
-    # the machine's door
-
     def handle(self, event: object, now: float) -> list[object]:
-        """Take in a fact; returns the effects of all machines it reached, in order."""
+        """Handle an event, and return the effects of all machines that it reached, in order."""
         self._inbox.append(event)
-        return self._work(event, now)
+        return self._settle(event, now)
 
     def tick(self, now: float) -> list[object]:
         """Tick every machine that is due. Afterwards `deadline` is later than `now`, or the
@@ -230,10 +235,10 @@ class NodeCore:
         for _ in range(TICK_PASSES_MAX):
             for machine in self._machines():
                 if now >= machine.deadline:
-                    self._take(machine.tick(now))
+                    self._collect(machine.tick(now))
                     if machine.deadline <= now:
                         self._out.append(DeadlineStuck(type(machine).__name__))
-            effects += self._work(None, now)
+            effects += self._settle(None, now)
             if self.deadline > now:
                 return effects
         due = [type(machine).__name__ for machine in self._machines() if machine.deadline <= now]
@@ -250,7 +255,7 @@ class NodeCore:
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due."""
+        """The time at which `tick` is next due."""
         due = min(self.gossip.deadline, self.downing.deadline)
         for machine in self.singletons.values():
             due = min(due, machine.deadline)
@@ -262,21 +267,19 @@ class NodeCore:
 
     @property
     def head(self) -> Head:
-        """What our control frames tell of our view."""
+        """The header for outgoing control frames."""
         return self.gossip.head
 
     @property
     def cluster_id(self) -> int:
-        """The cluster of this node, 0 while it has none."""
+        """The cluster's id, or 0 before this member has joined."""
         return self.gossip.cluster_id
 
-    # inside
-
-    def _work(self, event: object, now: float) -> list[object]:
+    def _settle(self, event: object, now: float) -> list[object]:
         steps = 0
         while self._inbox:
             steps += 1
-            assert steps < STEPS_MAX, f"machines do not come to rest after {event!r}"
+            assert steps < STEPS_MAX, f"the machines do not settle after {event!r}"
             self._route(self._inbox.popleft(), now)
             if not self._inbox:
                 self._note_contact_wanted()
@@ -308,19 +311,19 @@ class NodeCore:
                 self._manage(event.type_name, event.settings, now)
         for reader in READERS[type(event)]:
             if reader is GOSSIP:
-                self._take(self.gossip.handle(event, now))
+                self._collect(self.gossip.handle(event, now))
             elif reader is DOWNING:
-                self._take(self.downing.handle(event, now))
+                self._collect(self.downing.handle(event, now))
             elif reader is EVERY_SINGLETON:
                 for name in self._singletons_for(event):
-                    self._take(self.singletons[name].handle(event, now))
+                    self._collect(self.singletons[name].handle(event, now))
             elif reader is EVERY_REGION:
                 for name in sorted(self.regions):
-                    self._take(self.regions[name].handle(event, now))
+                    self._collect(self.regions[name].handle(event, now))
                 for name in sorted(self.coordinators):
-                    self._take(self.coordinators[name].handle(event, now))
+                    self._collect(self.coordinators[name].handle(event, now))
             elif reader is REGION:
-                self._take(self.regions[_type_of(event)].handle(event, now))
+                self._collect(self.regions[_type_of(event)].handle(event, now))
             elif reader is COORDINATOR:
                 self._to_coordinator(event, now)
             else:
@@ -329,7 +332,7 @@ class NodeCore:
             self._check_released()  # there may be no singleton at all
 
     def _singletons_for(self, event: object) -> list[str]:
-        """The managers that an event for all of them concerns."""
+        """Return the singletons that a broadcast event concerns."""
         if isinstance(event, LeaveStarted):
             return sorted(filter(self._may_leave, self.singletons))
         if isinstance(event, MembershipView):
@@ -339,7 +342,7 @@ class NodeCore:
         return sorted(self.singletons)
 
     def _note_contact_wanted(self) -> None:
-        """Contact is asked for from the moment a manager here is elected until it has stopped."""
+        """Request contact while any singleton or shard on this member needs it."""
         wanted = any(machine.needs_contact for machine in self.singletons.values()) or any(
             region.needs_contact for region in self.regions.values()
         )
@@ -348,10 +351,10 @@ class NodeCore:
             self._inbox.append(ContactWanted(wanted))
 
     def _split(self, frame: PeerFrame, now: float) -> None:
-        """Membership reads its messages first, so that the others meet the newest view."""
+        """Give gossip its messages first, so that the other machines see the newest view."""
         if self._has_exited or self.downing.may_be_downed:
-            # Who ends speaks for no cluster: a smaller part would stop for its sake, and a joiner
-            # would carry its view on.
+            # A member that is exiting must not represent its cluster: a smaller cluster would stop
+            # because of it, and a joiner would inherit its view.
             of_outsiders = (WhoAreYou, JoinRequest, JoinConfirm)
             kept = tuple(m for m in frame.messages if not isinstance(m, of_outsiders))
             frame = PeerFrame(frame.sender, frame.head, kept)
@@ -359,7 +362,7 @@ class NodeCore:
         if others:
             rest = tuple(m for m in frame.messages if not isinstance(m, OTHERS))
             frame = PeerFrame(frame.sender, frame.head, rest)
-        self._take(self.gossip.handle(frame, now))
+        self._collect(self.gossip.handle(frame, now))
         if not others:
             return
         if not self.gossip.accepts(frame.sender, frame.head):
@@ -367,20 +370,20 @@ class NodeCore:
             return
         for message in others:
             if isinstance(message, Relay):
-                self._pass_on(frame.sender, message)
+                self._relay(frame.sender, message)
             elif isinstance(message, Relayed):
                 self._unwrap(frame.sender, message, now)
             else:
-                self._hear(PeerMessage(frame.sender, message), now)
+                self._receive(PeerMessage(frame.sender, message), now)
 
-    def _hear(self, event: PeerMessage, now: float) -> None:
+    def _receive(self, event: PeerMessage, now: float) -> None:
         if isinstance(event.message, DOWNING_MESSAGES):
-            self._take(self.downing.handle(event, now))
+            self._collect(self.downing.handle(event, now))
         else:
             self._inbox.append(event)
 
-    def _pass_on(self, sender: NodeId, relay: Relay) -> None:
-        """A member does not reach another one: we may. Who it is from is written by us."""
+    def _relay(self, sender: NodeId, relay: Relay) -> None:
+        """Relay a message between two members, stamped with its authenticated sender."""
         view = self.gossip.view
         if view is None or relay.target not in view.by_id or relay.target == self.gossip.self_id:
             self.counters["relay-refused"] += 1
@@ -389,7 +392,7 @@ class NodeCore:
         self._out.append(Send(relay.target, Relayed(sender, relay.payload)))
 
     def _unwrap(self, sender: NodeId, relayed: Relayed, now: float) -> None:
-        """A member passes a message of another one on."""
+        """Handle a message that another member relayed."""
         view = self.gossip.view
         try:
             message = wire.decode_one(relayed.payload)
@@ -399,48 +402,48 @@ class NodeCore:
         if not known or relayed.origin == self.gossip.self_id or not isinstance(message, RELAYABLE):
             self.counters["relay-refused"] += 1
             return
-        self._hear(PeerMessage(relayed.origin, message, via=sender), now)
+        self._receive(PeerMessage(relayed.origin, message, via=sender), now)
 
-    # sharding: the coordinator of a type is a singleton whose instance is a machine, not an actor
+    # Sharding. A type's coordinator is a singleton whose instance is a state machine.
 
     def _add_region(self, event: RegionRequested, now: float) -> None:
         name, settings = event.type_name, event.settings
         if name in self.coordinators:
-            self._take(self.coordinators[name].handle(event, now))
+            self._collect(self.coordinators[name].handle(event, now))
         if name not in self.regions:
             self.regions[name] = RegionMachine(name, self.gossip.self_id, settings)
             if self.gossip.view is not None:
-                self._take(self.regions[name].handle(self.gossip.view, now))
+                self._collect(self.regions[name].handle(self.gossip.view, now))
         if settings.hosts and name not in self.coordinators:
             singleton = COORDINATOR_PREFIX + name
             coordinator = self.coordinators[name] = CoordinatorMachine(
                 name, self.gossip.self_id, settings, lambda: self.may_act(singleton)
             )
             if self.gossip.view is not None:
-                self._take(coordinator.handle(self.gossip.view, now))
+                self._collect(coordinator.handle(self.gossip.view, now))
 
     def _add_while_leaving(self, event: RegionRequested, now: float) -> None:
-        """A type that is known here already goes on leaving; what is new has nothing to move."""
+        """Create a proxy-only region for a new type; a known type continues to evacuate."""
         self.counters["sharding: started while leaving"] += 1
         if event.type_name not in self.regions:
             self._add_region(replace(event, settings=replace(event.settings, hosts=False)), now)
             region = self.regions[event.type_name]
-            self._take(region.handle(EvacuateRequested(event.type_name), now))
+            self._collect(region.handle(EvacuateRequested(event.type_name), now))
 
     def _sharded(self, singleton: str) -> str | None:
-        """The sharded type whose coordinator this singleton is; None: it is none."""
+        """Return the sharded type that this singleton coordinates, if any."""
         name = singleton.removeprefix(COORDINATOR_PREFIX)
         return name if name != singleton and name in self.regions else None
 
     def _may_leave(self, singleton: str) -> bool:
-        """The coordinator stays until the shards of this node are elsewhere: it moves them."""
+        """A coordinator stays until it has moved this member's shards away."""
         name = self._sharded(singleton)
         return name is None or self.regions[name].is_evacuated
 
     def _let_coordinator_leave(self, name: str, now: float) -> None:
         manager = self.singletons.get(COORDINATOR_PREFIX + name)
         if manager is not None:
-            self._take(manager.handle(LeaveStarted(), now))
+            self._collect(manager.handle(LeaveStarted(), now))
         self._check_released()
 
     def _to_coordinator(self, event: object, now: float) -> None:
@@ -452,7 +455,7 @@ class NodeCore:
             if region.coordinator is not None:
                 self._out.append(Send(region.coordinator, RebalanceAsk(event.type_name)))
         elif coordinator is not None:
-            self._take(coordinator.handle(event, now))
+            self._collect(coordinator.handle(event, now))
 
     def _to_sharding(self, event: PeerMessage, now: float) -> None:
         message = event.message
@@ -461,25 +464,25 @@ class NodeCore:
             return
         region = self.regions.get(_type_of(event))
         if region is not None:
-            self._take(region.handle(event, now))
+            self._collect(region.handle(event, now))
         elif isinstance(message, AskReport):
-            self._send_or_keep(Send(event.sender, unhosted_report(message)))
+            self._send_or_loop_back(Send(event.sender, unhosted_report(message)))
         elif isinstance(message, HandOff):
             stopped = ShardsStopped(
                 message.type_name, message.term, message.shards, number=message.number
             )
-            self._send_or_keep(Send(event.sender, stopped))
+            self._send_or_loop_back(Send(event.sender, stopped))
         else:
             self.counters["sharding: no region"] += 1
 
-    def _send_or_keep(self, effect: Send) -> None:
-        """What the coordinator here says to the region here needs no link."""
+    def _send_or_loop_back(self, effect: Send) -> None:
+        """Deliver a message between the local coordinator and region without a link."""
         if effect.to == self.gossip.self_id:
             self._inbox.append(PeerMessage(effect.to, effect.message))
         else:
             self._out.append(effect)
 
-    def _begin_office(self, name: str, effect: StartInstance) -> None:
+    def _start_coordinator(self, name: str, effect: StartInstance) -> None:
         floor = max(self.regions[name].accepted.number, self.token_of(effect.type_name))
         self._inbox.append(Lead(name, floor))
         self._inbox.append(InstanceStarted(effect.type_name, effect.attempt))
@@ -491,28 +494,28 @@ class NodeCore:
         name = _type_of(event)
         machine = self.singletons.get(name)
         if machine is not None:
-            self._take(machine.handle(event, now))
+            self._collect(machine.handle(event, now))
         elif isinstance(event, PeerMessage):
             self._out.extend(answer_unhosted(event, self.gossip.view))
         else:
             self.counters["singleton-unknown"] += 1
 
     def _manage(self, name: str, settings: SingletonSettings, now: float) -> None:
-        """A manager for a type, made once."""
+        """Create a singleton's machine if it does not exist."""
         if name in self.singletons:
             return
         machine = SingletonMachine(name, self.gossip.self_id, settings, self._rng)
         self.singletons[name] = machine
         if self.gossip.view is not None:
-            self._take(machine.handle(self.gossip.view, now))
+            self._collect(machine.handle(self.gossip.view, now))
         if self._leaves:
-            # Nothing starts here any more, and nobody has to wait for it.
-            self._take(machine.handle(LeaveStarted(), now))
+            # It must not start an instance or delay the leave.
+            self._collect(machine.handle(LeaveStarted(), now))
 
     def _host_types(self) -> None:
         self._inbox.append(TypesHosted(tuple(sorted(self._types.values()))))
 
-    def _take(self, effects: Iterable[object]) -> None:
+    def _collect(self, effects: Iterable[object]) -> None:
         for effect in effects:
             match effect:
                 case Publish(fact=MembershipView() | LinkChanged() as fact):
@@ -530,7 +533,7 @@ class NodeCore:
                     payload = wire.encode(effect.message)
                     self._out.append(Send(effect.via, Relay(effect.to, payload)))
                 case OfferType():
-                    # Who elects by type alone must not take us for a candidate without the role.
+                    # Members that elect by type alone would ignore a missing role.
                     if effect.role is None or effect.role in self.gossip.roles:
                         self._types[effect.type_name] = effect.label
                         self._host_types()
@@ -538,7 +541,7 @@ class NodeCore:
                     self._types.pop(effect.type_name, None)
                     self._host_types()
                 case StartInstance() if sharded := self._sharded(effect.type_name):
-                    self._begin_office(sharded, effect)
+                    self._start_coordinator(sharded, effect)
                 case StopInstance() if sharded := self._sharded(effect.type_name):
                     self._inbox.append(Resign(sharded))
                     ended = InstanceStopped(effect.type_name, effect.attempt, effect.reason)
@@ -546,7 +549,7 @@ class NodeCore:
                 case RouteSingleton() if sharded := self._sharded(effect.type_name):
                     self._inbox.append(CoordinatorAt(sharded, effect.host))
                 case Send() if isinstance(effect.message, SHARDING_MESSAGES):
-                    self._send_or_keep(effect)
+                    self._send_or_loop_back(effect)
                 case Evacuated() if self._released is not None:
                     self._inbox.append(effect)
                 case Evacuated():

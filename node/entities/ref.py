@@ -1,11 +1,4 @@
-"""The ref of a sharded entity: it aims anew at each message.
-
-Decides, per message, whether it goes straight into the mailbox of the entity here, over the link to
-the node where its shard lives, or to the region, which holds it or builds the entity. Does not
-decide where a shard lives (`sharding.region`) nor hold anything (`node.entities.region`).
-
-Budget: two list look-ups and one in a dict more than a plain ref. `bench.sharding` holds it.
-"""
+"""A reference to a sharded entity that looks up the entity's location on every send."""
 
 from __future__ import annotations
 
@@ -13,11 +6,13 @@ from threading import get_ident
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from node.actors.ref import ActorRef
-from node.entities.region import escaped
+from node.entities.entity import escaped
+from node.errors import MessageError
 from node.serialization.messages import Ask
 from node.serialization.payloads import require_wire_name
 
 if TYPE_CHECKING:
+    from node.actors.mailbox import Delivery
     from node.actors.runtime import Runtime
     from node.entities.region import Region
 
@@ -26,20 +21,24 @@ T = TypeVar("T")
 
 
 class EntityRef(ActorRef[M_contra]):
-    """Whoever is the entity `entity_id` now, wherever it is. It may be kept for ever, and sent to
-    others."""
+    """The ref of the entity `entity_id`, wherever it runs. It never expires and can be sent.
 
-    __slots__ = ("_away", "_own", "_region", "entity_id", "shard_id")
+    Its messages must be `@message` classes. They are buffered while the entity's shard is moving
+    or has no host yet.
+    """
+
+    __slots__ = ("_away", "_passivation", "_region", "entity_id", "shard_id")
 
     def __init__(self, runtime: Runtime, region: Region, entity_id: str) -> None:
         self.shard_id = region.shard_of(entity_id)
         super().__init__(runtime, None, region.prefix + escaped(entity_id), 0)
         self.entity_id = entity_id
         self._region = region
-        self._own: ActorRef[Any] | None = None  # to the region here
-        self._away: ActorRef[Any] | None = None  # to the entity on the node where it was last
+        self._passivation = region.lifecycle.passivation
+        self._away: ActorRef[Any] | None = None  # the ref at its most recent remote host
 
-    def _aim(self) -> ActorRef[Any]:
+    def _locate(self) -> ActorRef[Any]:
+        """Return a ref to the entity's mailbox or host, or one that calls `route`."""
         if get_ident() != self._runtime._thread:
             self._runtime.check_thread()
         region = self._region
@@ -49,9 +48,10 @@ class EntityRef(ActorRef[M_contra]):
             if entity is not None:
                 cell = entity.cell
                 if cell is not None and not cell.closed:
-                    entity.used = region.tick
-                    if region.lru is not None:
-                        region.lru.move_to_end(entity)
+                    passivation = self._passivation
+                    entity.used = passivation.tick
+                    if passivation.lru is not None:
+                        passivation.lru.move_to_end(entity)
                     return cell.ref
         else:
             home = region.homes[self.shard_id]
@@ -60,17 +60,23 @@ class EntityRef(ActorRef[M_contra]):
                 if away is None or (away._node is not home and away._node != home):
                     away = self._away = ActorRef(self._runtime, home, self.path, 0)
                 return away
-        own = self._own
-        if own is None:
-            own = self._own = ActorRef(self._runtime, None, self.path, 0)
-        return own
+        return super()  # type: ignore[return-value]  # ActorRef's methods, bound to this ref
+
+    def route(self, delivery: Delivery) -> None:
+        """Pass a message straight to the region. For internal use."""
+        _check_registered(type(delivery.message))
+        try:
+            self._region.send(self.shard_id, self.entity_id, delivery)
+        except MessageError:
+            raise
+        except Exception:  # noqa: BLE001 - a routing bug must not fail the sender
+            self._runtime.routing_failed(delivery)
 
     def tell(self, message: M_contra, sender: ActorRef[Any] | None = None) -> None:
-        """As `ActorRef.tell`, and the message must be a `@message`. Held while the shard moves or
-        has no home yet."""
-        if type(message) not in _TRAVEL:
-            _check_travels(type(message))
-        self._aim().tell(message, sender)
+        """Send a message without waiting; see `ActorRef.tell`."""
+        if type(message) not in _REGISTERED:
+            _check_registered(type(message))
+        self._locate().tell(message, sender)
 
     async def send(
         self,
@@ -78,23 +84,22 @@ class EntityRef(ActorRef[M_contra]):
         sender: ActorRef[Any] | None = None,
         timeout_s: float | None = None,
     ) -> None:
-        """As `ActorRef.send`; of messages as `tell`."""
-        if type(message) not in _TRAVEL:
-            _check_travels(type(message))
-        await self._aim().send(message, sender, timeout_s)
+        """Send a message with backpressure; see `ActorRef.send`."""
+        if type(message) not in _REGISTERED:
+            _check_registered(type(message))
+        await self._locate().send(message, sender, timeout_s)
 
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
-        """As `ActorRef.ask`; of messages as `tell`. Held while the shard moves or has no home
-        yet."""
-        if type(message) not in _TRAVEL:
-            _check_travels(type(message))
-        return await self._aim().ask(message, timeout_s)
+        """Send a message and return the reply; see `ActorRef.ask`."""
+        if type(message) not in _REGISTERED:
+            _check_registered(type(message))
+        return await self._locate().ask(message, timeout_s)
 
 
-_TRAVEL: set[type] = set()
+_REGISTERED: set[type] = set()
 
 
-def _check_travels(cls: type) -> None:
-    """Refuse what could not follow an entity to another node, wherever it is now."""
+def _check_registered(cls: type) -> None:
+    """Reject a class that cannot be sent to another member, even while the entity is local."""
     require_wire_name(cls)
-    _TRAVEL.add(cls)
+    _REGISTERED.add(cls)

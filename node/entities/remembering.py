@@ -1,11 +1,8 @@
-"""Remembered entities of one region: read when a shard opens, written when they come and go.
+"""Keep one region's remembered entity ids in their store.
 
-Decides when an entity's coming or going is in the store, and that a shard is not given up before
-what was written for it is settled: a late word of its former home must not undo what the next one
-wrote. Does not decide which entities there are (`node.entities.region`) nor how they are stored
-(`node.entity_stores.store`). A store that is away, or raises whatever else, is asked again and
-again; what waits for it is held by the region, within its buffer. One that has lost what it had is
-told again who lives here.
+A shard is released only after its writes have completed, so that a late write cannot undo one by
+the next host. A failed request is retried with backoff while the region buffers the messages. If
+the store has lost its data, the ids of the local entities are written again.
 """
 
 from __future__ import annotations
@@ -26,16 +23,16 @@ T = TypeVar("T")
 
 RETRY_S, RETRY_MAX_S = 0.25, 5.0
 LOOK_S = 5.0
-"""So often the store is asked whether it still has what it had."""
+"""The interval between checks for data loss in the store."""
 
 
 class _Writes:
-    """What one shard has still to write: id → whether it is to be remembered."""
+    """One shard's pending writes: each id, and whether to add or remove it."""
 
     __slots__ = ("lost", "settled", "task", "then", "wanted")
 
     def __init__(self) -> None:
-        self.lost = False  # whoever lives there is to be written again
+        self.lost = False  # all live ids must be written again
         self.wanted: dict[str, bool] = {}
         self.then: list[Callable[[], None]] = []
         self.settled: list[Callable[[], None]] = []
@@ -43,7 +40,7 @@ class _Writes:
 
 
 class Remembering:
-    """The store of one type, as its region uses it; everything happens on the loop's thread."""
+    """One type's client of an `EntityStore`."""
 
     def __init__(self, runtime: Runtime, store: EntityStore, type_name: str) -> None:
         self.store = store
@@ -51,30 +48,29 @@ class Remembering:
         self._type_name = type_name
         self._loads: dict[int, asyncio.Task[None]] = {}
         self._writes: dict[int, _Writes] = {}
-        self._living: dict[int, set[str]] = {}  # of each shard here, as it is to be in the store
-        self._losses: int | None = None  # of the store, that were made up for
+        self._living: dict[int, set[str]] = {}  # the ids that the store should have, by shard
+        self._losses: int | None = None  # the store's loss count at the last check
         self._watcher: asyncio.Task[None] | None = None
         self._settling: set[asyncio.Task[None]] = set()
-        self._refused: dict[int, dict[str, None]] = {}  # who lives in a shard and does not fit in
-        self._troubles: dict[tuple[str, int], str] = {}  # the newest last
+        self._refused: dict[int, dict[str, None]] = {}  # live ids that the full store rejected
+        self._troubles: dict[tuple[str, int], str] = {}  # newest last
 
     @property
     def troubles(self) -> tuple[str, ...]:
-        """Why what is under way takes so long, and who is not remembered; of each kind the newest,
-        and the newest kind first."""
+        """The newest description of each kind of problem, most recent first."""
         by_kind: dict[str, str] = {}
         for (kind, _), words in reversed(self._troubles.items()):
             by_kind.setdefault(kind, words)
         return tuple(dict.fromkeys(by_kind.values()))
 
     def load(self, shard: int, then: Callable[[frozenset[str]], None]) -> None:
-        """Call `then` with the ids of the shard once they are known; `forget` ends it."""
+        """Load a shard's ids and pass them to `then`, unless `forget` is called first."""
         self._loads[shard] = self._runtime.loop.create_task(self._load(shard, then))
         if self._watcher is None:
             self._watcher = self._runtime.loop.create_task(self._watch())
 
     def forget(self, shard: int) -> bool:
-        """Load it no longer. True when it was not loaded yet."""
+        """Cancel a shard's load, and return whether one was running."""
         task = self._loads.pop(shard, None)
         if task is None:
             return False
@@ -82,8 +78,7 @@ class Remembering:
         return True
 
     def write(self, shard: int, entity_id: str, *, lives: bool, then: Callable[[], None]) -> None:
-        """Remember an entity, or do so no longer; `then` is called once that is in the store. Of
-        two about one id the later counts."""
+        """Add or remove an id, and call `then` once that is stored. The last write wins."""
         living = self._living.setdefault(shard, set())
         (living.add if lives else living.discard)(entity_id)
         writes = self._writes_of(shard)
@@ -92,14 +87,13 @@ class Remembering:
         writes.then.append(then)
 
     def settled(self, shard: int, then: Callable[[], None]) -> None:
-        """Call `then` once all that was written for the shard is in the store, which is looked at
-        for that. Nothing is written for it until it is loaded again."""
+        """Call `then` after a check for data loss, once the shard's writes have completed."""
         task = self._runtime.loop.create_task(self._settle(shard, then))
         self._settling.add(task)
         task.add_done_callback(self._settling.discard)
 
     def close(self) -> None:
-        """Ask and write nothing any more."""
+        """Cancel all requests."""
         writers = (writes.task for writes in self._writes.values())
         for task in (*self._loads.values(), *writers, *self._settling, self._watcher):
             if task is not None:
@@ -113,7 +107,7 @@ class Remembering:
                 self._losses = await self.store.losses()
             return frozenset(await self.store.load(self._type_name, shard))
 
-        ids = await self._answered("read", shard, request)
+        ids = await self._retry("read", shard, request)
         self._loads.pop(shard, None)
         self._living[shard] = set(ids)
         self._runtime.isolate(then, ids)
@@ -121,17 +115,17 @@ class Remembering:
     async def _watch(self) -> None:
         while True:
             await asyncio.sleep(LOOK_S)
-            await self._look()
+            await self._check_for_loss()
 
-    async def _look(self) -> None:
-        """Write all again that lives here, if the store has lost it."""
+    async def _check_for_loss(self) -> None:
+        """Write all live ids again if the store has lost its data."""
         try:
             losses = await self.store.losses()
         except EntityStoreUnavailableError:
-            return  # what is written tells, and the next look
-        except Exception as error:  # noqa: BLE001 - anybody's store
+            return  # the next write or check reports it
+        except Exception as error:  # noqa: BLE001  # a custom store may raise anything
             path = f"/sharding/{self._type_name}"
-            self._runtime.log("the store of entities cannot be looked at", path, exc_info=error)
+            self._runtime.log("cannot check the entity store for data loss", path, exc_info=error)
             return
         before, self._losses = self._losses, losses
         if before is not None and before != losses:
@@ -139,7 +133,7 @@ class Remembering:
 
     def _write_again(self) -> None:
         self._runtime.count("sharding: entity store losses")
-        words = "the store of entities has lost what it had, and what lives here is written again"
+        words = "the entity store lost its data; the ids of local entities are written again"
         path, store = f"/sharding/{self._type_name}", self.store.identity
         self._runtime.log(words, path, level=logging.ERROR, store=store)
         for shard in [shard for shard, living in self._living.items() if living]:
@@ -147,14 +141,14 @@ class Remembering:
             self._troubles["lost", shard] = f"{words}: {store}"
 
     def _writes_of(self, shard: int) -> _Writes:
-        """What is to be written for it; from now on somebody does."""
+        """Return a shard's pending writes, and make sure that a task performs them."""
         writes = self._writes.setdefault(shard, _Writes())
         if writes.task is None:
             writes.task = self._runtime.loop.create_task(self._write(shard, writes))
         return writes
 
     async def _settle(self, shard: int, then: Callable[[], None]) -> None:
-        await self._look()
+        await self._check_for_loss()
         writes = self._writes.get(shard)
         if writes is None:
             self._given_up(shard)
@@ -189,7 +183,7 @@ class Remembering:
         remove = [entity_id for entity_id, lives in wanted.items() if not lives]
         refused = {each: None for each in self._refused.get(shard, ()) if each not in wanted}
         add = [entity_id for entity_id, lives in wanted.items() if lives]
-        add += islice(refused, len(remove))  # whoever goes makes room for one
+        add += islice(refused, len(remove))  # each removal makes space for one
         for entity_id in add:
             refused.pop(entity_id, None)
         error = await self._update(shard, add, remove)
@@ -204,7 +198,7 @@ class Remembering:
             self._troubles.pop(("full", shard), None)
 
     async def _add_what_fits(self, shard: int, ids: Sequence[str], part: int) -> Sequence[str]:
-        """Those that do not fit. So many are tried at once, then ever fewer."""
+        """Add ids in ever smaller batches, starting at `part`; return those that do not fit."""
         while part and ids:
             if await self._update(shard, ids[:part], ()) is None:
                 ids = ids[part:]
@@ -215,7 +209,7 @@ class Remembering:
     async def _update(
         self, shard: int, add: Sequence[str], remove: Sequence[str]
     ) -> EntityStoreFullError | None:
-        """Why it does not fit; None when it did."""
+        """Update the store, and return the error if it is full."""
 
         async def request() -> EntityStoreFullError | None:
             try:
@@ -224,10 +218,10 @@ class Remembering:
                 return error
             return None
 
-        return await self._answered("written", shard, request)
+        return await self._retry("written", shard, request)
 
-    async def _answered(self, what: str, shard: int, request: Callable[[], Awaitable[T]]) -> T:
-        """What the store answers, however often it must be asked."""
+    async def _retry(self, what: str, shard: int, request: Callable[[], Awaitable[T]]) -> T:
+        """Retry a request with backoff until it succeeds."""
         pause_s = RETRY_S
         try:
             while True:
@@ -236,8 +230,9 @@ class Remembering:
                 except asyncio.CancelledError as error:
                     if _is_cancelled():
                         raise
-                    self._failed(what, shard, error)  # something inside the store was
-                except Exception as error:  # noqa: BLE001 - anybody's store: taken as unavailable
+                    self._failed(what, shard, error)  # a task inside the store was cancelled
+                # any error of a store counts as unavailability
+                except Exception as error:  # noqa: BLE001
                     self._failed(what, shard, error)
                 await asyncio.sleep(pause_s)
                 pause_s = min(2 * pause_s, RETRY_MAX_S)
@@ -245,11 +240,11 @@ class Remembering:
             self._troubles.pop((what, shard), None)
 
     def _is_full(self, shard: int, error: EntityStoreFullError, count: int) -> None:
-        """Who is refused lives all the same; only nobody starts it again elsewhere."""
+        """Report ids that were not stored. Their entities run, but do not restart after a move."""
         if not count:
             return
         self._runtime.count("sharding: entities not remembered", count)
-        words = "the store of entities is full, and who came last is not started again elsewhere"
+        words = "the entity store is full; the newest entities will not be restarted elsewhere"
         self._troubles.pop(("full", shard), None)
         self._troubles["full", shard] = f"{words}: {error}"
         path = f"/sharding/{self._type_name}"
@@ -260,12 +255,12 @@ class Remembering:
         path = f"/sharding/{self._type_name}"
         is_known = isinstance(error, EntityStoreUnavailableError)
         why = str(error) if is_known else f"{type(error).__name__}: {error}"
-        words = f"the store of entities does not answer: {why}"
+        words = f"the entity store is unavailable: {why}"
         if self._troubles.pop((what, shard), None) != words and not is_known:
-            text = "the store of entities raised what is no error of a store; it is asked again"
+            text = "the entity store raised an unexpected exception; retrying"
             self._runtime.log(text, path, shard=shard, exc_info=error)
         self._troubles[what, shard] = words
-        self._runtime.log(f"the store of entities cannot be {what} now", path, shard=shard, why=why)
+        self._runtime.log(f"the entity store cannot be {what} now", path, shard=shard, why=why)
 
 
 def _is_cancelled() -> bool:

@@ -63,14 +63,14 @@ class StateStore(Protocol):
 
 def open_store(url: str) -> LeaseStore:
     """Return the lease store for `url`. Raises `ValueError` for an unknown scheme."""
-    from lease import from_url  # most nodes need none
+    from lease import from_url  # imported lazily
 
     return from_url(url)
 
 
 def open_entity_store(url: str) -> EntityStore:
     """Return the store for a sharded type's `remember=` URL. Raises `SettingsError`."""
-    from node.entity_stores.store import entity_store_of  # most nodes need none
+    from node.entity_stores.store import entity_store_of  # imported lazily
 
     return entity_store_of(url, key="remember")
 

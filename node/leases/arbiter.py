@@ -57,8 +57,9 @@ class LeaseArbiter:
         ttl_s: float,
         loop: asyncio.AbstractEventLoop,
         environment: Environment,
+        feed: Callable[[object], None],
     ) -> None:
-        self.feed: Callable[[object], None] = lambda event: None  # set once there is a daemon
+        self.feed = feed
         self._leases = leases
         self._cluster_name = cluster_name
         self._self_id = self_id

@@ -1,35 +1,29 @@
-"""Data-lane envelopes to msgpack and back.
+"""The wire format of the data lane: envelopes as msgpack, and their size limits.
 
-Decides: the layout of an envelope, how refs travel, and what is too large or too strange to read.
-Does not decide what an envelope leads to: that is `node.remote.endpoint`, its only caller.
+A frame is a sequence of envelopes. The general form, the only one in protocol version 1, is
+self-contained: `[kind, path, uid, sender, corr, tag, body, hops]`, with the path and type tag as
+strings. Fields appended by later versions are ignored. A ref is extension type 1, `[host, port,
+node uid, path, actor uid]`.
 
-A frame is one or more envelopes, one after the other. The general form, all that version 1 of the
-protocol knows, stands for itself: `[kind, path, uid, sender, corr, tag, body, hops]`, with the
-path and the type tag as text; what a later version appends is ignored. A ref travels as extension
-1: `[host, port, node uid, path, actor uid]`.
+Version 2 adds short forms. Their targets, tags and senders are numbers that were defined earlier on
+the same connection (`node.transport.interning`):
 
-Version 2 adds short forms, whose targets, tags and senders are numbers that the sender defined
-before on the same connection (`node.transport.interning`):
+- `[16, target, tag, body]` or `[16, target, tag, body, sender]`: a tell;
+- `[17, target, tag, body, corr]`: an ask, whose reply goes to the sending node;
+- `[18, corr, value]`: a reply that is a plain value;
+- `[19, number, path, uid]`, `[20, number, tag]`, `[21, number, ref]`: the definition of a target,
+  a tag and a sender. A number may be redefined.
 
-- `[16, target, tag, body]` or `[16, target, tag, body, sender]`: a message is told;
-- `[17, target, tag, body, corr]`: an ask; the answer goes back to the node it came from;
-- `[18, corr, value]`: an answer that is a plain value;
-- `[19, number, path, uid]`, `[20, number, tag]`, `[21, number, ref]`: definitions of a target, a
-  tag and a sender; a number may be defined anew.
+Version 3 adds shapes (`node.serialization.shapes`), so that fields are matched by name:
 
-Version 3 adds shapes (`node.serialization.shapes`), so that the receiver can match fields by name:
+- `[22, number, chunk, is_last]` defines a shape, once per connection.
+- A tag's definition ends with a shape number. So does a short reply other than an int, str, bytes,
+  bool or None.
+- A message or reply in general form ends with a shape number, or with the shape itself if the
+  table is full.
 
-- `[22, number, chunk, is_last]` defines a shape, once per connection
-(`node.serialization.shape_tables`);
-- the definition of a tag, and a short answer other than an int, str, bytes, bool or None, end with
-  the number of a shape;
-- so does a message or answer in general form, or with the shape itself if the table is full.
-
-A large message (`node.transport.chunking`) has the general form; extension 2 stands in it for its
-n-th part.
-
-Budget: `bench messaging`, rows remote_*; one reused packer and unpacker per node; a told message of
-100 B costs its sender 0.9 µs in all, and its reader 0.8 µs with the handler.
+A large message (`node.transport.chunking`) has the general form, with extension type 2 as the
+placeholder for its n-th part.
 """
 
 from __future__ import annotations
@@ -54,16 +48,17 @@ from node.transport.chunking import PARTS_MAX
 REF_CODE = 1
 PART_CODE = 2
 REF_BYTES_MAX = 2 * PATH_MAX
-HEADS_BYTES_MAX = 4_096  # what a frame may hold beside an envelope
+HEADS_BYTES_MAX = 4_096  # space in a frame beyond its envelope
 ENVELOPE_BYTES_MAX = 8 * 1024 * 1024 - HEADS_BYTES_MAX
-ITEMS_MAX = 1_048_576  # per list or map: a list header alone makes the reader allocate its length
+ITEMS_MAX = 1_048_576  # per list or map; a header alone makes the reader allocate that length
 HOPS_MAX = 255
+TEMP = "/temp"  # the path of replies, which are matched to their ask by correlation id
 # Members that speak version 2 decode no larger envelope, whatever their `frame_bytes_max`.
 V2_ENVELOPE_BYTES_MAX = 4 * ENVELOPE_BYTES_MAX
 
 
 class Kind(enum.IntEnum):
-    """What an envelope is."""
+    """The kinds of envelope."""
 
     TELL = 0
     ASK = 1
@@ -79,8 +74,9 @@ DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER, DEFINE_SHAPE = 19, 20, 21, 22
 
 
 class Envelope(NamedTuple):
-    """One message of the data lane. `corr` ties an answer to its ask; `sender` of an ask is where
-    the answer goes (None: back over the connection)."""
+    """One data lane message. `corr` is the correlation id of an ask or a watch. The `sender` of an
+    ask receives the reply; None means the sending node.
+    """
 
     kind: Kind
     path: str
@@ -92,7 +88,7 @@ class Envelope(NamedTuple):
     hops: int
 
 
-# Frames from this size on hold many envelopes, or few large ones.
+# Frames of this size or more are decoded in one step.
 _MANY_BYTES = 2048
 _END = b"\xd4\x7f\x00"
 _END_VALUE = msgpack.ExtType(0x7F, b"\0")
@@ -102,7 +98,7 @@ _RefMaker = Callable[[NodeId, str, int], ActorRef[Any]]
 
 
 class Codec:
-    """Reads and writes envelopes of one node. `make_ref` turns a read address into a ref."""
+    """Encodes and decodes envelopes, reusing one packer and unpacker. `make_ref` builds refs."""
 
     def __init__(
         self,
@@ -123,8 +119,7 @@ class Codec:
         self._unpacker = self._new_unpacker()
 
     def take_parts(self) -> list[bytes]:
-        """The large values that `pack` left out since the last call, in the order of their
-        numbers; without it `pack` goes on counting."""
+        """Return and clear the large values that `pack` has left out, in placeholder order."""
         taken, self.taken = self.taken, []
         return taken
 
@@ -157,24 +152,21 @@ class Codec:
         return payload
 
     def check_size(self, tag: str, payload: bytes) -> None:
-        """Raises `MessageError` when what was packed is too large to travel."""
+        """Raise `MessageError` if a packed message exceeds the size limit."""
         size = len(payload)
         if self.taken:
             size += sum(map(len, self.taken))
         if size > self.envelope_bytes_max:
             self.taken = []
             raise MessageError(
-                f"{tag}: {size} bytes encoded, at most {self.envelope_bytes_max} may travel; send "
+                f"{tag}: {size} bytes encoded, and the limit is {self.envelope_bytes_max}; send "
                 f"it in parts, or raise frame_bytes_max on all members"
             )
 
     def decode(
         self, frame: bytes | memoryview, refused: Callable[[str, str], None]
     ) -> list[Envelope]:
-        """The envelopes of general form in a frame, up to the first byte that is not msgpack.
-
-        What is none is left out; `refused(reason, detail)` is told. Never raises.
-        """
+        """Return a frame's general-form envelopes, and report anything else to `refused`."""
         found: list[Envelope] = []
         for raw in self.values(frame, refused):
             envelope = envelope_of(raw)
@@ -185,7 +177,7 @@ class Codec:
         return found
 
     def values(self, frame: bytes | memoryview, refused: Callable[[str, str], None]) -> list[Any]:
-        """The msgpack values of a frame up to the first fault, which `refused` is told of."""
+        """Return a frame's msgpack values up to the first error, which goes to `refused`."""
         size = len(frame)
         if size > self._frame_bytes_max:
             refused("frame too large", f"{size} bytes")
@@ -201,7 +193,8 @@ class Codec:
             unpacker.feed(frame)
             for raw in unpacker:
                 found.append(raw)
-                end = unpacker.tell()  # here: after the last one it counts what is incomplete
+                # read here: after the loop, tell() includes an incomplete value
+                end = unpacker.tell()
             is_whole, detail = end - before == size, "truncated"
         except (ValueError, TypeError, MemoryError, RecursionError, msgpack.UnpackException) as e:
             is_whole, detail = False, f"{type(e).__name__}: {e}"
@@ -211,10 +204,10 @@ class Codec:
         return found
 
     def _many_values(self, frame: bytes | memoryview) -> list[Any] | None:
-        """The values of a large frame in one step; None when something is wrong with it.
+        """Decode a large frame in one step, or return None if it is malformed.
 
-        The unpacker is thrown away, for it cannot be asked whether it stopped within a value. What
-        is put behind the frame tells: it comes out last unless a value before it is incomplete.
+        An unpacker cannot report that it stopped inside a value. A sentinel is therefore appended,
+        which comes out last only if the frame is complete, and the unpacker is not reused.
         """
         unpacker = self._new_unpacker()
         try:
@@ -228,7 +221,7 @@ class Codec:
     def values_of_large(
         self, envelope: bytes, parts: tuple[bytes, ...], refused: Callable[[str, str], None]
     ) -> list[Any]:
-        """The same for the envelope of a large message and its parts."""
+        """Return the values of a large message's envelope, with its parts filled in."""
         self._parts = parts
         try:
             return self.values(envelope, refused)
@@ -247,7 +240,7 @@ class Codec:
         )
 
     def _read_extension(self, code: int, data: bytes) -> object:
-        """A ref; anything else stays an `ExtType`, which no field accepts."""
+        """Decode a ref or a part. Anything else stays an `ExtType`, which no field accepts."""
         unknown = msgpack.ExtType(code, data)
         if code == PART_CODE:
             index = int.from_bytes(data[:4], "big")
@@ -283,14 +276,14 @@ class Codec:
             return msgpack.ExtType(REF_CODE, data)
         if isinstance(value, Large):
             if len(self.taken) >= PARTS_MAX:
-                return value.data  # a receiver takes no more parts, so it stays in the envelope
+                return value.data  # the receiver's part limit is reached, so send it inline
             self.taken.append(value.data)
             return msgpack.ExtType(PART_CODE, (len(self.taken) - 1).to_bytes(4, "big"))
-        raise TypeError(f"{type(value).__name__} is no plain value")
+        raise TypeError(f"{type(value).__name__} is not serializable")
 
 
 def unpackable(tag: str, error: Exception) -> MessageError:
-    """What a sender is told of a message that msgpack refuses."""
+    """Return the error for a message that msgpack rejects."""
     return MessageError(f"{tag}: cannot be encoded ({error})")
 
 
@@ -322,7 +315,7 @@ def _too_many_items(envelope: Envelope) -> MessageError:
 
 
 def envelope_of(raw: object) -> Envelope | None:
-    """The envelope in general form that a value of a frame is; None when it is none."""
+    """Validate a decoded value as a general-form envelope, or return None."""
     if type(raw) is not list or len(raw) < 8:
         return None
     kind, path, uid, sender, corr, tag, body, hops = raw[:8]
@@ -339,3 +332,8 @@ def envelope_of(raw: object) -> Envelope | None:
         return None
     # The generated constructor is a Python function, and costs as much as the checks above.
     return tuple.__new__(Envelope, (known, path, uid, sender, corr, tag, body, hops))
+
+
+def printable(text: str) -> str:
+    """Truncate an error text and replace lone surrogates, which msgpack cannot encode."""
+    return text[:2_000].encode("utf-8", "replace").decode("utf-8")

@@ -1,9 +1,7 @@
-"""The leases of the singletons of one node: what managers order, and the gates of their instances.
+"""Hold the singletons' leases as the state machines direct, and gate their instances.
 
-Decides until when an instance under a lease may act: while its node has contact *and* the lease is
-held; and that a node without contact neither acquires nor renews: what it can not use would keep
-others waiting. Does not decide when a lease is wanted (`singleton.machine`) nor what a lease is
-(`lease`). Made by `node.system.actor_system`; every order is answered by `LeaseTold`.
+A leased instance may run only while its member has contact and the lease is held. A member without
+contact neither acquires nor renews a lease, because it would only keep others waiting.
 """
 
 from __future__ import annotations
@@ -25,19 +23,18 @@ if TYPE_CHECKING:
 
 
 class SingletonLeases:
-    """Per type at most one lease."""
+    """At most one lease per singleton. Lease events go to `feed` as `LeaseTold`."""
 
-    def __init__(self, runtime: Runtime) -> None:
-        self.feed: Callable[[object], None] = lambda event: None  # set once there is a daemon
+    def __init__(self, runtime: Runtime, feed: Callable[[object], None]) -> None:
         self.leases: dict[str, Lease] = {}
+        self.tokens: dict[str, int] = {}  # each type's latest fencing token, kept after a release
         self._runtime = runtime
+        self._feed = feed
         self._gates: dict[str, Gate] = {}
         self._authorities: dict[str, LeasedAuthority] = {}  # of each type's latest instance
-        self.tokens: dict[str, int] = {}
-        """Of each type's latest holding here, also when it is over."""
 
     def add(self, type_name: str, lease: Lease) -> None:
-        """The type acts under this lease from now on."""
+        """Put a singleton under this lease."""
         self.leases[type_name] = lease
         runtime = self._runtime
         gate = self._gates[type_name] = Gate(runtime.clock, runtime.ready, runtime.count)
@@ -48,18 +45,18 @@ class SingletonLeases:
         if runtime.gate.longest_s < math.inf:
             gate.grace_s = min(gate.grace_s, runtime.gate.grace_s)
 
-        def told(fact: object) -> None:
+        def on_event(fact: object) -> None:
             if isinstance(fact, LeaseGranted) and lease.token is not None:
                 self.tokens[type_name] = fact.token
-            # First the gate: it must be closed before anybody hears that it is lost.
-            self._follow(type_name)
-            runtime.loop.call_soon(self.feed, LeaseTold(type_name, fact))
+            # The gate must close before anything learns that the lease is lost.
+            self._update_gate(type_name)
+            runtime.loop.call_soon(self._feed, LeaseTold(type_name, fact))
 
-        lease.follow(told)
+        lease.follow(on_event)
         lease.may_hold = lambda: runtime.gate.is_open_now
 
     def authority(self, type_name: str) -> Authority | None:
-        """What a new instance of the type acts with; None without a lease."""
+        """Return the authority for a new instance, or None if the type has no lease."""
         lease = self.leases.get(type_name)
         if lease is None:
             return None
@@ -68,39 +65,38 @@ class SingletonLeases:
         return made
 
     def may_act(self, type_name: str) -> bool:
-        """True while what is unique of this type may act here: contact, and its lease if it has
-        one. For what is no actor; asked before each act."""
+        """Return whether a shard coordinator has contact and, if it needs one, its lease."""
         if not self._runtime.gate.is_open_now:
             return False
         lease = self.leases.get(type_name)
         return lease is None or lease.check_alive()
 
     def unguard(self, type_name: str) -> None:
-        """Its latest instance handles what it has, although the lease is lost."""
+        """Let the latest instance drain its mailbox although its lease is lost."""
         if type_name in self._authorities:
             self._authorities[type_name].unguard()
 
     def set_contact(self, until: float) -> None:
-        """Until when whatever is unique on this node may act, as far as its contact goes."""
+        """Set the time until which this member has contact."""
         was_open = self._runtime.gate.is_open_now
         self._runtime.gate.extend(until)
         for type_name, lease in self.leases.items():
-            self._follow(type_name)
+            self._update_gate(type_name)
             if not was_open and lease.state is State.ACQUIRING:
-                lease.want()  # at once: its last try was refused for want of contact
+                lease.want()  # retry now: the last attempt was refused without contact
 
     def want(self, effect: WantLease) -> None:
-        """Acquire and keep it."""
+        """Acquire the lease and keep renewing it."""
         self.leases[effect.type_name].want()
 
     def drop(self, effect: DropLease) -> None:
-        """Give it up."""
+        """Release the lease."""
         self.leases[effect.type_name].unwant()
 
     def watch(self, effect: WatchLease) -> None:
-        """Look who holds it."""
+        """Start or stop observing the lease's holder."""
         self.leases[effect.type_name].watch(effect.wanted)
 
-    def _follow(self, type_name: str) -> None:
+    def _update_gate(self, type_name: str) -> None:
         lease = self.leases[type_name]
         self._gates[type_name].extend(min(self._runtime.gate.until, lease.valid_until))

@@ -1,30 +1,17 @@
-"""Messages to a singleton: to the instance here, to the host elsewhere, or held until there is one.
+"""Route messages to a singleton: to the local instance, to its host, or to a buffer.
 
-Decides, per message, which of the three; and when messages of this node may go to a new host
-without overtaking those that are on their way over the former one. Does not decide who hosts:
-`singleton.machine` does, and its `RouteSingleton` arrives here through `set_route`. Plain code, no
-machine: every message to `/singleton/<type>` on this node, from here or from another node, passes
-`SingletonProxies.deliver` (the runtime's path handler).
+`singleton.machine` decides the host. A stale view never drops a message. One that could not be sent
+is buffered and retried every `RETRY_S` and on every new route, since a dead host is noticed later
+than its link. After `HOPS_MAX` hops a message waits `RETRY_S` before each further hop, so views
+that disagree cannot make it circle. Messages that a stopping instance did not handle go to the
+front of the buffer.
 
-A message is never dropped because this node's view says "not me": it is held, or goes on to the
-host that this node knows. One that could not be sent (the link to the host is gone or full) is held
-too, and tried again each `RETRY_S` and with each new route: a dead host is noticed a little later
-than its link. A message makes at most `HOPS_MAX` hops, then it is held where it is for so long, and
-goes one hop further: views that differ cannot make it circle. Before it goes back to whom it came
-from it waits `NEWS_S` for this node's view to change. What an instance here did not handle before
-it had to stop comes back, and is held before all that came later.
-
-Order. Between one sender and the singleton it holds also over a planned move and a lost lease: this
-node sends a `DrainMark` after its last message to the former host, which passes it on behind that
-message like any other; whoever hosts answers it. Until then new messages of this node wait, at most
-`DRAIN_TIMEOUT_S` once there is a host. After a crash there is nobody to pass anything on, and order
-is not promised. What this node only passes on needs the same, when the next host changes again or
-a message had been sent back. So there is one mark for each number of hops that messages had made
-when they came here, and only those with that number wait for it: what it follows has made more by
-then, so it may come by here again, and no mark waits for itself.
-
-Budget: with a host, few comparisons and one dictionary look-up more than a plain ref; no object is
-made. `bench.messaging` holds it.
+Per-sender ordering survives a planned move and a lost lease, but not a crash. After its last
+message to the former host, a proxy sends a `DrainMark`, which is forwarded like any message and
+answered by the new host. New messages wait for that reply, for at most `DRAIN_TIMEOUT_S` once there
+is a host. Forwarded messages need the same protection, so there is one marker per hop count, and
+only messages with that count wait for it. The messages that it follows have more hops by then, so
+they can pass through here again and no marker waits for itself.
 """
 
 from __future__ import annotations
@@ -40,6 +27,7 @@ from node.actors.ask import LocalAsk, RemoteAsk
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
+from node.actors.routing import PathRouter
 from node.errors import DeadActorError
 from node.remote.codec import HOPS_MAX as HOPS_COUNTED
 from node.serialization.messages import Ask, message
@@ -50,33 +38,33 @@ if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
 PREFIX = "/singleton/"
-HOPS_MAX = 3  # from a proxy to whom it takes for the host, and twice further
+HOPS_MAX = 3  # to the presumed host, and two more
 DRAIN_TIMEOUT_S = 1.0
 RETRY_S = 0.5
-NEWS_S = 0.02  # so long a message waits for news before it goes back to whom it came from
+NEWS_S = 0.02  # how long a message waits for a new view before returning to its sender
 
 _log = logging.getLogger(__name__)
 
 
 @message("tenure.singleton.drain-mark")
 class DrainMark(Ask[bool]):
-    """Follows the last message over a former host; answered where the instance runs."""
+    """A drain marker: it follows the last message to a former host, and the new host replies."""
 
 
-class SingletonProxies:
-    """All proxies of a node, one per type; takes over the paths below `/singleton/`."""
+class SingletonProxies(PathRouter):
+    """All proxies of a member, one per singleton."""
+
+    prefix = PREFIX
+    internal_messages = (DrainMark,)
 
     def __init__(self, runtime: Runtime) -> None:
         self._runtime = runtime
         self._proxies: dict[str, SingletonProxy] = {}
         self._peer_count = 1
-        runtime.path_handlers[PREFIX] = self.deliver
-        runtime.return_handlers[PREFIX] = self.take_back
-        runtime.path_refs[PREFIX] = self._ref_at
-        runtime.own_messages.add(DrainMark)
+        runtime.add_router(self)
 
     def get(self, type_name: str, *, buffer_size: int | None = None) -> SingletonProxy:
-        """The proxy of a type, made at the first call; a later `buffer_size` is adopted."""
+        """Return a singleton's proxy, creating it if necessary, and apply `buffer_size`."""
         proxy = self._proxies.get(type_name)
         if proxy is None:
             proxy = self._proxies[type_name] = SingletonProxy(self._runtime, type_name)
@@ -86,17 +74,18 @@ class SingletonProxies:
         return proxy
 
     def set_member_count(self, count: int) -> None:
-        """So many members may send. Room is never taken back: what a leaver sent still waits."""
+        """Grow the buffers with the cluster. They never shrink: a former member's messages stay."""
         if count - 1 > self._peer_count:
             self._peer_count = count - 1
             for proxy in self._proxies.values():
                 proxy.peer_count = self._peer_count
 
     def find(self, type_name: str) -> SingletonProxy | None:
-        """The proxy of a type, if there is one here."""
+        """Return a singleton's proxy, or None if there is none."""
         return self._proxies.get(type_name)
 
-    def _ref_at(self, path: str) -> ActorRef[Any] | None:
+    def ref_at(self, path: str) -> ActorRef[Any] | None:
+        """Return the ref of the singleton at `path`, if it has a proxy."""
         proxy = self._proxies.get(path[len(PREFIX) :])
         return None if proxy is None else proxy.ref
 
@@ -107,7 +96,7 @@ class SingletonProxies:
             proxy.set_route(effect.host, former_in_reach=effect.former_in_reach)
 
     def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
-        """A message for `/singleton/<type>`; `node` is where it came from, None for here."""
+        """Pass a message to its singleton's proxy."""
         proxy = self._proxies.get(delivery.path[len(PREFIX) :])
         if proxy is None:
             self._runtime.deliver_here(delivery)
@@ -118,16 +107,16 @@ class SingletonProxies:
 
     @property
     def forwarded_count(self) -> int:
-        """Messages from elsewhere that went on to another host, so far."""
+        """The number of remote messages forwarded to another host so far."""
         return sum(proxy.forwarded_count for proxy in self._proxies.values())
 
     @property
     def held_types(self) -> set[str]:
-        """The singletons for which something is held here."""
+        """The singletons that have buffered messages."""
         return {name for name, proxy in self._proxies.items() if proxy.held_count}
 
     def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
-        """A message that could not be sent to `node`."""
+        """Return an unsent message to its proxy."""
         proxy = self._proxies.get(delivery.path[len(PREFIX) :])
         if proxy is None:
             self._runtime.dead_letter(delivery, delivery.path[1:], Why.NOT_SENT)
@@ -135,7 +124,7 @@ class SingletonProxies:
             proxy.take_back(node, delivery)
 
     def hand_back(self, type_name: str, deliveries: list[Delivery]) -> None:
-        """What an instance here did not handle before it had to stop."""
+        """Take back the messages that a stopping local instance did not handle."""
         proxy = self._proxies.get(type_name)
         for delivery in deliveries if proxy is None else ():
             self._runtime.dead_letter(delivery, delivery.path[1:], Why.STOPPED)
@@ -143,28 +132,26 @@ class SingletonProxies:
             proxy.hand_back(deliveries)
 
     def fail_held(self, why: str) -> None:
-        """The node ends, and no host is expected: asks of this node that wait for one fail now,
-        and so do later ones, with `DeadActorError` saying `why`.
+        """Fail this member's current and future asks that wait for a host, with `DeadActorError`.
 
-        Told messages, and asks of other nodes, are still held: should there be a host after all,
-        they go there. To be called once the singletons of this node have stopped.
+        The shutdown calls this after the local instances have stopped. Tells and other members'
+        asks stay buffered, in case a host appears.
         """
         for proxy in self._proxies.values():
             proxy.fail_held(why)
 
     def close(self) -> None:
-        """The node ends: whatever is still held becomes dead letters."""
+        """Turn all buffered messages into dead letters."""
         for proxy in self._proxies.values():
             proxy.close()
 
 
 class SingletonProxy:
-    """The way to one singleton from this node. `ref` is what users hold.
+    """This member's route to one singleton. Users hold its `ref`.
 
-    `buffer_size` bounds what is held of this node, and `peer_count` times as much what came from
-    others: they all send to the next host while that waits for the former one, or for the lease.
-    Beyond it the newest message is a dead letter, with one warning until the buffer has been
-    emptied. `held_count` and `dropped_count` tell of both.
+    It buffers up to `buffer_size` local messages, and `peer_count` times as many from other
+    members, which all send to the next host while it waits to start. Further messages become dead
+    letters, with one warning until the buffer has emptied.
     """
 
     __slots__ = (
@@ -175,11 +162,11 @@ class SingletonProxy:
         "_host",
         "_is_flushing",
         "_is_here",
-        "_is_resting_over",
+        "_is_pause_over",
         "_is_warned",
         "_own_count",
         "_path",
-        "_rest",
+        "_pause",
         "_retry",
         "_runtime",
         "_sent_hops",
@@ -202,40 +189,39 @@ class SingletonProxy:
         self.ref: ActorRef[Any] = ActorRef(runtime, None, self._path, 0)
         self._host: NodeId | None = None
         self._is_here = False
-        self._sent_hops: set[int] = set()  # of what went to the present host, as it came here
+        self._sent_hops: set[int] = set()  # hop counts, on arrival, of messages sent to this host
         self._held: deque[tuple[NodeId | None, Delivery]] = deque()
-        self._own_count = 0  # of those held, the ones of this node
+        self._own_count = 0  # local messages in the buffer
         self._is_warned = False
-        self._fails = ""  # why an ask of this node without a host fails instead of being held
-        self._drains: dict[int, LocalAsk] = {}  # by the hops of those that wait for it
+        self._fails = ""  # if set, local asks without a host fail with this text
+        self._drains: dict[int, LocalAsk] = {}  # pending markers by hop count
         self._drain_timers: dict[int, asyncio.TimerHandle] = {}
-        self._is_flushing = False  # a route is news, or time has passed: one more hop
-        self._retry: asyncio.TimerHandle | None = None  # set: the host cannot be reached now
-        self._rest: asyncio.TimerHandle | None = None  # set: some wait for other views
-        self._is_resting_over = False  # they have waited long enough
+        self._is_flushing = False  # a flush allows one more hop
+        self._retry: asyncio.TimerHandle | None = None  # set while the host is unreachable
+        self._pause: asyncio.TimerHandle | None = None  # set while messages wait for a new view
+        self._is_pause_over = False
 
     @property
     def host(self) -> NodeId | None:
-        """Where messages go now; None: they are held."""
+        """The current host, or None while messages are buffered."""
         return self._host
 
     @property
     def held_count(self) -> int:
-        """Messages that wait here."""
+        """The number of buffered messages."""
         return len(self._held)
 
     @property
     def why_held(self) -> str:
-        """In words, what messages of this node wait for although there is a host elsewhere; empty
-        where nothing is held, or for want of a host, which the manager explains."""
+        """Why local messages wait although the host is known; empty in any other case."""
         host = self._host
         if host is None:
             return ""
         if 0 in self._drains:
-            return f"{host.address} hosts it, and what went to the former host is not handled yet"
+            return f"{host.address} hosts it, but messages to the former host are still in flight"
         if self._is_here:
             return ""
-        return f"{host.address} hosts it, and cannot be reached now"
+        return f"its host {host.address} is unreachable"
 
     def send(self, delivery: Delivery) -> None:
         """Take a new message from this process. Unless the singleton runs here, raises
@@ -251,7 +237,7 @@ class SingletonProxy:
         self.deliver(None, delivery)
 
     def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
-        """Take one message; `node` is where it came from, None for here. Never raises."""
+        """Route a message from `node`, or from this process if that is None. Never raises."""
         host = self._host
         if host is None or delivery.hops in self._drains:
             self._hold(node, delivery)
@@ -260,29 +246,29 @@ class SingletonProxy:
         elif self._retry is not None:
             self._hold(node, delivery)
         elif delivery.hops >= HOPS_MAX and not self._is_flushing:
-            self._rest_for(RETRY_S)
+            self._pause_for(RETRY_S)
             self._hold(node, delivery)
-        elif node is not None and node == host and not self._is_resting_over:
-            # Whom it came from takes us for the host: one of the two views is about to change, and
-            # on its way there and back it would be overtaken.
-            self._rest_for(NEWS_S)
+        elif node is not None and node == host and not self._is_pause_over:
+            # The sender believes that this member is the host, so one of the views is about to
+            # change. A round trip would let later messages overtake this one.
+            self._pause_for(NEWS_S)
             self._hold(node, delivery)
         else:
             if delivery.hops < HOPS_COUNTED:
                 self._sent_hops.add(delivery.hops)
             else:
-                delivery.hops -= 1  # the wire counts no further
+                delivery.hops -= 1  # the wire's limit for the hop count
             if node is not None:
                 self.forwarded_count += 1
             self._runtime.forward(delivery, host)
 
     def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
-        """Hold a message that could not be sent to `node`, or try the host of now."""
+        """Buffer a message that could not be sent to `node`, or send it to the new host."""
         if type(delivery.message) is DrainMark:
             if delivery.asker is not None:
                 delivery.asker.fail(DeadActorError(f"{self._path}: the former host is gone"))
             return
-        origin = self._runtime.here if delivery.hops else None  # who sent it is not known any more
+        origin = self._runtime.here if delivery.hops else None  # the sender is no longer known
         if node == self._host:
             self._retry_later()
             self._hold(origin, delivery)
@@ -290,7 +276,7 @@ class SingletonProxy:
             self.deliver(origin, delivery)
 
     def hand_back(self, deliveries: list[Delivery]) -> None:
-        """What an instance here did not handle goes on, or is held, before all that came later."""
+        """Route the messages that a local instance did not handle, ahead of all later ones."""
         back = [
             (each.asker.node if isinstance(each.asker, RemoteAsk) else None, each)
             for each in deliveries
@@ -299,7 +285,7 @@ class SingletonProxy:
         self._pass_on([*back, *self._take_held()])
 
     def set_route(self, host: NodeId | None, *, former_in_reach: bool) -> None:
-        """Messages go to `host` from now on, those held first and in their order."""
+        """Set the host, and send it the buffered messages first."""
         former = self._host
         if host == former:
             return
@@ -307,8 +293,7 @@ class SingletonProxy:
         self._end_retry()
         was_here, self._is_here = self._is_here, host == self._runtime.here
         sent_hops, self._sent_hops = self._sent_hops, set()
-        # What went to an instance of this process is handled before it stops, so before any other
-        # begins. While one mark is on its way nothing was sent that a second could follow.
+        # A local instance handles its messages before its successor starts, so it needs no marker.
         if former_in_reach and former and not was_here:
             for hops in sorted(sent_hops):
                 self._begin_drain(former, hops)
@@ -317,29 +302,27 @@ class SingletonProxy:
         self._flush()
 
     def fail_held(self, why: str) -> None:
-        """Fail the asks of this node that wait for a host, now and from now on."""
+        """Fail this member's current and future asks that wait for a host."""
         self._fails = why
         held = self._take_held()
         for node, delivery in held:
             self._hold(node, delivery)
 
     def close(self) -> None:
-        """Hold nothing any more: what is held becomes dead letters."""
+        """Cancel all timers, and turn the buffered messages into dead letters."""
         for hops in list(self._drains):
             self._end_drain(hops)
         self._end_retry()
-        if self._rest is not None:
-            self._rest.cancel()
-            self._rest = None
+        if self._pause is not None:
+            self._pause.cancel()
+            self._pause = None
         held = self._take_held()
         for _, delivery in held:
             self._runtime.dead_letter(delivery, self._recipient, Why.SHUTDOWN)
 
-    # inside
-
     @property
     def _recipient(self) -> str:
-        return self._path[1:]  # the singleton, wherever it is: not an address of this node
+        return self._path[1:]  # no leading slash, so that it is not shown as a local address
 
     def _deliver_here(self, node: NodeId | None, delivery: Delivery) -> None:
         if type(delivery.message) is DrainMark:
@@ -347,7 +330,7 @@ class SingletonProxy:
                 delivery.asker.answer(True)
             return
         cell = self._runtime.cell_at(self._path, 0)
-        if cell is None or cell.closed:  # it ended by itself; the manager is about to hear of it
+        if cell is None or cell.closed:  # it stopped by itself, which the machine learns next
             self._hold(node, delivery)
         else:
             cell.put(delivery)
@@ -371,7 +354,7 @@ class SingletonProxy:
         if not self._is_warned:
             self._is_warned = True
             _log.warning(
-                "the buffer of a singleton proxy is full: new messages become dead letters until "
+                "the singleton proxy's buffer is full; new messages become dead letters until "
                 "there is a host",
                 extra={"singleton": self.type_name, "buffer_size": self.buffer_size},
             )
@@ -381,7 +364,7 @@ class SingletonProxy:
         return held
 
     def _flush(self) -> None:
-        """Try everything held once more, in order; what cannot go yet is held again."""
+        """Retry the buffered messages in order."""
         if self._host is not None and self._held:
             self._pass_on(self._take_held())
 
@@ -400,7 +383,7 @@ class SingletonProxy:
         self._runtime.forward(Delivery(DrainMark(), None, drain, self._path, 0, hops), former)
 
     def _time_drain(self, hops: int) -> None:
-        """From now, and only with a host: until then what the mark follows cannot go on."""
+        """Restart a marker's timeout. It runs only while there is a host."""
         if timer := self._drain_timers.pop(hops, None):
             timer.cancel()
         if self._host is not None:
@@ -409,7 +392,7 @@ class SingletonProxy:
             )
 
     def _drained(self, hops: int, drain: LocalAsk) -> None:
-        """The mark has arrived, or cannot, or took too long: new messages wait no longer."""
+        """Release the messages behind a marker that arrived, failed or timed out."""
         if drain is self._drains.get(hops):
             self._end_drain(hops)
             self._flush()
@@ -423,19 +406,19 @@ class SingletonProxy:
         if self._retry is None:
             self._retry = self._runtime.loop.call_later(RETRY_S, self._try_again)
 
-    def _rest_for(self, s: float) -> None:
+    def _pause_for(self, s: float) -> None:
         loop = self._runtime.loop
-        if self._rest is not None:
-            if self._rest.when() <= loop.time() + s:
+        if self._pause is not None:
+            if self._pause.when() <= loop.time() + s:
                 return
-            self._rest.cancel()
-        self._rest = loop.call_later(s, self._rested)
+            self._pause.cancel()
+        self._pause = loop.call_later(s, self._pause_over)
 
-    def _rested(self) -> None:
-        self._rest = None
-        self._is_resting_over = True
+    def _pause_over(self) -> None:
+        self._pause = None
+        self._is_pause_over = True
         self._flush()
-        self._is_resting_over = False
+        self._is_pause_over = False
 
     def _try_again(self) -> None:
         self._end_retry()

@@ -1,9 +1,7 @@
-"""The history file: what happened on a node, one JSON line per fact, readable after a SIGKILL.
+"""The history file: one JSON line per event, for tests and benchmarks to analyse.
 
-Decides the form of a line and that each is one `write` of the kernel (O_APPEND): a line that was
-written survives the end of the process, and lines of several writers never mix. Does not decide
-what is worth a line: `node.system.actor_system` does. Read by the demo, the bench and the process
-tests.
+Each line is a single `write` with O_APPEND, so it survives a SIGKILL and the lines of several
+writers never interleave.
 """
 
 from __future__ import annotations
@@ -18,22 +16,22 @@ from node.errors import SettingsError
 
 logger = logging.getLogger(__name__)
 
-LINE_BYTES_MAX = 4096  # longer details are cut: a history is facts, not payloads
+LINE_BYTES_MAX = 4096  # longer details are truncated
 
 
 def boottime_s() -> float:
-    """Seconds since the host booted, suspends included; the same clock in all its processes.
+    """Return the seconds since boot, including suspends; all processes on a host share this clock.
 
-    CLOCK_BOOTTIME, on macOS CLOCK_MONOTONIC (which counts a suspend there).
+    It is CLOCK_BOOTTIME, or CLOCK_MONOTONIC on macOS, where that includes suspends.
     """
     return time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
 
 
 class History:
-    """Appends lines to `path`. `node` is the writer's address, put into each line.
+    """Appends events to `path`, each marked with the writer's address `node`.
 
-    The constructor raises `SettingsError` when the file cannot be opened; `write` never raises:
-    what could not be written is counted in `lost_count` and logged once.
+    The constructor raises `SettingsError` if the file cannot be opened. `write` never raises: a
+    failure is counted in `lost_count` and logged once.
     """
 
     def __init__(
@@ -49,7 +47,7 @@ class History:
         except OSError as error:
             raise SettingsError(
                 f"history={path!r} cannot be opened for appending ({error.strerror}): "
-                "name a file in a directory that exists and that this user may write to"
+                "use a writable file in an existing directory"
             ) from error
 
     def write(
@@ -61,8 +59,7 @@ class History:
         token: str | None = None,
         detail: str = "",
     ) -> None:
-        """Append one fact, stamped with the clock now. Ids and tokens are text: JSON has no
-        64-bit integers. After `close` it is counted as lost."""
+        """Append an event. Ids and tokens are strings, because JSON has no 64-bit integers."""
         line = {
             "at_s": round(self._clock(), 6),
             "node": self.node,
@@ -82,10 +79,10 @@ class History:
             self._lost(error.strerror or str(error))
         else:
             if written != len(data):
-                self._lost(f"only {written} of {len(data)} bytes were taken, is the disk full?")
+                self._lost(f"only {written} of {len(data)} bytes were written; is the disk full?")
 
     def close(self) -> None:
-        """Close the file; harmless when closed."""
+        """Close the file if it is open."""
         if self._descriptor >= 0:
             os.close(self._descriptor)
             self._descriptor = -1

@@ -194,7 +194,7 @@ def _stormy_member(rng: random.Random, whole: list[bytes], count: int) -> None:
     pair.settle()
     memory = LinkMemory(1 << 20)
     for number in range(count):
-        runtime.deliver_frame(B, damaged(rng, whole), memory)
+        runtime.remote.inbound.frame(B, damaged(rng, whole), memory)
         if number % 50 == 0:
             pair.run_for(0.01)
             pair.sent.clear()
@@ -207,7 +207,7 @@ def _stormy_member(rng: random.Random, whole: list[bytes], count: int) -> None:
     assert pair.run(depot.ask(Add(7))) == 7
     assert pair.failures
     pair.failures.clear()
-    runtime.node_removed(B)
+    runtime.remote.node_removed(B)
 
 
 def test_pieces_of_large_messages(how_many: HowMany) -> None:
@@ -231,7 +231,7 @@ def test_pieces_of_large_messages(how_many: HowMany) -> None:
                 header = damaged(rng, [header])
             if rng.random() < 0.1:
                 data = data[: rng.randrange(len(data))]
-            pair.runtime.deliver_piece(B, header, data, memory)
+            pair.runtime.remote.inbound.piece(B, header, data, memory)
             assert len(memory.streams) <= OPEN_MAX
             if number % 50 == 0:
                 pair.run_for(0.01)
@@ -255,7 +255,7 @@ def test_deep_nesting_is_refused_and_costs_little(depth: int) -> None:
     pair = Pair()
     memory = LinkMemory(1 << 20)
     for body in (million, slim):
-        pair.runtime.deliver_frame(B, body, memory)
+        pair.runtime.remote.inbound.frame(B, body, memory)
     assert len(pair.refused) == 2
 
 
@@ -266,6 +266,6 @@ def test_a_field_nested_too_deep_is_refused_where_the_frame_is_not() -> None:
     pair.settle()
     body: list[Any] = [b"", {}, None, nested(40)]
     envelope = [0, "/user/depot", 0, None, 0, "test.faults.parcel", body, 0]
-    pair.runtime.deliver_frame(B, msgpack.packb(envelope), LinkMemory(1 << 20))
+    pair.runtime.remote.inbound.frame(B, msgpack.packb(envelope), LinkMemory(1 << 20))
     assert pair.refused == [("unreadable message", "Parcel.anything: nested deeper than 32 levels")]
     assert pair.whys() == ["UNREADABLE"]

@@ -182,7 +182,7 @@ def test_down_from_the_command_line(members: Members) -> None:
     asked = serving(members, three[0])
     unknown = command("down", "127.0.0.1:1", "--http", str(asked.http))
     assert unknown.returncode == 1
-    assert "127.0.0.1:1 is no member that this node knows" in unknown.stderr
+    assert "127.0.0.1:1 is not a known member" in unknown.stderr
     ordered = command("down", three[2].address, "--http", str(asked.http))
     assert ordered.returncode == 0, ordered.stderr
     assert ordered.stdout == f"{three[2].address} is down\n"

@@ -192,8 +192,8 @@ Definition = ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef
 
 
 def _public_definitions(owner: ast.Module | ast.ClassDef) -> Iterator[Definition]:
-    """Public classes and functions of a module, and their public methods; an overload or an
-    override speaks through the one it completes."""
+    """Yield the public classes, functions and methods that need a docstring. Overloads, overrides
+    and protocol methods without a body are documented where they are implemented."""
     for node in owner.body:
         if not isinstance(node, Definition) or node.name.startswith("_"):
             continue
@@ -201,6 +201,7 @@ def _public_definitions(owner: ast.Module | ast.ClassDef) -> Iterator[Definition
             ast.unparse(decorator) in ("overload", "override") for decorator in node.decorator_list
         ):
             continue
-        yield node
+        if ast.unparse(node.body[0]) != "...":
+            yield node
         if isinstance(node, ast.ClassDef):
             yield from _public_definitions(node)

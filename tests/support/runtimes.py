@@ -10,7 +10,9 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor
 from node.actors.events import ActorFailed, DeadLetter
 from node.actors.ref import ActorRef
+from node.actors.routing import PathRouter
 from node.actors.runtime import Runtime
+from node.remote.endpoint import Remote
 from node.serialization.messages import Ask, message
 from node.serialization.shape_tables import SentShapes
 from node.testkit.loop import SimClock, SimLoop
@@ -20,6 +22,7 @@ from node.transport.interface import LinkMemory
 from node.transport.interning import Names
 
 T = TypeVar("T")
+_REMOTE_OPTIONS = ("data_link", "envelope_bytes_max")
 
 A = NodeId("10.0.0.1", 25520, 11)
 B = NodeId("10.0.0.2", 25520, 2**64 - 1)
@@ -40,12 +43,15 @@ class Stage:
 
     def make(self, node: NodeId | None, **settings: Any) -> Runtime:
         """A runtime on this loop."""
+        remoting = {key: settings.pop(key) for key in _REMOTE_OPTIONS if key in settings}
         return Runtime(
             loop=self.loop,
             clock=self.loop.time,
             rng=random.Random(1),
             self_id=node,
-            refused=lambda reason, detail: self.refused.append((reason, detail)),
+            remoting=lambda runtime: Remote(
+                runtime, refused=lambda *reason: self.refused.append(reason), **remoting
+            ),
             **settings,
         )
 
@@ -67,6 +73,16 @@ class Stage:
     def whys(self) -> list[str]:
         """Why messages became dead letters, in order."""
         return [letter.why.name for letter in self.letters]
+
+
+class Intercept(PathRouter):
+    """Passes the messages below /singleton/ to a function."""
+
+    prefix = "/singleton/"
+
+    def __init__(self, runtime, deliver):
+        self.deliver = deliver
+        runtime.add_router(self)
 
 
 class Wire:
@@ -134,11 +150,11 @@ class Pair(Stage):
         memory = self.memories.setdefault((sender, to), LinkMemory(1 << 20))
         if self.cut or to not in runtimes:
             self.links.pop((sender, to)).end()
-            self.loop.call_soon(runtimes[sender].data_dropped, to, item)
+            self.loop.call_soon(runtimes[sender].remote.dropped, to, item)
         elif not self.lossy:
-            self.loop.call_later(0.001, runtimes[to].deliver_frame, sender, payload, memory)
+            self.loop.call_later(0.001, runtimes[to].remote.inbound.frame, sender, payload, memory)
         else:
-            self.loop.call_later(0.001, runtimes[to].skip_frame, sender, payload, memory)
+            self.loop.call_later(0.001, runtimes[to].remote.inbound.skip, sender, payload, memory)
 
     def to_far(self, path: str, uid: int = 0) -> ActorRef[Any]:
         """Node A's ref to something on node B."""

@@ -18,7 +18,7 @@ from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.supervision import StopCause, StopReason
 from node.errors import ActorFailedError, DeadActorError, MailboxFullError, MessageError
-from tests.support.runtimes import A, Add, B, Collector, Greet, Stage
+from tests.support.runtimes import A, Add, B, Collector, Greet, Intercept, Stage
 
 
 class Worker(Actor):
@@ -44,12 +44,14 @@ def test_names() -> None:
     runtime = stage.runtime
     assert runtime.spawn(Worker, [], name="a").path == "/user/a"
     assert runtime.spawn(Worker, []).path == "/user/$1"
-    with pytest.raises(ValueError, match=r"/user/a already; .* `await system.runtime.stopped"):
+    with pytest.raises(
+        ValueError, match=r"already exists at /user/a; .* `await system.runtime.stopped"
+    ):
         runtime.spawn(Worker, [], name="a")
     for name in ("", "a/b", "$1", "a b", "ä", "x" * 257):
-        with pytest.raises(ValueError, match="is no actor name"):
+        with pytest.raises(ValueError, match="invalid actor name"):
             runtime.spawn(Worker, [], name=name)
-    with pytest.raises(ValueError, match="is no path"):
+    with pytest.raises(ValueError, match="invalid actor path"):
         runtime.spawn_at("singleton/a", Worker, ([],))
 
 
@@ -59,7 +61,7 @@ def test_arguments_are_checked_where_they_are_given() -> None:
         stage.runtime.spawn(Worker)
     with pytest.raises(TypeError, match="too many positional arguments"):
         stage.runtime.spawn(Worker, [], 1.0, 2)
-    with pytest.raises(TypeError, match="is no Actor class"):
+    with pytest.raises(TypeError, match="is not an Actor class"):
         stage.runtime.spawn(int)  # type: ignore[arg-type]  # that is the test
 
 
@@ -131,7 +133,7 @@ def test_addresses_resolve(address: str, node: NodeId | None, path: str) -> None
 
 @pytest.mark.parametrize("address", ["", "user", "host/user", "host:0/user", "host:99999/user"])
 def test_what_is_no_address_is_refused(address: str) -> None:
-    with pytest.raises(ValueError, match="is no actor address"):
+    with pytest.raises(ValueError, match="invalid actor address"):
         Stage().runtime.resolve(address)
 
 
@@ -296,9 +298,7 @@ def test_callback_that_raises_hurts_nobody(caplog: pytest.LogCaptureFixture) -> 
 def test_path_handler_takes_whoever_is_there_and_may_answer_hold_or_hand_on() -> None:
     stage = Stage()
     taken: list[tuple[NodeId | None, Delivery]] = []
-    stage.runtime.path_handlers["/singleton/"] = lambda node, delivery: taken.append(
-        (node, delivery)
-    )
+    Intercept(stage.runtime, lambda node, delivery: taken.append((node, delivery)))
     whoever = stage.runtime.resolve("/singleton/w")
     asking = stage.loop.create_task(whoever.ask(Add(4)))
     told: ActorRef[Any] = whoever
@@ -329,7 +329,7 @@ def test_path_handler_takes_whoever_is_there_and_may_answer_hold_or_hand_on() ->
 def test_message_for_a_path_handler_must_be_able_to_travel() -> None:
     """The same message is refused on every node, wherever the host is."""
     stage = Stage()
-    stage.runtime.path_handlers["/singleton/"] = lambda _node, _delivery: None
+    Intercept(stage.runtime, lambda _node, _delivery: None)
     with pytest.raises(
         MessageError, match=r'str is not a registered message.*@message\("some.name"'
     ):
@@ -341,7 +341,7 @@ def test_path_handler_that_raises_makes_a_dead_letter() -> None:
         raise ValueError("broken")
 
     stage = Stage()
-    stage.runtime.path_handlers["/singleton/"] = broken
+    Intercept(stage.runtime, broken)
     with pytest.raises(DeadActorError):
         stage.run(stage.runtime.resolve("/singleton/w").ask(Add(1)))
     assert stage.whys() == ["NOT_SENT"]
@@ -369,7 +369,7 @@ def test_shutdown_drains_what_reached_a_mailbox_and_ends_users_before_the_system
     stage.settle()
     system.tell(Greet("s"))
     quick.tell(Greet("late"))
-    with pytest.raises(RuntimeError, match="the system is ending"):
+    with pytest.raises(RuntimeError, match="the system is shutting down"):
         stage.runtime.spawn(Worker, log)
     stage.run_for(3.0)
     assert ending.result()

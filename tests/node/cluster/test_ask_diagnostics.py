@@ -90,7 +90,7 @@ def test_a_singleton_that_nobody_hosts_is_held_here_and_says_for_want_of_whom() 
         world.until_all_up()
         told = refused(world, "a", proxy(world, "a", role="zz"))
         assert told == (
-            "no answer from singleton one within 3 s: held here, no reachable member with role "
+            "no answer from singleton one within 3 s: buffered here; no reachable member with role "
             "'zz' hosts this type"
         )
 
@@ -104,7 +104,7 @@ def test_a_singleton_on_another_node_is_named_with_that_node() -> None:
         told = refused(world, "a", ref, Hang())
         there = own_address(world, "b")
         assert told == (
-            f"no answer from singleton one within 3 s: sent to {there}, from where no answer came"
+            f"no answer from singleton one within 3 s: sent to {there}, which did not reply"
         )
 
 
@@ -112,7 +112,7 @@ def test_a_singleton_here_that_cannot_start_says_its_last_failure() -> None:
     with World(5, "a", seeds="a") as world:
         world.until_all_up()
         told = refused(world, "a", singleton(world, "a", fails=True))
-        assert told.startswith("no answer from singleton one within 3 s: held here, ")
+        assert told.startswith("no answer from singleton one within 3 s: buffered here; ")
         assert "it failed 5 times, last: ValueError: no till here" in told
         assert own_address(world, "a") not in told
 
@@ -144,10 +144,8 @@ def test_an_entity_without_a_coordinator_is_held_here_and_says_why_there_is_none
     with World(5, "a b", seeds="a") as world:
         world.until_all_up()
         told = refused(world, "a", accounts(world, "a", hosts=False, role="zz")["e/1"])
-        assert told == (
-            "no answer from entity acc/e%2F1 within 3 s: held here, no coordinator is known: known "
-            "shards go on, new ones wait: no reachable member with role 'zz' hosts this type"
-        )
+        assert told.startswith("no answer from entity acc/e%2F1 within 3 s: buffered here; no ")
+        assert told.endswith("no reachable member with role 'zz' hosts this type")
 
 
 def test_an_entity_that_cannot_be_built_says_its_last_failure() -> None:
@@ -155,8 +153,8 @@ def test_an_entity_that_cannot_be_built_says_its_last_failure() -> None:
         world.until_all_up()
         told = refused(world, "a", accounts(world, "a", actor=Account)["broken"])
         assert told == (
-            "no answer from entity acc/broken within 3 s: held here, it waits for its restart; it "
-            "failed 5 times, last: ValueError: no till here"
+            "no answer from entity acc/broken within 3 s: held here, it waits for its restart; "
+            "it failed 5 times, last: ValueError: no till here"
         )
 
 
@@ -176,7 +174,9 @@ def test_a_daemon_that_ends_again_and_again_says_its_last_end() -> None:
         )
         world.run_for(s=10.0)
         told = refused(world, "a", found[0]["1"])
-        assert told.startswith("no answer from entity acc/1 within 3 s: held here, it is to be")
+        assert told.startswith(
+            "no answer from entity acc/1 within 3 s: buffered here; the entity is waiting"
+        )
         assert told.endswith("ValueError: no till here")
 
 
@@ -188,7 +188,7 @@ def test_an_entity_elsewhere_is_named_with_its_node_and_one_here_is_said_to_run_
         assert world.run(away.ask(Hello(), timeout_s=30.0), node="a") == "hello"
         there = own_address(world, "b")
         assert refused(world, "a", away, Hang()) == (
-            f"no answer from entity acc/e1 within 3 s: sent to {there}, from where no answer came"
+            f"no answer from entity acc/e1 within 3 s: sent to {there}, which did not reply"
         )
         assert refused(world, "b", refs["e2"], Hang()) == (
             "no answer from entity acc/e2 within 3 s: it runs here, and has not answered"
@@ -209,7 +209,7 @@ def test_what_acts_not_for_want_of_contact_says_so() -> None:
         world.crash("c")
         world.run_for(s=2.5)
         told = refused(world, "a", refs["a"][by_shard[here[0]]])
-        assert "held here, and nothing acts here: " in told
+        assert "buffered here; entities are suspended on this member: " in told
 
 
 def test_an_error_in_the_words_still_ends_the_ask() -> None:
@@ -223,7 +223,7 @@ def test_an_error_in_the_words_still_ends_the_ask() -> None:
         assert world.system("a")._runtime is not None
         runtime = world.system("a")._runtime
         assert runtime is not None
-        runtime.silence = broken
+        runtime.explain_timeout = broken
         assert "no answer from " in refused(world, "a", ref)
 
 

@@ -107,7 +107,7 @@ def test_who_is_no_member_cannot_be_downed() -> None:
         work = cluster.down("10.9.9.9:1")
         ordered = node.call(lambda: node.loop.create_task(work, name="down"))
         world.run_until(ordered.done)
-        with pytest.raises(LookupError, match=rf"those are: .*{world['b'].address}"):
+        with pytest.raises(LookupError, match=rf"members are: .*{world['b'].address}"):
             ordered.result()
 
 
@@ -146,10 +146,10 @@ def test_an_instance_without_contact_is_shown_as_suspended() -> None:
         (row,) = system.cluster.singletons_state()
         assert row["state"] == "suspended"
         assert row["instance_id"] is not None
-        assert "does not act: too few members grant it" in row["explain"]
+        assert "is suspended: too few members grant it" in row["explain"]
         ready, why = system.ready()
         assert ready, "plain actors work, and a restart would not help"
-        assert "up, but what is unique here does not act: too few" in why
+        assert "up, but singletons and entities are suspended: too few" in why
         assert system.counters()["downing: contact-lost"] == 1
         contact = system.cluster.state()["downing"]["contact"]
         assert (contact["held"], contact["for_s"]) == (False, 0.0)

@@ -18,7 +18,7 @@ from node.control.driver import DRAIN_S
 from node.testkit import World
 from tests.conftest import HowMany, loop_name
 
-SLEPT = "this process did not run for a while"
+SLEPT = "this process was paused"
 
 SLEEPER = """
 import asyncio, json, sys
@@ -28,7 +28,7 @@ from tests.conftest import LOOPS
 
 async def main(seed):
     async with ActorSystem(port=0, seeds=(seed,)) as system:
-        record = system._core.record
+        record = system._node.core.record
         while not system.ready()[0]:
             await asyncio.sleep(0.01)
         print("up", flush=True)
@@ -67,7 +67,7 @@ def test_in_a_simulated_world(pause_s: float, caplog: pytest.LogCaptureFixture) 
         caplog.clear()
         world.pause("c", s=pause_s)
         world.run_for(s=pause_s + 2.0)
-        core, daemon = world.system("c")._core, world.system("c")._daemon
+        core, daemon = world.system("c")._node.core, world.system("c")._node.daemon
         assert core is not None
         assert daemon is not None
         record = list(core.record)

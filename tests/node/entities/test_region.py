@@ -19,7 +19,7 @@ from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
 from node.actors.events import Why
 from node.actors.supervision import Stop, StopReason
 from node.entities.api import Entities
-from node.entities.region import escaped, unescaped
+from node.entities.entity import escaped, unescaped
 from node.errors import AskTimeoutError, DeadActorError, MessageError, SettingsError
 from node.testkit import World
 from sharding.settings import shard_of
@@ -261,7 +261,7 @@ def test_an_entity_has_the_id_it_was_asked_for_by_whatever_that_is() -> None:
 def test_what_can_be_no_id_is_refused(cart_id: Any) -> None:
     with Carts("a") as world:
         world.system("a")
-        with pytest.raises(ValueError, match="no entity id"):
+        with pytest.raises(ValueError, match="invalid entity id"):
             world.on["a"][cart_id]
 
 
@@ -378,11 +378,11 @@ def test_what_is_held_is_bounded_with_one_warning_and_dead_letters(
     """I-118: and what fits arrives in order, once there is a home."""
     with Carts("a b", absent="a", buffer_size=3) as world:
         world.system("b")
-        with caplog.at_level(logging.WARNING, logger="node.entities.region"):
+        with caplog.at_level(logging.WARNING, logger="node.entities"):
             for number in range(6):
                 world.tell("b", "c1", Put("c1", number))
             world.run_for(s=0.0)
-        assert sum("buffer of a region" in record.message for record in caplog.records) == 1
+        assert sum("region's buffer is full" in record.message for record in caplog.records) == 1
         assert [letter.why for letter in world.dead_letters] == [Why.BUFFER_FULL] * 3
         with pytest.raises(DeadActorError, match="buffer is full"):
             world.run(world.on["b"]["c1"].ask(Count()), node="b", within_s=0.01)
@@ -770,7 +770,7 @@ def test_an_ask_that_waits_for_one_that_handles_nothing_says_how_it_ended() -> N
     """It is not about a store, and not about a home."""
     with World(5, "a") as world:
         refs = refusing(world, [], [], [])
-        with pytest.raises(AskTimeoutError, match="its last end: stopped"):
+        with pytest.raises(AskTimeoutError, match="last stopped with: stopped"):
             world.run(refs["ends"].ask(Count(), 2.5), node="a")
 
 
@@ -903,7 +903,7 @@ def test_there_are_no_daemons_but_those(daemon_id: str) -> None:
     """I-124: and no second one under another spelling of its number."""
     with Daemons("a") as world:
         world.system("a")
-        with pytest.raises(ValueError, match=r"none of the 5 daemons|no entity id"):
+        with pytest.raises(ValueError, match=r"the 5 daemons|invalid entity id ''"):
             world.on["a"][daemon_id]
 
 
@@ -943,7 +943,7 @@ def test_a_wrong_count_of_daemons_is_named_as_it_was_given(count: Any) -> None:
     with Daemons("a") as world:
         world.until_all_up()
         sharding = world.system("a").cluster.sharding
-        with pytest.raises(SettingsError, match=rf"[^_]count={count}|another .*args and count:"):
+        with pytest.raises(SettingsError, match=rf"[^_]count={count}|different .*args and count;"):
             world["a"].call(
                 sharding.start_daemons, type_name="d", actor=Daemon, args=(world,), count=count
             )
@@ -1111,7 +1111,7 @@ def test_a_node_that_ends_waits_for_no_entity_that_nobody_hosts() -> None:
         assert not task.done()
         world.leave("a")
         world.run_until(task.done, within_s=2.0)
-        assert "no host took over" in str(task.exception())
+        assert "no other member took over" in str(task.exception())
 
 
 def test_a_type_that_is_stopped_moves_away_and_takes_part_again_when_started() -> None:
@@ -1202,11 +1202,11 @@ def test_what_is_held_when_a_node_ends_is_a_dead_letter() -> None:
     [
         ({"remember": True}, SettingsError, "must be the URL of a store"),
         ({"remember": 5}, SettingsError, "must be the URL of a store"),
-        ({"supervision": 5}, TypeError, "give Restart"),
+        ({"supervision": 5}, TypeError, "expected Restart"),
         (
             {"remember": "sqlite::memory:", "entities_max": 5},
             SettingsError,
-            "entities_max=5 and remember= exclude each other",
+            "entities_max=5 cannot be combined with remember=",
         ),
     ],
 )
@@ -1225,5 +1225,5 @@ def test_an_id_that_cannot_travel_is_none() -> None:
     """I-121: a lone surrogate is no text."""
     with Carts("a") as world:
         world.until_all_up()
-        with pytest.raises(ValueError, match="no entity id"):
+        with pytest.raises(ValueError, match="invalid entity id"):
             world.on["a"]["\ud800"]

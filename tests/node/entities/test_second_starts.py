@@ -45,7 +45,7 @@ def test_what_all_that_host_it_must_have_alike_does_not_change_while_it_runs(
     """I-104: the node would be refused by its own coordinator."""
     with Carts("a") as world:
         world.spread()
-        with pytest.raises(SettingsError, match=f"another {word}: "):
+        with pytest.raises(SettingsError, match=f"different {word}; "):
             start(world, "a", **given)
         assert world.home("c1") == "a"
 
@@ -103,7 +103,7 @@ def test_one_that_still_stops_is_not_started_with_another_store() -> None:
         world["a"].call(world.meters["a"]["new"].tell, Read())
         world["a"].call(world.system("a").cluster.sharding.stop, type_name=METER)
         world.run_for(s=0.1)
-        with pytest.raises(SettingsError, match="still stops"):
+        with pytest.raises(SettingsError, match="still stopping"):
             meter(world, "a", MemoryEntityStore())
         world.store.is_down = False
         world.run_for(s=30)
@@ -201,7 +201,7 @@ def test_a_singleton_that_was_leased_here_is_not_started_with_another_lease(
 
         world["a"].call(system.cluster.singleton.stop, type_name=SUBJECT)
         world.run_for(s=10.0)
-        with pytest.raises(SettingsError, match="before under another lease"):
+        with pytest.raises(SettingsError, match="with a different lease"):
             world["a"].call(lambda: start_again(another() if is_another else False))
         first = system.leases.by_name()["ledger"][0]
         world["a"].call(start_again, first)
@@ -218,5 +218,5 @@ def test_a_sharded_type_that_was_leased_here_is_not_started_without() -> None:
         lease = world["a"].call(system.lease, "carts", store=store)
         start(world, "a", type_name="apart", lease=lease)
         stop(world, "a", "apart")
-        with pytest.raises(SettingsError, match="before under another lease"):
+        with pytest.raises(SettingsError, match="with a different lease"):
             start(world, "a", type_name="apart")

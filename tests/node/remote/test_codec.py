@@ -106,14 +106,14 @@ def test_sizes_are_bounded_both_ways() -> None:
     _, refused = read(b"\xdd" + (ITEMS_MAX + 1).to_bytes(4, "big"))
     assert refused == ["bad frame"]
     envelope = Envelope(Kind.TELL, "/user/a", 0, None, 0, "t", ["x" * 200], 0)
-    with pytest.raises(MessageError, match=r"t: 2.. bytes encoded, at most 100 may travel"):
+    with pytest.raises(MessageError, match=r"t: 2.. bytes encoded, and the limit is 100"):
         codec(envelope_bytes_max=100).encode(envelope)
 
 
 def test_failed_encoding_leaves_the_packer_usable() -> None:
     writer = codec()
     good = Envelope(Kind.TELL, "/user/a", 0, None, 0, "t", ["x"], 0)
-    with pytest.raises(MessageError, match="object is no plain value"):
+    with pytest.raises(MessageError, match="object is not serializable"):
         writer.encode(good._replace(body=["x", object()]))
     assert writer.encode(good) == msgpack.packb([0, "/user/a", 0, None, 0, "t", ["x"], 0])
 

@@ -10,9 +10,9 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor, Terminated, on
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason
-from node.remote import endpoint as remote
+from node.remote import death_watch as remote
 from node.remote.codec import Codec, Envelope, Kind
-from node.remote.endpoint import AT_ONCE, ENDS_RETRY_S
+from node.remote.death_watch import AT_ONCE, ENDS_RETRY_S
 from node.serialization.messages import message
 from node.transport.interface import LinkMemory
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Stage
@@ -128,10 +128,10 @@ def test_removed_node_ends_watches_and_is_forgotten() -> None:
     ref = pair.to_far("/user/t", target.uid)
     by_address = pair.runtime.ref_at(B._replace(uid=0), "/user/t")
     _, seen = watching(pair, ref)
-    pair.runtime.node_removed(NodeId("10.9.9.9", 1, 1))
+    pair.runtime.remote.node_removed(NodeId("10.9.9.9", 1, 1))
     pair.run_for(0.01)
     assert seen == []
-    pair.runtime.node_removed(B)
+    pair.runtime.remote.node_removed(B)
     pair.run_for(0.01)
     assert [(end.ref, end.reason.cause) for end in seen] == [(ref, StopCause.GONE)]
     assert "10.0.0.2:25520 is no longer a member" in str(seen[0].reason)
@@ -174,7 +174,7 @@ def test_news_of_an_end_outlasts_any_absence_of_the_watchers_node(away_s: float)
     pair.run_for(away_s)
     assert seen == []
     pair.cut = False
-    pair.far.node_reachable(A)
+    pair.far.remote.death_watch.node_reachable(A)
     pair.run_for(0.01)
     assert [end.reason for end in seen] == [StopReason(StopCause.FAILED, "broke")]
     assert pair.far_letters == []
@@ -205,7 +205,7 @@ def test_watch_that_the_link_swallowed_is_made_good_when_the_node_can_be_reached
     refs = pair.to_far("/user/t"), pair.to_far("/user/t", target.uid)
     seen = [watching(pair, ref)[1] for ref in refs]
     pair.lossy = False
-    pair.runtime.node_reachable(B)
+    pair.runtime.remote.death_watch.node_reachable(B)
     pair.run_for(0.01)
     pair.far.stop(target)
     pair.run_for(0.01)
@@ -217,7 +217,7 @@ def test_watch_sent_again_survives_another_cut() -> None:
     target = pair.far.spawn(Collector, [], name="t")
     _, seen = watching(pair, pair.to_far("/user/t"))
     pair.cut = True
-    pair.runtime.node_reachable(B)
+    pair.runtime.remote.death_watch.node_reachable(B)
     pair.run_for(1.0)
     assert seen == []
     pair.cut = False
@@ -240,8 +240,8 @@ def test_thousands_of_watches_and_ends_are_sent_again_in_portions() -> None:
         pair.far.stop(target)
     pair.run_for(1.0)
     pair.lossy = False
-    pair.runtime.node_reachable(B)
-    pair.far.node_reachable(A)
+    pair.runtime.remote.death_watch.node_reachable(B)
+    pair.far.remote.death_watch.node_reachable(A)
     pair.run_for(10.0)
     assert len(seen) == count
     assert len({end.ref.path for end in seen}) == count
@@ -260,7 +260,7 @@ def test_late_repetition_of_an_end_does_not_end_a_new_watch_of_the_same_path() -
     again = pair.far.spawn(Collector, [], name="t")
     watcher.tell(Look(ref))
     pair.run_for(0.1)
-    pair.runtime.deliver_frame(B, ended, LinkMemory(1 << 20))
+    pair.runtime.remote.inbound.frame(B, ended, LinkMemory(1 << 20))
     pair.run_for(0.1)
     assert len(seen) == 1
     pair.far.stop(again)
@@ -275,7 +275,7 @@ def test_news_for_a_removed_node_is_given_up() -> None:
     pair.cut = True
     pair.far.stop(target)
     pair.run_for(10.0)
-    pair.far.node_removed(A)
+    pair.far.remote.node_removed(A)
     pair.run_for(ENDS_RETRY_S)
     before = len(pair.sent)
     pair.run_for(60.0)
@@ -300,7 +300,7 @@ def test_unconfirmed_news_of_ends_is_bounded(monkeypatch: pytest.MonkeyPatch) ->
     pair.cut = False
     pair.run_for(10.0)
     assert [end.ref.path for end in seen] == ["/user/t2", "/user/t3", "/user/t4"]
-    pair.runtime.node_reachable(B)
+    pair.runtime.remote.death_watch.node_reachable(B)
     pair.run_for(1.0)
     assert len(seen) == 5, "those are made good by the watches"
 
@@ -318,7 +318,7 @@ def test_watcher_that_ends_or_whose_node_is_removed_is_forgotten() -> None:
 
     watching(pair, pair.to_far("/user/t"))
     assert len(cell.watchers or ()) == 1
-    pair.far.node_removed(A)
+    pair.far.remote.node_removed(A)
     assert not cell.watchers
     before = len(pair.sent)
     pair.far.stop(target)
@@ -336,9 +336,9 @@ def test_nobody_speaks_for_another_node() -> None:
     codec = Codec(lambda node, path, uid: pair.runtime.ref_at(node, path, uid))
     body = ["/user/t", target.uid, 0, ""]
     ended = Envelope(Kind.TERMINATED, watcher.path, watcher.uid, None, 0, "", body, 0)
-    pair.runtime.deliver_frame(liar, codec.encode(ended), LinkMemory(1 << 20))
+    pair.runtime.remote.inbound.frame(liar, codec.encode(ended), LinkMemory(1 << 20))
     watch = Envelope(Kind.WATCH, "/user/t", 0, watcher, 0, "", [], 0)
-    pair.far.deliver_frame(liar, codec.encode(watch), LinkMemory(1 << 20))
+    pair.far.remote.inbound.frame(liar, codec.encode(watch), LinkMemory(1 << 20))
     pair.run_for(0.01)
     assert seen == []
     assert [reason for reason, _ in pair.refused] == ["bad watch"]

@@ -140,7 +140,7 @@ def test_shapes_are_sent_once_and_again_after_a_reconnect(cluster):
             assert cluster.run(bank.ask(app.Pay(30, 5)), node="a").cents == 5
         assert list(bank.link.names.shapes.numbers) == [describe(app.Pay)]
         link = bank.link
-        transport = cluster.system("a")._transport
+        transport = cluster.system("a")._node.transport
         cluster["a"].call(transport.close_links, cluster.system("b").cluster.self_id)
         assert link.is_ended
         cluster.run_for(s=1)
@@ -197,9 +197,9 @@ def test_messages_handed_back_by_a_leaving_host_keep_all_fields(cluster, kind):
 def receive(*values, skipped=()):
     pair, got, memory = Pair(3), [], LinkMemory(1 << 20)
     pair.far.spawn(Collector, got, name="x")
-    pair.far.skip_frame(A, b"".join(map(msgpack.packb, skipped)), memory)
+    pair.far.remote.inbound.skip(A, b"".join(map(msgpack.packb, skipped)), memory)
     for value in values:
-        pair.far.deliver_frame(A, msgpack.packb(value), memory)
+        pair.far.remote.inbound.frame(A, msgpack.packb(value), memory)
     pair.settle()
     return got, [detail for _, detail in pair.refused]
 

@@ -151,11 +151,11 @@ def test_long_collection_is_found_wherever_its_type_allows_one(monkeypatch, anno
             """
         )
     pair = Pair(3)
-    pair.runtime.remote._short_bytes_max = 100
+    pair.runtime.remote._short_bytes_max = pair.runtime.remote._replies._short_bytes_max = 100
     with pytest.raises(MessageError, match="101 items"):
         pair.to_far("/user/x").tell(app.Typed(app.value))
     with pytest.raises(MessageError, match="101 items"):
-        pair.runtime.remote.send_reply(B, 1, app.Typed, app.value)
+        pair.runtime.remote._replies.send_reply(B, 1, app.Typed, app.value)
 
 
 @pytest.mark.parametrize("name", [*TOO_MUCH, "typed int"])
@@ -180,7 +180,7 @@ def test_oversized_message_handed_back_by_a_local_instance_fails_its_ask(world):
     world.run(proxy.ask(Carry(), 30), node="a")
     ask = LocalAsk(world["a"].loop.create_future(), answer_schema(Carry))
     delivery = Delivery(Carry(bytes(8 * MIB)), None, ask, proxy.path)
-    world["a"].call(world["a"].system._proxies.hand_back, "sink", [delivery])
+    world["a"].call(world["a"].system._node.proxies.hand_back, "sink", [delivery])
     assert isinstance(ask.error, MessageError)
     assert "frame_bytes_max" in str(ask.error)
     assert len(world.dead_letters) == 1

@@ -26,7 +26,7 @@ from node.errors import (
 )
 from node.serialization.messages import Ask, message
 from node.transport.interface import LinkMemory
-from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Unheard, Wire
+from tests.support.runtimes import A, Add, B, Collector, Greet, Intercept, Pair, Unheard, Wire
 
 
 @message("test.remote.receipt")
@@ -152,7 +152,7 @@ def test_ask_fails_at_once_when_the_node_is_gone(how: str) -> None:
     asking = pair.loop.create_task(ref.ask(Buy(7)))
     pair.run_for(0.1)
     if how.startswith("removed"):
-        pair.runtime.node_removed(B)
+        pair.runtime.remote.node_removed(B)
     elif how == "closed":
         pair.run(pair.runtime.shutdown())
     pair.settle()
@@ -172,7 +172,7 @@ def test_own_mistakes_raise_where_the_message_is_sent() -> None:
         (Unnamed(), "Unnamed is not a registered message and cannot leave the process"),
         ("text", "str is not a registered message"),
         (Greet("\ud800"), "test.greet: cannot be encoded"),
-        (Greet("x" * 20_000_000), "at most 8384512 may travel; send it in parts"),
+        (Greet("x" * 20_000_000), "the limit is 8384512; send it in parts"),
         (Buy("3"), r"Buy\.amount: expected int, got str"),  # type: ignore[arg-type]  # the test
     ]:
         with pytest.raises(MessageError, match=text):
@@ -187,8 +187,8 @@ def test_message_type_unknown_on_the_other_side() -> None:
     """Counted, a dead letter there, and the ask learns it; the link lives on (I-132)."""
     pair, ref = shop()
     known = msgpack.packb([1, "/user/shop", 0, None, 77, "nobody.knows", [1], 0], use_bin_type=True)
-    pair.far.deliver_frame(A, known, LinkMemory(1 << 20))
-    pair.far.deliver_frame(
+    pair.far.remote.inbound.frame(A, known, LinkMemory(1 << 20))
+    pair.far.remote.inbound.frame(
         A, msgpack.packb([0, "/user/shop", 0, None, 0, "test.add", ["x"], 0]), LinkMemory(1 << 20)
     )
     pair.run_for(0.01)
@@ -205,7 +205,7 @@ def test_held_ask_is_forwarded_to_another_node_and_answered_from_there() -> None
     """An ask of B that reached A's proxy is answered by whoever hosts; and one of A's own."""
     pair, _ = shop()
     held: list[tuple[NodeId | None, Delivery]] = []
-    pair.runtime.path_handlers["/singleton/"] = lambda node, what: held.append((node, what))
+    Intercept(pair.runtime, lambda node, what: held.append((node, what)))
     pair.far.spawn_at("/singleton/shop", Shop)
     pair.run_for(0.01)
     own = pair.loop.create_task(pair.runtime.resolve("/singleton/shop").ask(Buy(1)))
@@ -226,13 +226,18 @@ def test_held_ask_is_forwarded_to_another_node_and_answered_from_there() -> None
 def test_forwarded_ask_that_is_dropped_fails_at_its_asker() -> None:
     pair, _ = shop()
     gone = NodeId("10.0.0.3", 25520, 3)
-    pair.runtime.path_handlers["/singleton/"] = lambda _node, what: pair.runtime.forward(what, gone)
+
+    def forward(_node, delivery):
+        delivery.path = "/user/shop"  # no router takes this path back
+        pair.runtime.forward(delivery, gone)
+
+    Intercept(pair.runtime, forward)
     foreign = pair.loop.create_task(pair.far.ref_at(A, "/singleton/shop").ask(Buy(2)))
     own = pair.loop.create_task(pair.runtime.resolve("/singleton/shop").ask(Buy(1)))
     pair.run_for(0.01)
     for asking in (foreign, own):
         assert isinstance(asking.exception(), DeadActorError)
-        assert "10.0.0.3:25520/singleton/shop cannot be reached" in str(asking.exception())
+        assert "10.0.0.3:25520/user/shop cannot be reached" in str(asking.exception())
 
 
 def test_forward_of_what_cannot_be_encoded_is_a_dead_letter() -> None:
@@ -249,7 +254,7 @@ def test_two_envelopes_in_one_frame() -> None:
     for name in "ab":
         pair.to_far("/user/c").tell(Greet(name))
     frame = b"".join(payload for _, _, payload in pair.sent)
-    pair.far.deliver_frame(A, memoryview(b"head" + frame)[4:], LinkMemory(1 << 20))
+    pair.far.remote.inbound.frame(A, memoryview(b"head" + frame)[4:], LinkMemory(1 << 20))
     pair.settle()
     assert seen == [Greet("a"), Greet("b")]
 
@@ -291,8 +296,8 @@ def test_no_frame_raises_or_stops_the_node(parts: list[Any]) -> None:
     """I-132, I-133: whatever a peer sends, also between good envelopes."""
     pair, ref = shop()
     frame = b"".join(p if isinstance(p, bytes) else msgpack.packb(p) for p in parts)
-    pair.far.deliver_frame(A, frame, LinkMemory(1 << 20))
-    pair.runtime.data_dropped(B, frame)
+    pair.far.remote.inbound.frame(A, frame, LinkMemory(1 << 20))
+    pair.runtime.remote.dropped(B, frame)
     pair.run_for(0.1)
     assert pair.run(ref.ask(Buy(1))).amount == 1
 
@@ -301,7 +306,7 @@ def test_thousands_of_random_frames() -> None:
     pair, ref = shop()
     rng = random.Random(7)
     for _ in range(5_000):
-        pair.far.deliver_frame(A, rng.randbytes(rng.randrange(1, 60)), LinkMemory(1 << 20))
+        pair.far.remote.inbound.frame(A, rng.randbytes(rng.randrange(1, 60)), LinkMemory(1 << 20))
     assert len(pair.refused) >= 5_000
     assert pair.run(ref.ask(Buy(1))).amount == 1
 

@@ -51,11 +51,11 @@ TELL = [SHORT_TELL, 1, 2, ["ann"]]
 
 def test_what_was_defined_is_understood_as_long_as_the_connection_lasts() -> None:
     pair, got, memory = scene()
-    pair.far.deliver_frame(A, frame(TARGET, TAG, TELL), memory)
-    pair.far.deliver_frame(A, frame(TELL, TELL), memory)
+    pair.far.remote.inbound.frame(A, frame(TARGET, TAG, TELL), memory)
+    pair.far.remote.inbound.frame(A, frame(TELL, TELL), memory)
     pair.settle()
     assert got == [Greet("ann")] * 3
-    pair.far.deliver_frame(A, frame(TELL), LinkMemory(1 << 20))
+    pair.far.remote.inbound.frame(A, frame(TELL), LinkMemory(1 << 20))
     pair.settle()
     assert len(got) == 3
     assert pair.refused == [("bad envelope", "a short message whose target or tag is not defined")]
@@ -66,8 +66,8 @@ def test_a_number_may_be_defined_anew() -> None:
     other: list[Any] = []
     pair.far.spawn(Collector, other, name="y")
     pair.settle()
-    pair.far.deliver_frame(A, frame(TARGET, TAG, TELL), memory)
-    pair.far.deliver_frame(A, frame([DEFINE_TARGET, 1, "/user/y", 0], TELL), memory)
+    pair.far.remote.inbound.frame(A, frame(TARGET, TAG, TELL), memory)
+    pair.far.remote.inbound.frame(A, frame([DEFINE_TARGET, 1, "/user/y", 0], TELL), memory)
     pair.settle()
     assert (got, other) == ([Greet("ann")], [Greet("ann")])
 
@@ -80,10 +80,12 @@ def test_what_a_refused_frame_defines_holds_for_the_next_one(*, piece: bool) -> 
     if piece:
         made = only_piece(first, b"x" * 40_000)
         assert made is not None
-        pair.far.skip_piece(A, made.header, memoryview(made.data), memory)
+        pair.far.remote.inbound.piece(
+            A, made.header, memoryview(made.data), memory, only_names=True
+        )
     else:
-        pair.far.skip_frame(A, first, memory)
-    pair.far.deliver_frame(A, frame(TELL), memory)
+        pair.far.remote.inbound.skip(A, first, memory)
+    pair.far.remote.inbound.frame(A, frame(TELL), memory)
     pair.settle()
     assert got == [Greet("ann")], "the refused message itself is not delivered"
 
@@ -151,8 +153,8 @@ def test_a_cell_that_ended_gives_its_number_to_its_successor() -> None:
 )
 def test_nonsense_is_refused_and_the_next_message_is_read(values: list[Any]) -> None:
     pair, got, memory = scene()
-    pair.far.deliver_frame(A, frame(*values), memory)
-    pair.far.deliver_frame(A, frame(TARGET, TAG, TELL), memory)
+    pair.far.remote.inbound.frame(A, frame(*values), memory)
+    pair.far.remote.inbound.frame(A, frame(TARGET, TAG, TELL), memory)
     pair.settle()
     assert len(pair.refused) == 1
     assert got == [Greet("ann")]
@@ -163,8 +165,8 @@ def test_nobody_defines_an_actor_of_another_node_as_its_sender() -> None:
     pair, got, memory = scene()
     codec = pair.runtime.remote._codec
     forged = pair.runtime.ref_at(B._replace(uid=3), "/user/boss", 1)
-    pair.far.deliver_frame(A, codec.pack([DEFINE_SENDER, 5, forged]), memory)
-    pair.far.deliver_frame(A, frame(TARGET, TAG, [*TELL, 5], TELL), memory)
+    pair.far.remote.inbound.frame(A, codec.pack([DEFINE_SENDER, 5, forged]), memory)
+    pair.far.remote.inbound.frame(A, frame(TARGET, TAG, [*TELL, 5], TELL), memory)
     pair.settle()
     assert got == [Greet("ann")]
     assert [reason for reason, _ in pair.refused] == ["bad envelope"] * 2
@@ -172,7 +174,7 @@ def test_nobody_defines_an_actor_of_another_node_as_its_sender() -> None:
 
 def test_an_answer_nobody_waits_for_is_counted() -> None:
     pair, _, memory = scene()
-    pair.far.deliver_frame(A, frame([SHORT_REPLY, 7, 1], [SHORT_REPLY, "7", 1]), memory)
+    pair.far.remote.inbound.frame(A, frame([SHORT_REPLY, 7, 1], [SHORT_REPLY, "7", 1]), memory)
     assert pair.far.counters["late answers"] == 2
 
 
@@ -185,7 +187,7 @@ def test_bytes_of_any_size_come_out_as_they_went_in(size: int) -> None:
     link = pair.links[A, B]
     for header, parts in link.large:
         if size <= 256 * 1024:
-            pair.far.deliver_piece(A, header, memoryview(parts[0]), memory)
+            pair.far.remote.inbound.piece(A, header, memoryview(parts[0]), memory)
     pair.run_for(0.1)
     if size <= 256 * 1024:
         assert got == [Blob(data[:size])]
@@ -227,10 +229,10 @@ def test_what_is_too_large_is_refused_in_every_form(limit: int) -> None:
     ref = pair.to_far("/user/g")
     pair.run(ref.ask(GiveBlob(1)))
     for too_large in (Blob(bytes(limit + 1)), Numbers([2**63] * (limit // 8))):
-        with pytest.raises(MessageError, match="may travel"):
+        with pytest.raises(MessageError, match="the limit is"):
             ref.tell(too_large)
-    with pytest.raises(MessageError, match="may travel"):
+    with pytest.raises(MessageError, match="the limit is"):
         pair.run(ref.ask(GiveBlob(1, bytes(limit + 1))))
-    with pytest.raises(ActorFailedError, match="may travel"):
+    with pytest.raises(ActorFailedError, match="the limit is"):
         pair.run(ref.ask(GiveBlob(limit + 1)))
     assert pair.run(ref.ask(GiveBlob(7))) == bytes(7), "and nothing of it is left over"

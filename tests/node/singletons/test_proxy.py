@@ -12,8 +12,8 @@ import pytest
 
 from gossip.membership import NodeId
 from node.actors.actor import Actor, on
-from node.actors.cell import HandOver
 from node.actors.events import DeadLetter, Why
+from node.actors.hand_over import HandOver
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
@@ -93,11 +93,11 @@ class Trio(Stage):
         delay_s = self.delay_s.get((me, to), 0.001)
         if (me, to) in self.cut:
             self.links.pop((me, to)).end()
-            self.loop.call_soon(self.nodes[me].data_dropped, to, item)
+            self.loop.call_soon(self.nodes[me].remote.dropped, to, item)
         elif (me, to) in self.lossy:
-            self.loop.call_later(delay_s, self.nodes[to].skip_frame, me, data, memory)
+            self.loop.call_later(delay_s, self.nodes[to].remote.inbound.skip, me, data, memory)
         else:
-            self.loop.call_later(delay_s, self.nodes[to].deliver_frame, me, data, memory)
+            self.loop.call_later(delay_s, self.nodes[to].remote.inbound.frame, me, data, memory)
 
     def ref(self, node: NodeId) -> ActorRef[Any]:
         """What a user on this node holds."""
@@ -191,7 +191,7 @@ def test_a_full_buffer_drops_the_newest_and_warns_once_per_episode(
     proxy = trio.proxies[A].get(TYPE, buffer_size=3)
 
     def warnings() -> int:
-        return sum("buffer of a singleton proxy" in record.message for record in caplog.records)
+        return sum("proxy's buffer is full" in record.message for record in caplog.records)
 
     with caplog.at_level(logging.WARNING, logger="node.singletons.proxy"):
         for episode in (1, 2):

@@ -108,7 +108,7 @@ def test_lines_survive_sigkill(tmp_path: Path) -> None:
 def test_a_file_that_cannot_be_opened_names_setting_and_mend(tmp_path: Path) -> None:
     """A wrong setting stops the start: key, value, what to do."""
     missing = str(tmp_path / "nowhere" / "history")
-    with pytest.raises(SettingsError, match=r"history='.*nowhere/history'.*directory that exists"):
+    with pytest.raises(SettingsError, match=r"history='.*nowhere/history'.*existing directory"):
         History(missing)
 
 

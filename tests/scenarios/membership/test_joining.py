@@ -202,7 +202,7 @@ def say(world: Story, sender: NodeId, to: str, *messages: object) -> None:
     """Put a frame into a connection of `sender` to this node."""
     node, view = world[to], world[to].view
     assert view is not None
-    daemon = node.system._daemon
+    daemon = node.system._node.daemon
     assert daemon is not None
     node.call(daemon.feed, PeerFrame(sender, Head(cluster_id=view.cluster_id), messages))
 

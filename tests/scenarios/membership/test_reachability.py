@@ -225,7 +225,7 @@ def test_one_pause_is_told_once(pause_s: float) -> None:
         world.ready()
         world.pause("d", s=pause_s)
         world.run_for(s=pause_s + 5)
-        daemon = world.system("d")._daemon
+        daemon = world.system("d")._node.daemon
         assert daemon is not None
         assert daemon.counters["pauses"] == 1
 
@@ -252,7 +252,7 @@ def test_whoever_was_removed_while_it_slept_stops_and_lets_nobody_in(
         ids = {id_of(world, name) for name in sleepers}
         world.pause(" ".join(sleepers), s=60)
         world.run_for(s=30)
-        daemon = world.system("d")._daemon
+        daemon = world.system("d")._node.daemon
         assert daemon is not None
         for sleeper in ids:
             world["d"].call(daemon.feed, ProcessEnded(sleeper))  # as an operator would say
@@ -286,7 +286,7 @@ def test_who_was_removed_behind_a_cut_and_removed_nobody_stops(sides: tuple[str,
         ids = [id_of(world, name) for name in removed]
         world.partition(" | ".join(" ".join(side) for side in sides))
         world.run_for(s=20)
-        daemon = world.system(living[0])._daemon
+        daemon = world.system(living[0])._node.daemon
         assert daemon is not None
         for gone in ids:
             world[living[0]].call(daemon.feed, ProcessEnded(gone))
@@ -449,7 +449,7 @@ def test_an_address_goes_to_a_node_of_another_cluster(
             assert theirs is not None
             assert [member.id for member in theirs.members] == [theirs.self_id]
             assert world.system("d").counters()["control-refused-wrong-uid"] > 0
-            counted = world.system("d")._daemon
+            counted = world.system("d")._node.daemon
             assert counted is not None
             assert (counted._core.gossip.counters.get("other-cluster-name", 0) > 0) or not knows_us
 
@@ -475,7 +475,7 @@ def test_of_two_sides_that_removed_each_other_one_lives_and_it_is_told(
         world.run_for(s=20)
         for side, other in (sides, sides[::-1]):
             for name in side:
-                daemon = world.system(name)._daemon
+                daemon = world.system(name)._node.daemon
                 assert daemon is not None
                 for gone in other:
                     world[name].call(daemon.feed, ProcessEnded(ids[gone]))

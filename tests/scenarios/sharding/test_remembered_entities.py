@@ -265,11 +265,11 @@ def test_what_another_node_has_already_is_taken_out_of_the_store_by_that_one_alo
     with SlowMeters() as world:
         names = world.ready(12)
         name = world.one_at("b", names)
-        regions = world["b"].system._regions
+        regions = world["b"].system._node.regions
         assert regions is not None
         assert world.ask("b", name, Retire())
         world.run_for(s=0.2)
-        world["b"].call(regions.by_type[TYPE].close_shards, [shard_of(name, SHARDS)], 0.0)
+        world["b"].call(regions.by_type[TYPE].lifecycle.close_shard, shard_of(name, SHARDS), 0.0)
         world.run_for(s=3)
         assert world.stored() == {*names}
 
@@ -382,7 +382,7 @@ def test_a_node_that_ends_builds_nobody_any_more() -> None:
         assert world.ask("a", "n-1", Retire())
         world.run_for(s=0.01)
         world["a"].call(world.meters["a"]["n-1"].tell, Read())
-        regions = system._regions
+        regions = system._node.regions
         assert regions is not None
         world["a"].call(regions.close)
         assert len(world.dead_letters) == 1
@@ -434,7 +434,7 @@ def test_whatever_a_store_raises_while_writing_it_is_asked_again(
         world.run_until(asked.done, within_s=10)
         assert asked.result() == 1
         assert [node.system.ready() for node in world.running] == [(True, "up")] * 2
-        traced = [r for r in caplog.records if r.exc_info and "no error of a store" in r.message]
+        traced = [r for r in caplog.records if r.exc_info and "unexpected exception" in r.message]
         assert len(traced) == 1
         world.leave("b")
         world.run_until(lambda: world.living() == 5, within_s=10)
@@ -482,7 +482,7 @@ def test_what_the_store_has_lost_is_written_again_and_said(
         assert world.stored() == {*names} - {"m-1"}
         errors = [r for r in caplog.records if r.levelname == "ERROR"]
         assert len(errors) == 2
-        assert all("has lost what it had" in r.message for r in errors)
+        assert all("lost its data" in r.message for r in errors)
         assert [node.system.ready() for node in world.running] == [(True, "up")] * 2
         world.crash("b")
         world.run_until(lambda: world.living() == 23, within_s=10)
@@ -512,9 +512,9 @@ def test_what_cannot_be_written_again_yet_is_shown() -> None:
         world.store.lose()
         world.run_for(s=6)
         (row,) = world["a"].system.cluster.sharding.state()
-        assert "has lost what it had" in row["explain"]
+        assert "lost its data" in row["explain"]
         assert "does not answer" in row["explain"]
-        assert "the store of entities" in world["a"].system.ready()[1]
+        assert "the entity store" in world["a"].system.ready()[1]
         world.store.is_down = False
         world.run_for(s=6)
         assert world.stored() == {*names}
@@ -635,8 +635,8 @@ def test_a_store_that_is_away_is_said_where_people_look() -> None:
         )
         world.run_for(s=2)
         (row,) = world["a"].system.cluster.sharding.state()
-        assert "the store of entities does not answer" in row["explain"]
-        assert "the store of entities does not answer" in world["a"].system.ready()[1]
+        assert "the entity store is unavailable" in row["explain"]
+        assert "the entity store is unavailable" in world["a"].system.ready()[1]
         world.store.is_down = False
         world.run_until(asked.done, within_s=6)
         assert world["a"].system.ready() == (True, "up")

@@ -272,7 +272,7 @@ def test_no_singleton_has_the_name_of_a_coordinator() -> None:
             lambda **k: singleton.start(actor=Worker, args=(1, 2), **k),
             singleton.start_proxy,
         ):
-            with pytest.raises(SettingsError, match="give the singleton another name"):
+            with pytest.raises(SettingsError, match="reserved for shard coordinators"):
                 world["a"].call(begin, type_name=f"sharding.{TYPE}")
         start(world, "a")
 
@@ -305,9 +305,9 @@ def test_a_leave_that_cannot_write_who_lives_is_no_leave_and_says_so(
         world["b"].call(world.meters["b"][new].tell, Read())
         world.run_for(s=0.5)
         begun = world.now
-        with pytest.raises(Exception, match="a shard did not stop; the leave is not told"):
+        with pytest.raises(Exception, match="a shard did not stop, so the leave was not announced"):
             world.leave("b", within_s=60.0)
         assert world.now - begun < 20.0
-        assert "what is unique did not stop in time" in caplog.text
+        assert "timed out stopping singletons and shards" in caplog.text
         (record,) = [r for r in caplog.records if "did not stop in time" in r.message]
         assert "1 shards are still here" in str(record.__dict__["shards"])

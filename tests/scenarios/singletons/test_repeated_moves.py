@@ -100,7 +100,7 @@ def test_a_leaver_waits_for_what_rests_at_it_though_the_host_is_known() -> None:
         world.run_for(s=2.0)
         host = world.system("c").cluster.singletons_state()[0]["host"]
         name = next(node.name for node in world.nodes if node.address == host)
-        proxies = world.system(name)._proxies
+        proxies = world.system(name)._node.proxies
         assert proxies is not None
         came: list[Delivery] = []
 
@@ -122,7 +122,7 @@ def test_a_leaver_that_hosts_nothing_waits_for_what_rests_at_it_too() -> None:
     with Moves(1) as world:
         world.until_all_up()
         world.run_for(s=2.0)
-        proxies = world.system("c")._proxies
+        proxies = world.system("c")._node.proxies
         assert proxies is not None
         world["c"].call(proxies.deliver, world["a"].system.runtime.here, tired())
         world.leave("c")

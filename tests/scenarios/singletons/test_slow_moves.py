@@ -399,7 +399,7 @@ def test_a_move_whose_target_leaves_keeps_the_state_and_says_so() -> None:
         shop.run_for(s=0.1)
         shop.leave("b")
         shop.run_for(s=8.0)
-        with pytest.raises(LookupError, match="may not host it any more"):
+        with pytest.raises(LookupError, match="is no longer eligible"):
             move.result()
         assert (shop.hosts, shop.began_with) == ("a", [0, 4])
 

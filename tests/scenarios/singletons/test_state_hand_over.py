@@ -162,7 +162,7 @@ def test_what_cannot_be_handed_over_is_reported_and_the_next_one_begins_anew(
         room.move(host, other)
         assert room.count(other) == 1
         if fault == "large":
-            assert "is not handed over: it is too large" in caplog.text
+            assert "is too large to hand over" in caplog.text
         else:
             (failed,) = room.failures
             assert failed.during == "serialize_for_hand_over"

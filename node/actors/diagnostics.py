@@ -1,0 +1,159 @@
+"""Report dead letters and failures of user code as counters, events and rate-limited log lines."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable, Coroutine
+from typing import Any
+
+from node.actors.events import ActorFailed, DeadLetter, EventStream, LoopBlocked, Unreadable, Why
+from node.actors.log_limiter import LogLimiter
+from node.actors.mailbox import Delivery
+from node.actors.supervision import failure_text
+from node.errors import (
+    MAY_BE_DONE,
+    AuthorityLostError,
+    DeadActorError,
+    LinkFullError,
+    MailboxFullError,
+    TenureError,
+    UnhandledMessageError,
+)
+
+_log = logging.getLogger(__name__)
+
+
+class Diagnostics:
+    """The counters, event stream and log of one runtime."""
+
+    def __init__(self, loop: asyncio.AbstractEventLoop, clock: Callable[[], float]) -> None:
+        self.events = EventStream()
+        self.counters: dict[str, int] = {}
+        self.internal_messages: set[type] = set()  # their dead letters are only counted
+        self.limiter = LogLimiter(_log, loop, clock)
+        # Never released: collecting a coroutine that ignored close() would resume it once more.
+        self.abandoned: list[object] = []
+        self._loop = loop
+        self._is_in_dead_letter = False
+
+    def count(self, name: str, number: int = 1) -> None:
+        """Add to a counter. Its name becomes a metric name."""
+        self.counters[name] = self.counters.get(name, 0) + number
+
+    def log(
+        self,
+        text: str,
+        path: str,
+        *,
+        level: int = logging.WARNING,
+        exc_info: BaseException | bool | None = None,
+        **fields: object,
+    ) -> None:
+        """Log a rate-limited line about the actor at `path`."""
+        self.limiter.log(level, text, path, exc_info=exc_info, **fields)
+
+    def refused(self, reason: str, detail: str) -> None:
+        """Report invalid input."""
+        self.count(f"refused: {reason}")
+        self.log(f"refused: {reason}", "", detail=detail)
+
+    def dead_letter(self, item: object, path: str, recipient: str, why: Why, detail: str) -> None:
+        """Report an undeliverable message or `Delivery`, and fail its ask with `detail`."""
+        message, sender = item, None
+        if isinstance(item, Delivery):
+            message, sender = item.message, item.sender
+            if item.asker is not None:
+                item.asker.fail(_ask_error(message, path, why, detail))
+        if type(message) in self.internal_messages:
+            self.count(f"own messages lost: {why.name.lower()}")
+            return
+        self.count(f"dead letters: {why.name.lower()}")
+        if self._is_in_dead_letter:
+            return  # a subscriber caused this one, so publishing it could recurse without end
+        self._is_in_dead_letter = True
+        try:
+            self.events.publish(DeadLetter(message, recipient, sender, why))
+        finally:
+            self._is_in_dead_letter = False
+        tag = message.tag if isinstance(message, Unreadable) else type(message).__name__
+        self.log(f"dead letter: {why}", path, type=tag)
+
+    def actor_failed(self, path: str, error: BaseException, during: str, outcome: str) -> None:
+        """Report an exception from user code."""
+        self.count(f"actor failures: {outcome}")
+        name = type(error).__name__
+        self.events.publish(ActorFailed(path, during, name, failure_text(error), outcome))
+        self.log("actor failed", path, exc_info=error, during=during, outcome=outcome)
+
+    def loop_blocked(self, path: str, handler: str, took_s: float, messages_max: int) -> None:
+        """Report user code that blocked the event loop."""
+        self.count("blocked loops")
+        self.events.publish(LoopBlocked(path, handler, took_s, messages_max))
+        self.log(
+            "an actor blocked the event loop; await instead, or use a thread",
+            path,
+            handler=handler,
+            took_s=round(took_s, 3),
+            messages_max=messages_max,
+        )
+
+    def abandon(
+        self, coroutine: Coroutine[Any, Any, object], path: str, what: str = "cancellation"
+    ) -> None:
+        """Report and close a coroutine that ignored `what` and will never be resumed."""
+        self.count("abandoned coroutines")
+        self.log(
+            f"an actor's coroutine ignored {what} and was abandoned; it will not run again",
+            path,
+            level=logging.ERROR,
+            coroutine=getattr(coroutine, "__qualname__", ""),
+        )
+        chain = _await_chain(coroutine)
+        try:
+            coroutine.close()
+        except KeyboardInterrupt as error:
+            self.raise_in_loop(error)
+        except BaseException:  # noqa: BLE001 - user code failed, or ignored close() as well
+            self.abandoned.extend(chain)
+
+    def raise_in_loop(self, error: KeyboardInterrupt) -> None:
+        """Raise the interrupt in a callback of its own, where it leaves no work half done."""
+
+        def interrupt() -> None:
+            raise error
+
+        self._loop.call_soon(interrupt)
+
+    def isolate(self, callback: Callable[..., object], *args: object) -> None:
+        """Run a callback, and report its exception instead of propagating it."""
+        try:
+            callback(*args)
+        except KeyboardInterrupt:
+            raise
+        except BaseException:  # noqa: BLE001 - the callback may be user code
+            self.count("failed callbacks")
+            _log.exception("callback failed")
+
+
+def _await_chain(coroutine: object) -> list[object]:
+    chain: list[object] = []
+    while coroutine is not None:
+        chain.append(coroutine)
+        inner = getattr(coroutine, "cr_await", None)
+        coroutine = inner if inner is not None else getattr(coroutine, "gi_yieldfrom", None)
+    return chain
+
+
+def _ask_error(message: object, path: str, why: Why, detail: str) -> TenureError:
+    if why is Why.UNHANDLED:
+        return UnhandledMessageError(
+            f"{path} has no handler for {type(message).__name__}; mark one with "
+            f"@on({type(message).__name__}) or override receive"
+        )
+    text = f"{path}: {why} ({detail})" if detail else f"{path}: {why}"
+    if why is Why.TOO_MANY_ASKS:
+        return LinkFullError(text)
+    if why is Why.AUTHORITY_LOST:
+        return AuthorityLostError(f"{path}: {MAY_BE_DONE}")
+    return MailboxFullError(text) if why is Why.MAILBOX_FULL else DeadActorError(text)

@@ -1,0 +1,75 @@
+"""The interfaces through which higher layers route messages for the actor runtime."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Protocol
+
+if TYPE_CHECKING:
+    from gossip.membership import NodeId
+    from node.actors.ask import LocalAsk
+    from node.actors.cell import Cell
+    from node.actors.mailbox import Delivery
+    from node.actors.ref import ActorRef
+    from node.actors.supervision import StopReason
+    from node.errors import TenureError
+
+
+class PathRouter:
+    """Receives every message addressed by path alone (uid 0) below a prefix such as "/singleton/".
+
+    `internal_messages` are its protocol's classes, whose dead letters users do not see.
+    """
+
+    prefix: str
+    internal_messages: tuple[type, ...] = ()
+
+    def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
+        """Route a message that came from `node`, or from this process if that is None."""
+        raise NotImplementedError
+
+    def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
+        """Take back a message that could not be sent to `node`."""
+        raise NotImplementedError
+
+    def ref_at(self, path: str) -> ActorRef[Any] | None:
+        """Return the location-independent ref for `path`, if there is one."""
+        return None
+
+    def recipient_at(self, path: str) -> Any:
+        """Return an object that takes messages for `path` as a cell does, if it is local."""
+        return None
+
+    def entity_of(self, path: str) -> tuple[str, int] | None:
+        """Return the id and shard of the entity at or above `path`, if there is one."""
+        return None
+
+
+class RemoteWatching(Protocol):
+    """Death watch between members; `node.remote.death_watch` implements and documents it."""
+
+    def watch(self, cell: Cell, ref: ActorRef[Any]) -> None: ...
+    def unwatch(self, cell: Cell, ref: ActorRef[Any]) -> None: ...
+    def actor_ended(
+        self, cell: Cell, watcher: ActorRef[Any], uid: int, number: int, reason: StopReason
+    ) -> None: ...
+
+
+class Replying(Protocol):
+    """Replies to other members; `node.remote.replies` implements and documents it."""
+
+    def send_reply(self, node: NodeId, corr: int, cls: type, value: object) -> None: ...
+    def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None: ...
+
+
+class Remoting(Protocol):
+    """Messages to other members; `node.remote.endpoint` implements and documents it."""
+
+    @property
+    def death_watch(self) -> RemoteWatching: ...
+    def tell(self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None) -> None: ...
+    def ask(self, ref: ActorRef[Any], message: object, ask: LocalAsk) -> None: ...
+    def send(self, node: NodeId, delivery: Delivery) -> None: ...
+    def check(self, delivery: Delivery) -> None: ...
+    async def room(self, node: NodeId) -> None: ...
+    def forget(self, ask: LocalAsk) -> None: ...
+    def close(self) -> None: ...

@@ -1,0 +1,81 @@
+"""Validate the arguments of `spawn` in the caller, before the actor is built in a later turn."""
+
+from __future__ import annotations
+
+import inspect
+import math
+from collections.abc import Callable
+from typing import get_args
+
+from node.actors.actor import Actor
+from node.actors.mailbox import WhenFull
+from node.actors.supervision import AllForOne, Supervision
+
+_SUPERVISIONS = get_args(Supervision)  # isinstance is faster with a tuple than with the union
+
+
+class Constructors:
+    """Checks arguments against actor constructors, whose arity it caches."""
+
+    def __init__(self) -> None:
+        self._known: dict[type, tuple[int, float, Callable[..., None] | None]] = {}
+
+    def check(self, cls: type[Actor], args: tuple[object, ...]) -> None:
+        """Raise `TypeError` unless `cls` is an actor class that accepts `args`."""
+        if not (isinstance(cls, type) and issubclass(cls, Actor)):
+            raise TypeError(f"{cls!r} is not an Actor class; write spawn(Hello, 'world')")
+        known = self._known.get(cls)
+        if known is None:
+            known = self._known[cls] = (*_arity(cls), getattr(cls.__init__, "__check__", None))
+        least, most, check = known
+        if not least <= len(args) <= most:
+            try:
+                inspect.signature(cls).bind(*args)
+            except TypeError as error:
+                raise TypeError(f"{cls.__qualname__}{args!r}: {error}") from None
+        if check is not None:
+            check(*args)
+
+
+def _arity(cls: type[Actor]) -> tuple[int, float]:
+    """Return the minimum and maximum number of positional arguments."""
+    least, most = 0, 0.0
+    for parameter in inspect.signature(cls).parameters.values():
+        is_required = parameter.default is parameter.empty
+        if parameter.kind is parameter.VAR_POSITIONAL:
+            most = math.inf
+        elif parameter.kind is parameter.KEYWORD_ONLY:
+            if is_required:
+                return 1, 0.0  # no call with positional arguments can succeed
+        elif parameter.kind is not parameter.VAR_KEYWORD:
+            least += is_required
+            most += 1
+    return least, most
+
+
+def check_supervision(path: str, supervision: Supervision, *, has_parent: bool) -> None:
+    """Raise `TypeError` or `ValueError` for a strategy that this actor cannot have."""
+    if not isinstance(supervision, _SUPERVISIONS):
+        raise TypeError(
+            f"{path}: invalid supervision={supervision!r}: expected Restart(), Stop(), Resume(), "
+            f"Escalate() or AllForOne(…)"
+        )
+    if not has_parent and isinstance(supervision, AllForOne):
+        raise ValueError(f"{path} has no siblings; use AllForOne for the children of an actor")
+
+
+def check_bounds(
+    mailbox_max: int | None, when_full: WhenFull | None, stash_max: int | None
+) -> None:
+    """Raise `TypeError` or `ValueError` for invalid mailbox and stash limits."""
+    for key, bound, least in (("mailbox_max", mailbox_max, 1), ("stash_max", stash_max, 0)):
+        if bound is not None and (not isinstance(bound, int) or isinstance(bound, bool)):
+            raise TypeError(f"invalid {key}={bound!r}: expected an integer or None")
+        if bound is not None and bound < least:
+            raise ValueError(f"invalid {key}={bound}: expected {least} or more, or None")
+    if when_full is None:
+        return
+    if when_full not in get_args(WhenFull):
+        raise ValueError(f"invalid when_full={when_full!r}: expected drop, fail or wait")
+    if mailbox_max is None:
+        raise ValueError(f"when_full={when_full!r} has no effect without mailbox_max; set both")

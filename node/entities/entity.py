@@ -1,0 +1,114 @@
+"""A member's records of its entities and shards, and the mapping from entity ids to paths.
+
+An entity is an actor at `/sharding/<type>/<escaped id>`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import deque
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from gossip.membership import NodeId
+from node.actors.actor import Actor
+from node.actors.cell import Cell
+from node.actors.mailbox import Delivery
+from node.actors.supervision import StopReason, Supervision
+
+if TYPE_CHECKING:
+    from node.entities.lifecycle import EntityLifecycle
+    from node.entities.passivation import Passivation
+    from node.entity_stores.store import EntityStore
+
+PREFIX = "/sharding/"
+ID_MAX = 256
+
+Buffered = deque[tuple[NodeId | None, Delivery]]  # each with the node it came from; None if local
+
+
+def escaped(entity_id: str) -> str:
+    """Encode an entity id as one path segment, reversibly."""
+    if "%" in entity_id or "/" in entity_id:
+        return entity_id.replace("%", "%25").replace("/", "%2F")
+    return entity_id
+
+
+def unescaped(part: str) -> str:
+    """Reverse `escaped`."""
+    return part.replace("%2F", "/").replace("%25", "%") if "%" in part else part
+
+
+class Entity:
+    """One local entity. It has a cell's `closed`, `put` and `put_all`, so that `node.remote` can
+    deliver to it directly."""
+
+    __slots__ = ("cell", "failures", "held", "id", "shard", "used")
+
+    def __init__(self, entity_id: str, shard: LocalShard) -> None:
+        self.id = entity_id
+        self.shard = shard
+        self.cell: Cell | None = None  # None while it waits to be started
+        self.used = 0  # the passivation tick of its last message
+        self.failures = 0
+        self.held: Buffered | None = None  # messages for its next instance
+
+    def ended(self, reason: StopReason) -> None:
+        """Handle the termination of its actor."""
+        self.shard.lifecycle.entity_ended(self, reason)
+
+    @property
+    def closed(self) -> bool:
+        """Whether its messages must go to the region, which buffers them."""
+        cell = self.cell
+        return cell is None or cell.closed
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether it has work and has not been asked to stop."""
+        cell = self.cell
+        return cell is not None and not cell.closed and not cell.is_idle
+
+    def put(self, item: object) -> None:
+        """Enqueue a message. The entity must not be closed."""
+        cell, passivation = self.cell, self.shard.passivation
+        assert cell is not None
+        self.used = passivation.tick
+        if passivation.lru is not None:
+            passivation.lru.move_to_end(self)
+        cell.put(item)
+
+    def put_all(self, messages: list[object]) -> None:
+        """Enqueue several messages in order."""
+        for each in messages:
+            self.put(each)
+
+
+@dataclass(slots=True, eq=False)
+class LocalShard:
+    """A shard that this member hosts."""
+
+    number: int
+    lifecycle: EntityLifecycle
+    passivation: Passivation
+    remembered: set[str]
+    entities: dict[str, Entity] = field(default_factory=dict)
+    closing: bool = False
+    drains: bool = False  # messages that arrived before the hand-off are still handled here
+    overtakable: set[str] = field(default_factory=set)  # paths with local messages buffered since
+    force: asyncio.TimerHandle | None = None  # ends a hand-off that takes too long
+    restore: asyncio.TimerHandle | None = None  # starts the next batch of remembered entities
+
+    def cells(self) -> list[Cell]:
+        """Return the cells of its running entities."""
+        return [entity.cell for entity in self.entities.values() if entity.cell is not None]
+
+
+@dataclass(slots=True)
+class Kind:
+    """How the entities of a type are built, as `actor(entity_id, *args)`, and remembered."""
+
+    actor: type[Actor]
+    args: tuple[object, ...]
+    supervision: Supervision | None = None
+    store: EntityStore | None = None

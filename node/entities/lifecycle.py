@@ -1,0 +1,431 @@
+"""Start, restart and stop the entities of the shards that this member hosts.
+
+An entity starts at its first message, under the member's authority. A message that arrives while
+it stops is buffered for its next instance: here after passivation, elsewhere after a hand-off.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import math
+from collections import deque
+from collections.abc import Callable
+
+from gossip.membership import NodeId
+from node.actors.ask import RemoteAsk
+from node.actors.authority import Authority
+from node.actors.cell import Cell
+from node.actors.hand_over import HandOver
+from node.actors.mailbox import Delivery
+from node.actors.runtime import Runtime
+from node.actors.supervision import PASSIVATED, StopCause, StopReason
+from node.entities.buffer import ShardBuffer
+from node.entities.entity import PREFIX, Buffered, Entity, Kind, LocalShard, escaped, unescaped
+from node.entities.passivation import Passivation
+from node.entities.remembering import Remembering
+from sharding.settings import ShardingSettings
+
+RESTART_S, RESTART_MAX_S = 1.0, 30.0
+RESTORED_TOGETHER, RESTORE_PAUSE_S = 100, 0.05  # batches of a shard's remembered entities
+_MOVED = StopReason(StopCause.HANDED_OVER, "its shard moves")
+_DISPLACED = StopReason(StopCause.HANDED_OVER, "another node has its shard")
+
+
+class EntityLifecycle:
+    """The local shards of one type; `here` holds the open ones by number.
+
+    The callbacks report that a shard has `opened` or `closed`, and `requeue` returns unhandled
+    messages to the front of their shard's queue.
+    """
+
+    def __init__(
+        self,
+        runtime: Runtime,
+        type_name: str,
+        shard_count: int,
+        buffer: ShardBuffer,
+        *,
+        shard_of: Callable[[str], int],
+        opened: Callable[[int], None],
+        closed: Callable[[int], None],
+        requeue: Callable[[int, Buffered], None],
+    ) -> None:
+        self.kind: Kind | None = None
+        self.entity_count = 0
+        self.here: list[LocalShard | None] = [None] * shard_count
+        self._authority = Authority(runtime.gate)
+        self.passivation = Passivation(runtime, self._authority, self.here)
+        self._runtime = runtime
+        self._type_name = type_name
+        self._prefix = f"{PREFIX}{type_name}/"
+        self._buffer = buffer
+        self._shard_of, self._requeue = shard_of, requeue
+        self._opened, self._closed = opened, closed
+        self._hand_over = HandOver(self._hand_back, is_shared=True)
+        self._remembering: Remembering | None = None
+        self._closing: dict[int, LocalShard] = {}
+        self._restarts: set[asyncio.TimerHandle] = set()
+        self._restarted_at: dict[Entity, float] = {}
+        self._ended_why: dict[Entity, str] = {}  # for entities that wait for a restart
+        # The first message that an entity handed back, and whether it did so twice in a row.
+        self._handed_back: dict[Entity, tuple[Delivery, bool]] = {}
+        self._are_daemons = False
+        self._is_closed = False
+
+    def configure(self, settings: ShardingSettings, kind: Kind | None) -> None:
+        """Apply the arguments of a start; `kind` is None for a proxy."""
+        self._are_daemons = settings.daemons
+        if kind is not None:
+            self.kind = kind
+            old = self._remembering
+            if kind.store is not (old and old.store):
+                if old is not None:
+                    old.close()
+                self._remembering = None
+                if kind.store is not None:
+                    self._remembering = Remembering(self._runtime, kind.store, self._type_name)
+        self.passivation.configure(settings, is_remembered=self._remembering is not None)
+
+    def troubles(self) -> tuple[str, ...]:
+        """Return descriptions of what delays new entities or shards."""
+        return () if self._remembering is None else self._remembering.troubles
+
+    # Messages
+
+    def deliver(
+        self, shard: LocalShard, entity_id: str, node: NodeId | None, delivery: Delivery
+    ) -> None:
+        """Deliver to an entity of an open shard, starting the entity if necessary."""
+        entity = shard.entities.get(entity_id)
+        if entity is None:
+            if self._needs_storing(shard, entity_id):
+                if self._buffer.reserve(delivery):  # a dropped message must not store an id
+                    self._create(shard, entity_id).held = deque([(node, delivery)])
+                return
+            entity = self._create(shard, entity_id)
+        if entity.closed:
+            self._hold_for(entity, node, delivery)
+        else:
+            entity.put(delivery)
+
+    def deliver_while_draining(self, number: int, entity_id: str, delivery: Delivery) -> bool:
+        """Deliver an ask between two entities of a draining shard, because buffering it would
+        deadlock the hand-off. Returns False for any other local message, which must be buffered."""
+        shard = self._closing.get(number)
+        if shard is None or not shard.drains or not shard.entities:
+            return False
+        if self._deliver_inner_ask(shard, entity_id, delivery):
+            return True
+        shard.overtakable.add(delivery.path)
+        return False
+
+    def _deliver_inner_ask(self, shard: LocalShard, entity_id: str, delivery: Delivery) -> bool:
+        task = asyncio.current_task()
+        if delivery.asker is None or task is None or delivery.path in shard.overtakable:
+            return False
+        if not any(cell.runs_in(task) for cell in shard.cells()):
+            return False  # the shard does not wait for the asker
+        entity = shard.entities.get(entity_id)
+        if entity is not None:
+            self._hold_for(entity, None, delivery)  # `_drain_held` handles it
+            return True
+        if self._needs_storing(shard, entity_id):
+            return False  # only the shard's next host may store it
+        entity = self._create(shard, entity_id)
+        if entity.cell is None:
+            self._remove(entity)
+            return False
+        entity.put(delivery)
+        self._runtime.stop(entity.cell.ref, _MOVED)
+        return True
+
+    def _hold_for(self, entity: Entity, node: NodeId | None, delivery: Delivery) -> None:
+        if self._buffer.reserve(delivery):
+            if entity.held is None:
+                entity.held = deque()
+            entity.held.append((node, delivery))
+
+    def _hand_back(self, deliveries: list[Delivery]) -> None:
+        """Buffer the messages that a stopping entity did not handle, ahead of later ones."""
+        entity_id = unescaped(deliveries[0].path[len(self._prefix) :])
+        number = self._shard_of(entity_id)
+        back: Buffered = deque(
+            (each.asker.node if isinstance(each.asker, RemoteAsk) else None, each)
+            for each in deliveries
+            if self._buffer.reserve(each)
+        )
+        shard = self.here[number]
+        entity = None if shard is None else shard.entities.get(entity_id)
+        if entity is None:
+            self._requeue(number, back)
+        else:
+            back.extend(entity.held or ())
+            entity.held = back
+            first, before = deliveries[0], self._handed_back.get(entity)
+            self._handed_back[entity] = (first, before is not None and before[0] is first)
+
+    # Shards
+
+    def open_shard(self, number: int) -> None:
+        """Start hosting a shard, once its remembered ids are loaded."""
+        if self._remembering is None:
+            self._open(number, frozenset())
+        else:
+            self._remembering.load(number, functools.partial(self._open, number))
+
+    def _open(self, number: int, remembered: frozenset[str]) -> None:
+        shard = self.here[number] = LocalShard(number, self, self.passivation, set(remembered))
+        if self._are_daemons:
+            self._create(shard, str(number))
+        self._opened(number)
+        if remembered:
+            self._restore(shard, sorted(remembered))
+
+    def _restore(self, shard: LocalShard, ids: list[str]) -> None:
+        """Start remembered entities in batches. A message starts its entity sooner."""
+        shard.restore = None
+        for entity_id in ids[:RESTORED_TOGETHER]:
+            if entity_id in shard.remembered and entity_id not in shard.entities:
+                self._create(shard, entity_id)
+        if rest := ids[RESTORED_TOGETHER:]:
+            loop = self._runtime.loop
+            shard.restore = loop.call_later(RESTORE_PAUSE_S, self._restore, shard, rest)
+
+    def close_shard(self, number: int, force_after_s: float) -> None:
+        """Stop a shard's entities, which may drain their mailboxes for `force_after_s`."""
+        shard, self.here[number] = self.here[number], None
+        if shard is None:
+            if self._remembering is not None:
+                self._remembering.forget(number)
+            self._closed(number)
+            return
+        at_once = force_after_s <= 0.0
+        shard.closing, shard.drains = True, not at_once
+        if shard.restore is not None:
+            shard.restore.cancel()
+        if at_once:
+            shard.remembered.clear()  # the other host now owns the stored ids
+        self._closing[number] = shard
+        reason = _DISPLACED if at_once else _MOVED
+        for entity in list(shard.entities.values()):
+            if entity.cell is None:
+                self._remove(entity)
+            else:
+                self._runtime.stop(entity.cell.ref, reason, at_once=at_once)
+        if not shard.entities:
+            self._shard_emptied(shard)
+        elif not at_once:
+            shard.force = self._runtime.loop.call_later(force_after_s, self._end_drain, shard)
+
+    def is_closing(self, number: int) -> bool:
+        """Return whether the shard's entities are stopping."""
+        return number in self._closing
+
+    def abort_shard(self, number: int) -> None:
+        """Cancel the entities of a shard that is still closing."""
+        if shard := self._closing.get(number):
+            shard.drains = False
+            shard.remembered.clear()
+            for cell in shard.cells():
+                cell.stop_at_once(_DISPLACED)
+
+    def end_drains(self) -> None:
+        """Stop the entities of closing shards, and their children, after the current message."""
+        for shard in list(self._closing.values()):
+            shard.drains = False
+            for cell in shard.cells():
+                cell.stop_without_drain(_MOVED)
+
+    def _end_drain(self, shard: LocalShard) -> None:
+        """Forward the unhandled messages, and give current handlers their stop timeout."""
+        shard.drains = False
+        for cell in shard.cells():
+            cell.order_stop(_MOVED, drain=False)
+        limit_s = self._runtime.stop_timeout_s
+        shard.force = self._runtime.loop.call_later(limit_s, self._kill, shard)
+
+    def _kill(self, shard: LocalShard) -> None:
+        shard.force = None
+        for cell in shard.cells():
+            cell.mark_overdue()
+            if cell.waits_for_children:
+                self._runtime.log("a shard waits for the children of an entity", cell.path)
+            else:
+                self._runtime.log("an entity did not stop in time and is cancelled", cell.path)
+                cell.kill(_MOVED)
+
+    def _shard_emptied(self, shard: LocalShard) -> None:
+        if shard.force is not None:
+            shard.force.cancel()
+        self._closing.pop(shard.number, None)
+        if self._remembering is None:
+            self._closed(shard.number)
+        else:
+            self._remembering.settled(shard.number, functools.partial(self._closed, shard.number))
+
+    # Entities
+
+    def _needs_storing(self, shard: LocalShard, entity_id: str) -> bool:
+        return self._remembering is not None and entity_id not in shard.remembered
+
+    def _create(self, shard: LocalShard, entity_id: str) -> Entity:
+        """Add an entity. A remembered one starts only after its id is in the store."""
+        entity = shard.entities[entity_id] = Entity(entity_id, shard)
+        self.entity_count += 1
+        self.passivation.track(entity)
+        if self._remembering is not None and entity_id not in shard.remembered:
+            stored = functools.partial(self._stored, entity)
+            self._remembering.write(shard.number, entity_id, lives=True, then=stored)
+        else:
+            self._spawn(entity)
+        self.passivation.evict()
+        return entity
+
+    def _stored(self, entity: Entity) -> None:
+        entity.shard.remembered.add(entity.id)
+        if entity.shard.entities.get(entity.id) is entity:
+            self._start(entity)
+
+    def _spawn(self, entity: Entity) -> Cell | None:
+        kind, runtime = self.kind, self._runtime
+        assert kind is not None
+        entity.used = self.passivation.tick
+        try:
+            ref = runtime.spawn_at(
+                self._prefix + escaped(entity.id),
+                kind.actor,
+                (entity.id, *kind.args),
+                authority=self._authority,
+                hand_over=self._hand_over,
+                supervision=kind.supervision,
+                on_stopped=entity.ended,
+            )
+        except Exception as error:  # noqa: BLE001 - any failure leads to a retry with backoff
+            runtime.log("cannot start an entity", self._prefix + entity.id, exc_info=error)
+            self._restart_later(entity)
+            return None
+        entity.cell = runtime.cell_at(ref.path, ref.uid)
+        return entity.cell
+
+    def _start(self, entity: Entity, *, to_drain: bool = False) -> None:
+        """Start a new instance and pass it the entity's buffered messages."""
+        if (entity.shard.closing and not to_drain) or entity.cell is not None:
+            return
+        cell = self._spawn(entity)
+        if cell is None:
+            return
+        held, entity.held = entity.held, None
+        for _, delivery in self._buffer.release(held):
+            cell.put(delivery)
+        self.passivation.track(entity)
+        self.passivation.evict()
+
+    def entity_ended(self, entity: Entity, reason: StopReason) -> None:
+        """Restart or remove an entity whose actor has terminated."""
+        shard, cell = entity.shard, entity.cell
+        entity.cell = None
+        is_passivated = reason.detail == PASSIVATED or (cell is not None and cell.is_passivated)
+        if is_passivated:
+            self._runtime.count("sharding: passivations")
+        must_run = self._are_daemons or (entity.id in shard.remembered and not is_passivated)
+        if shard.closing:
+            if entity.held and shard.drains and self._drain_held(entity):
+                return
+            if is_passivated and not entity.held:
+                self._unstore(entity)  # must be written before the shard is released
+            self._remove(entity)
+            if not shard.entities:
+                self._shard_emptied(shard)
+        elif entity.held:
+            self._start_for_held(entity, entity.held[0][1], reason)
+        elif self._is_closed or not must_run:
+            self._remove(entity)
+            self._unstore(entity)
+        else:
+            self._ended_why[entity] = str(reason)
+            self._restart_later(entity)
+
+    def _drain_held(self, entity: Entity) -> bool:
+        """Start the entity once more for the messages that arrived before the hand-off. On the next
+        host they would race with the messages that other members buffer."""
+        self._start(entity, to_drain=True)
+        if entity.cell is None:
+            return False
+        self._runtime.stop(entity.cell.ref, _MOVED)
+        return True
+
+    def _start_for_held(self, entity: Entity, first: Delivery, reason: StopReason) -> None:
+        """Start the next instance now, or after a backoff if the last two handled nothing."""
+        handed_back, is_repeated = self._handed_back.get(entity, (None, False))
+        if handed_back is not first:
+            self._handed_back.pop(entity, None)
+        elif is_repeated:
+            text = "an entity keeps stopping before it handles a message; its restart is delayed"
+            self._runtime.log(text, self._prefix + entity.id)
+            self._ended_why[entity] = str(reason)
+            self._restart_later(entity)
+            return
+        self._start(entity)
+
+    def _restart_later(self, entity: Entity) -> None:
+        loop = self._runtime.loop
+        if loop.time() - self._restarted_at.get(entity, math.inf) >= RESTART_MAX_S:
+            entity.failures = 0
+        backoff_s = min(RESTART_S * 2.0 ** min(entity.failures, 10), RESTART_MAX_S)
+        entity.failures += 1
+
+        def restart() -> None:
+            self._restarts.discard(timer)
+            if not entity.shard.closing:
+                self._restarted_at[entity] = loop.time()
+            self._start(entity)
+
+        timer = loop.call_later(backoff_s, restart)
+        self._restarts.add(timer)
+
+    def _unstore(self, entity: Entity) -> None:
+        shard = entity.shard
+        if self._remembering is not None and entity.id in shard.remembered and not self._is_closed:
+            shard.remembered.discard(entity.id)
+            self._remembering.write(shard.number, entity.id, lives=False, then=lambda: None)
+
+    def _remove(self, entity: Entity) -> None:
+        del entity.shard.entities[entity.id]
+        self._restarted_at.pop(entity, None)
+        self._ended_why.pop(entity, None)
+        self._handed_back.pop(entity, None)
+        self.entity_count -= 1
+        self.passivation.forget(entity)
+        held, entity.held = entity.held, None
+        if held:
+            self._requeue(entity.shard.number, held)
+
+    def why_waiting(self, shard: LocalShard, entity_id: str) -> str:
+        """Describe why an entity of an open shard has not replied."""
+        entity = shard.entities.get(entity_id)
+        if entity is None:
+            return "buffered here; the entity is about to start"
+        if entity.cell is not None:
+            return entity.cell.silence
+        ended = self._ended_why.get(entity)
+        why = "; ".join(self.troubles()) if ended is None else f"it last stopped with: {ended}"
+        return f"buffered here; the entity is waiting to start{why and f'; {why}'}"
+
+    def close(self) -> list[Buffered]:
+        """Cancel all timers, and take the buffered messages away from the entities."""
+        self._is_closed = True
+        if self._remembering is not None:
+            self._remembering.close()
+        self.passivation.close()
+        for restart in self._restarts:
+            restart.cancel()
+        held = []
+        for shard in filter(None, (*self.here, *self._closing.values())):
+            for timer in filter(None, (shard.force, shard.restore)):
+                timer.cancel()
+            for entity in shard.entities.values():
+                if entity.held:
+                    held.append(entity.held)
+                    entity.held = None
+        return held

@@ -1,0 +1,109 @@
+"""Stop entities that are idle, or least recently used beyond `entities_max`."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import OrderedDict
+from collections.abc import Iterator
+
+from node.actors.authority import Authority
+from node.actors.runtime import Runtime
+from node.actors.supervision import PASSIVATED, StopCause, StopReason
+from node.entities.entity import Entity, LocalShard
+from sharding.settings import ShardingSettings
+
+SWEEPS = 8  # idle checks per `idle_s`
+SWEEP_MIN_S = 0.01
+LOOKS, ROOM_PAUSE_S = 100, 0.05  # eviction candidates per batch, and the pause between batches
+
+
+class Passivation:
+    """Passivation for one type. Each delivery copies `tick` and updates `lru` itself, for speed."""
+
+    def __init__(
+        self, runtime: Runtime, authority: Authority, shards: list[LocalShard | None]
+    ) -> None:
+        self.tick = 0
+        self.lru: OrderedDict[Entity, None] | None = None
+        self._runtime = runtime
+        self._authority = authority
+        self._shards = shards
+        self._limit: int | None = None
+        self._idle_s: float | None = None
+        self._is_exempt = False
+        self._is_closed = False
+        self._sweeper: asyncio.TimerHandle | None = None
+        self._evictor: asyncio.TimerHandle | None = None
+
+    def configure(self, settings: ShardingSettings, *, is_remembered: bool) -> None:
+        """Apply new settings. Daemons and remembered entities never count as idle."""
+        self._limit, self._idle_s = settings.entities_max, settings.idle_s
+        self._is_exempt = is_remembered or settings.daemons
+        if self._limit is not None and self.lru is None:
+            self.lru = OrderedDict.fromkeys(self._entities())
+        self.evict()
+        if self._sweeper is None:
+            self._sweep_later()
+
+    def track(self, entity: Entity) -> None:
+        """Count an entity towards `entities_max`."""
+        if self.lru is not None:
+            self.lru[entity] = None
+
+    def forget(self, entity: Entity) -> None:
+        """Undo `track`."""
+        if self.lru is not None:
+            self.lru.pop(entity, None)
+
+    def evict(self) -> None:
+        """Passivate the least recently used entities beyond the limit. A busy one is left for
+        later, because its remaining messages would start it again."""
+        limit, lru = self._limit, self.lru
+        if limit is None or lru is None or len(lru) <= limit:
+            return
+        for _ in range(min(LOOKS, len(lru)) if self._authority.is_open else 0):
+            entity = next(iter(lru))
+            if entity.is_busy:
+                lru.move_to_end(entity)
+                continue
+            self._passivate(entity)
+            if len(lru) <= limit:
+                return
+        if self._evictor is None and not self._is_closed:
+            self._evictor = self._runtime.loop.call_later(ROOM_PAUSE_S, self._evict_again)
+
+    def _evict_again(self) -> None:
+        self._evictor = None
+        self.evict()
+
+    def _passivate(self, entity: Entity) -> None:
+        self.forget(entity)
+        if entity.cell is not None and not entity.cell.closed:
+            self._runtime.stop(entity.cell.ref, StopReason(StopCause.STOPPED, PASSIVATED))
+
+    def _entities(self) -> Iterator[Entity]:
+        for shard in filter(None, self._shards):
+            yield from list(shard.entities.values())
+
+    def _sweep_later(self) -> None:
+        self._sweeper = None
+        if self._idle_s is not None and not self._is_closed:
+            delay_s = max(SWEEP_MIN_S, self._idle_s / SWEEPS)
+            self._sweeper = self._runtime.loop.call_later(delay_s, self._sweep)
+
+    def _sweep(self) -> None:
+        self.tick += 1
+        oldest = self.tick - SWEEPS
+        for entity in () if self._is_exempt else self._entities():
+            if entity.used < oldest:
+                if entity.is_busy:
+                    entity.used = self.tick
+                else:
+                    self._passivate(entity)
+        self._sweep_later()
+
+    def close(self) -> None:
+        """Cancel the timers."""
+        self._is_closed = True
+        for timer in filter(None, (self._sweeper, self._evictor)):
+            timer.cancel()

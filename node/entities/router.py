@@ -1,0 +1,137 @@
+"""Pass messages for `/sharding/<type>/<id>`, and the machines' effects, to the type's region."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from typing import Any
+
+from gossip.membership import NodeId
+from node.actors.ask import LocalAsk
+from node.actors.events import Why
+from node.actors.mailbox import Delivery
+from node.actors.routing import PathRouter
+from node.actors.runtime import Runtime
+from node.entities.entity import PREFIX, Entity, Kind, escaped, unescaped
+from node.entities.ref import EntityRef
+from node.entities.region import DrainMark, Region
+from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
+from sharding.settings import ShardingSettings
+
+Effect = AbortShards | CloseShards | DrainRoute | FailAsks | OpenShards | RouteShards
+
+
+class Regions(PathRouter):
+    """All regions of a member. `feed` passes events to the state machines."""
+
+    prefix = PREFIX
+    internal_messages = (DrainMark,)
+
+    def __init__(self, runtime: Runtime, feed: Callable[[object], None]) -> None:
+        self.by_type: dict[str, Region] = {}
+        self._runtime = runtime
+        self._feed = feed
+        runtime.add_router(self)
+
+    def add(self, type_name: str, settings: ShardingSettings, kind: Kind | None) -> Region:
+        """Create or reconfigure the region of a type."""
+        region = self.by_type.get(type_name)
+        if region is None:
+            region = Region(self._runtime, type_name, settings, self._feed)
+            self.by_type[type_name] = region
+        region.configure(settings, kind)
+        return region
+
+    def parse(self, path: str) -> tuple[Region | None, str]:
+        """Split a path below the prefix into its region, if known, and the remainder."""
+        type_name, _, rest = path[len(PREFIX) :].partition("/")
+        return self.by_type.get(type_name), rest
+
+    def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
+        """Route a message to an entity or its child, or reply to a drain marker."""
+        region, rest = self.parse(delivery.path)
+        if region is None or "/" in rest:
+            self._runtime.deliver_here(delivery)
+        elif rest:
+            region.receive(unescaped(rest), node, delivery)
+        elif type(delivery.message) is DrainMark and delivery.asker is not None:
+            delivery.asker.answer(True)
+        else:
+            self._runtime.dead_letter(delivery, delivery.path, Why.NO_ACTOR)
+
+    def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
+        """Return an unsent message to its region."""
+        region, rest = self.parse(delivery.path)
+        if type(delivery.message) is DrainMark:
+            if isinstance(delivery.asker, LocalAsk):
+                delivery.asker.complete(True)  # nothing is in flight on a dead link
+        elif region is None or not rest or "/" in rest:
+            self._runtime.dead_letter(delivery, delivery.path[1:], Why.NOT_SENT)
+        else:
+            region.take_back(unescaped(rest), node, delivery)
+
+    def ref_at(self, path: str) -> EntityRef[Any] | None:
+        """Return the ref of the entity at exactly this path."""
+        region, rest = self.parse(path)
+        found = self.entity_of(path)
+        if region is None or found is None or rest != escaped(found[0]):
+            return None
+        return EntityRef(self._runtime, region, found[0])
+
+    def recipient_at(self, path: str) -> Entity | None:
+        """Return the entity at exactly this path, if it is local and accepts messages."""
+        region, rest = self.parse(path)
+        return None if region is None or "/" in rest else region.entity_at(unescaped(rest))
+
+    def entity_of(self, path: str) -> tuple[str, int] | None:
+        """Return the id and shard of the entity at or above `path`."""
+        region, rest = self.parse(path)
+        entity_id = unescaped(rest.partition("/")[0])
+        try:
+            return None if region is None else (entity_id, region.shard_of(entity_id))
+        except ValueError:
+            return None
+
+    def perform(self, effect: Effect) -> None:
+        """Perform an effect of a region's state machine."""
+        region = self.by_type[effect.type_name]
+        match effect:
+            case OpenShards():
+                region.open_shards(effect.shards)
+            case CloseShards():
+                for number in effect.shards:
+                    region.lifecycle.close_shard(number, effect.force_after_s)
+            case AbortShards():
+                for number in effect.shards:
+                    region.lifecycle.abort_shard(number)
+            case RouteShards():
+                region.route(effect.shards, effect.home)
+            case DrainRoute():
+                region.drain(effect.number, effect.home)
+            case FailAsks():
+                region.fail_asks(effect.why)
+
+    def end_drains(self) -> None:
+        """Cut the hand-offs short, because the shutdown is running out of time."""
+        for region in self.by_type.values():
+            region.lifecycle.end_drains()
+
+    def fail_held(self, why: str, *, besides: Collection[str]) -> None:
+        """Fail the asks that wait for a host, except those for the types in `besides`."""
+        for type_name, region in self.by_type.items():
+            if type_name not in besides:
+                region.fail_asks(why)
+
+    @property
+    def forwarded_count(self) -> int:
+        """The number of remote messages forwarded to another member so far."""
+        return sum(region.forwarded_count for region in self.by_type.values())
+
+    @property
+    def held_types(self) -> set[str]:
+        """The types that have buffered messages."""
+        return {name for name, region in self.by_type.items() if region.buffer.count}
+
+    def close(self) -> None:
+        """Turn all buffered messages into dead letters."""
+        for region in self.by_type.values():
+            region.close()

@@ -1,0 +1,454 @@
+"""Read data frames and deliver their messages and replies. No input makes it raise."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable
+from typing import Any
+
+from gossip.membership import NodeId
+from node.actors.ask import Asker, LocalAsk, RemoteAsk
+from node.actors.cell import Cell
+from node.actors.events import Unreadable, Why
+from node.actors.mailbox import Delivery
+from node.actors.ref import ActorRef
+from node.actors.runtime import Runtime
+from node.errors import (
+    ActorFailedError,
+    MessageError,
+    UnhandledMessageError,
+)
+from node.remote.codec import (
+    DEFINE_SENDER,
+    DEFINE_SHAPE,
+    DEFINE_TAG,
+    DEFINE_TARGET,
+    SHORT_ASK,
+    SHORT_REPLY,
+    SHORT_TELL,
+    Codec,
+    Envelope,
+    Kind,
+    envelope_of,
+)
+from node.remote.death_watch import RemoteDeathWatch
+from node.remote.replies import Replies, read_failure
+from node.serialization.messages import message_class
+from node.serialization.payloads import (
+    is_path,
+    message_from,
+    require_wire_name,
+)
+from node.serialization.schema import (
+    answer_schema,
+    schema_of,
+)
+from node.serialization.shapes import SHAPES, Shape
+from node.transport.chunking import StreamError
+from node.transport.interface import LinkMemory
+from node.transport.interning import NAMES_MAX
+
+_DEFINITIONS = (DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER, DEFINE_SHAPE)
+_TAG_LENGTH_MAX = 128
+
+
+class _KnownTarget:
+    """A target that a peer has defined."""
+
+    __slots__ = ("path", "uid")
+
+    def __init__(self, path: str, uid: int) -> None:
+        self.path = path
+        self.uid = uid
+
+
+class _KnownTag:
+    """A type tag that a peer has defined, and the shape of the peer's class if it sent one.
+
+    `unpack` reads by position. It is None if the class is unknown here or has another shape.
+    """
+
+    __slots__ = ("cls", "name", "shape", "unpack")
+
+    def __init__(self, name: str, shape: Shape | None) -> None:
+        self.name = name
+        self.shape = shape
+        self.cls = message_class(name)
+        self.unpack: Callable[[Any], object] | None = None
+        if self.cls is not None:
+            try:
+                if shape is None or shape.data == SHAPES[self.cls]:
+                    self.unpack = schema_of(self.cls).unpack
+            except MessageError:
+                self.cls = None
+
+
+class Inbound:
+    """The receiving side of the data lane.
+
+    `asks` are the local asks that wait for a reply, by correlation id. `refused(reason, detail)`
+    is called for invalid input.
+    """
+
+    def __init__(
+        self,
+        runtime: Runtime,
+        codec: Codec,
+        asks: dict[int, LocalAsk],
+        replies: Replies,
+        death_watch: RemoteDeathWatch,
+        refused: Callable[[str, str], None],
+    ) -> None:
+        self._runtime = runtime
+        self._codec = codec
+        self._asks = asks
+        self._replies = replies
+        self._death_watch = death_watch
+        self._refused = refused
+        self._warned_types: set[type] = set()
+
+    def frame(self, sender: NodeId, frame: bytes | memoryview, memory: LinkMemory) -> None:
+        """Handle a data frame from `sender`."""
+        cells, unpackers, asks = memory.cells, memory.unpackers, self._asks
+        last: Cell | None = None  # consecutive messages to one actor are enqueued together
+        batch: list[object] = []
+        for raw in self._codec.values(frame, self._refused):
+            length = len(raw) if type(raw) is list else 0
+            # Fast path: a tell to a running actor.
+            if length == 4 and raw[0] == SHORT_TELL:
+                try:
+                    cell, unpack = cells[raw[1]], unpackers[raw[2]]
+                    message = unpack(raw[3])
+                except (KeyError, TypeError, MessageError):
+                    pass  # `_take` reports it below
+                else:
+                    if cell is last:
+                        batch.append(message)
+                        continue
+                    if not cell.closed:
+                        if last is not None:
+                            last.put_all(batch)
+                        last, batch = cell, [message]
+                        continue
+            if last is not None:
+                last.put_all(batch)
+                last, batch = None, []
+            if (length == 3 or length == 4) and raw[0] == SHORT_REPLY:
+                corr, packed = raw[1], raw[2]
+                ask = asks.pop(corr, None) if type(corr) is int else None
+                if ask is None:
+                    self._runtime.count("late answers")
+                    continue
+                ask.corr = 0
+                if length == 4:
+                    self._complete(ask, packed, memory.shapes.get(raw[3]))
+                elif type(packed) is ask.schema.as_is:
+                    ask.complete(packed)
+                else:
+                    self._complete(ask, packed, None)
+                continue
+            if length == 5 and raw[0] == SHORT_ASK and self._short_ask(sender, raw, memory):
+                continue
+            try:
+                self._take(sender, raw, memory)
+            except MessageError as error:
+                self._refused("bad envelope", str(error))
+        if last is not None:
+            last.put_all(batch)
+
+    def _short_ask(self, node: NodeId, raw: list[Any], memory: LinkMemory) -> bool:
+        """Fast path for a valid ask to a running actor. Returns False in any other case."""
+        try:
+            cell, unpack, target = (
+                memory.cells[raw[1]],
+                memory.unpackers[raw[2]],
+                memory.names[raw[1]],
+            )
+            message = unpack(raw[3])
+        except (KeyError, TypeError, MessageError):
+            return False
+        corr = raw[4]
+        if cell.closed or type(corr) is not int or corr < 0 or type(target) is not _KnownTarget:
+            return False
+        asker = RemoteAsk(self._replies, node, corr, type(message))
+        cell.put(Delivery(message, None, asker, target.path, target.uid))
+        return True
+
+    def skip(self, sender: NodeId, frame: bytes | memoryview, memory: LinkMemory) -> None:
+        """Read only the definitions in a refused frame; later frames may depend on them."""
+        self._skip(sender, self._codec.values(frame, _ignore), memory)
+
+    def _skip(self, sender: NodeId, values: list[Any], memory: LinkMemory) -> None:
+        for raw in values:
+            kind = raw[0] if type(raw) is list and len(raw) >= 3 else None
+            if type(kind) is int and kind in _DEFINITIONS:
+                with contextlib.suppress(MessageError):
+                    self._defined(sender, kind, raw[1:], memory)
+
+    def piece(
+        self,
+        sender: NodeId,
+        header: bytes | memoryview,
+        data: memoryview,
+        memory: LinkMemory,
+        *,
+        only_names: bool = False,
+    ) -> None:
+        """Handle a chunk of a large message. With `only_names`, read only its definitions."""
+        try:
+            whole = memory.streams.add(header, data)
+        except StreamError as error:
+            self._refused("bad piece", str(error))
+            return
+        if whole is None:
+            return
+        refused = _ignore if only_names else self._refused
+        values = self._codec.values_of_large(whole.envelope, whole.parts, refused)
+        if only_names:
+            self._skip(sender, values, memory)
+            return
+        for raw in values:
+            try:
+                self._take(sender, raw, memory)
+            except MessageError as error:
+                self._refused("bad envelope", str(error))
+
+    def _take(self, node: NodeId, raw: object, memory: LinkMemory) -> None:
+        """Handle any value of a frame. Raises `MessageError` if it is malformed."""
+        kind = raw[0] if type(raw) is list and len(raw) >= 3 else None
+        if type(kind) is not int or kind < SHORT_TELL:
+            envelope = envelope_of(raw)
+            if envelope is None:
+                self._refused("no envelope", type(raw).__name__)
+            else:
+                assert type(raw) is list
+                self._envelope(node, envelope, memory.shapes.get(raw[8]) if len(raw) > 8 else None)
+            return
+        assert type(raw) is list
+        if kind in _DEFINITIONS:
+            self._defined(node, kind, raw[1:], memory)
+        elif kind in (SHORT_TELL, SHORT_ASK):
+            self._short_message(node, kind, raw, memory)
+        else:
+            self._refused("no envelope", f"kind {kind}")
+
+    def _defined(self, node: NodeId, kind: int, fields: list[object], memory: LinkMemory) -> None:
+        known = memory.names
+        number, value = fields[:2]
+        third = fields[2] if len(fields) > 2 else None
+        if kind == DEFINE_SHAPE:
+            memory.shapes.add(number, value, is_last=third is True)
+            return
+        if type(number) is not int or not 0 <= number < NAMES_MAX:
+            raise MessageError("a definition without a number in range")
+        for table in (known, memory.cells, memory.unpackers):
+            table.pop(number, None)
+        if kind == DEFINE_TARGET:
+            uid = third
+            if type(value) is not str or not is_path(value) or type(uid) is not int or uid < 0:
+                raise MessageError("a definition of a target without path and uid")
+            known[number] = _KnownTarget(value, uid)
+        elif kind == DEFINE_TAG:
+            if type(value) is not str or len(value) > _TAG_LENGTH_MAX:
+                raise MessageError("a definition of a tag without a name")
+            if type(third) is bytes:
+                raise MessageError("a tag must refer to its shape by number")
+            tag = known[number] = _KnownTag(value, memory.shapes.get(third))
+            if tag.unpack is not None:
+                if tag.shape is None:
+                    tag.unpack = self._with_count_warning(node, tag.cls)
+                memory.unpackers[number] = tag.unpack
+        else:
+            # The ref of a singleton or entity, with uid 0, resolves to this node's own proxy.
+            if not isinstance(value, ActorRef) or (
+                value.node != node and not self._is_proxy(value)
+            ):
+                raise MessageError("a definition of a sender on another node")
+            known[number] = value
+
+    def _is_proxy(self, ref: ActorRef[Any]) -> bool:
+        return ref.is_local and self._runtime.router(ref.path, ref.uid) is not None
+
+    def _with_count_warning(self, node: NodeId, cls: Any) -> Callable[[Any], object]:
+        """Return the positional reader of a class, for a peer that sends no shapes."""
+        schema = schema_of(cls)
+        unpack, count = schema.unpack, len(schema.fields)
+
+        def checked(body: Any) -> object:
+            message = unpack(body)
+            if len(body) != count:
+                self._warn_of_count(node, cls, body)
+            return message
+
+        return checked
+
+    def _warn_of_count(self, node: NodeId, cls: type, body: list[Any]) -> None:
+        """Warn, once per class, that a peer without shapes has another number of fields."""
+        count = len(schema_of(cls).fields)
+        if len(body) != count and cls not in self._warned_types:
+            self._warned_types.add(cls)
+            self._runtime.log(
+                "a member of an older release sent a different number of fields; they are read by "
+                "position, which is correct only if the classes differ in their last fields",
+                require_wire_name(cls),  # in place of a path, so that each class gets its own line
+                member=node.address,
+                fields_sent=len(body),
+                fields_here=count,
+            )
+
+    def _short_message(
+        self, node: NodeId, kind: int, raw: list[object], memory: LinkMemory
+    ) -> None:
+        known = memory.names
+        if len(raw) < 4 + (kind == SHORT_ASK) or type(raw[1]) is not int or type(raw[2]) is not int:
+            raise MessageError("a short message without target, tag and body")
+        target, tag, body = known.get(raw[1]), known.get(raw[2]), raw[3]
+        if type(target) is not _KnownTarget or type(tag) is not _KnownTag:
+            raise MessageError("a short message whose target or tag is not defined")
+        asker: Asker | None = None
+        sender: ActorRef[Any] | None = None
+        if kind == SHORT_ASK:
+            corr = raw[4]
+            if type(corr) is not int or corr < 0:
+                raise MessageError("a short ask without a number")
+            asker = RemoteAsk(self._replies, node, corr, tag.cls or object)
+        elif len(raw) > 4:
+            by = known.get(raw[4]) if type(raw[4]) is int else raw[4]
+            if not isinstance(by, ActorRef):
+                raise MessageError("a short message whose sender is not defined")
+            sender = by
+        try:
+            if tag.unpack is None:
+                message = message_from(tag.name, body, tag.shape)
+            else:
+                message = tag.unpack(body)
+            if kind == SHORT_ASK:
+                answer_schema(type(message))
+        except MessageError as error:
+            self._unreadable(node, target, tag.name, body, asker, error)
+            return
+        delivery = Delivery(message, sender, asker, target.path, target.uid)
+        if tag.unpack is None:
+            delivery.original = _original(message, body, tag.shape)
+        cell = memory.cells.get(raw[1])
+        if cell is not None and not cell.closed:
+            cell.put(delivery)
+            return
+        memory.cells.pop(raw[1], None)
+        router = self._runtime.router(target.path, target.uid)
+        if router is None:
+            cell = self._runtime.cell_at(target.path, target.uid)
+        else:
+            cell = router.recipient_at(target.path)
+        if cell is not None:
+            memory.cells[raw[1]] = cell
+        self._runtime.deliver(delivery, node)
+
+    def _complete(self, ask: LocalAsk, packed: object, shape: Shape | None) -> None:
+        """Unpack a reply and complete its ask."""
+        schema = ask.schema
+        try:
+            if shape is None or shape.data == SHAPES[schema]:
+                ask.complete(schema.unpack(packed))
+            else:
+                ask.complete(shape.read_value(packed, schema))
+        except MessageError as error:
+            ask.fail(ActorFailedError("MessageError", str(error)))
+            self._refused("unreadable answer", str(error))
+
+    def _unreadable(
+        self,
+        node: NodeId,
+        target: _KnownTarget,
+        tag: str,
+        body: object,
+        asker: Asker | None,
+        error: MessageError,
+    ) -> None:
+        self._report_unreadable(node, target.path, tag, error)
+        content = Unreadable(tag, body if type(body) is list else [body])
+        self._runtime.dead_letter(
+            Delivery(content, None, None, target.path), target.path, Why.UNREADABLE
+        )
+        if asker is not None:
+            asker.fail(UnhandledMessageError(str(error)))
+
+    def _report_unreadable(self, node: NodeId, path: str, tag: str, error: MessageError) -> None:
+        self._refused("unreadable message", str(error))
+        self._runtime.log(
+            "cannot read a message", path, type=tag[:200], member=node.address, error=str(error)
+        )
+
+    def _envelope(self, sender: NodeId, envelope: Envelope, shape: Shape | None) -> None:
+        kind = envelope.kind
+        if kind is Kind.TELL or kind is Kind.ASK:
+            self._message(sender, envelope, shape)
+        elif kind is Kind.REPLY or kind is Kind.FAIL:
+            self._answer(envelope, shape)
+        else:
+            self._death_watch.receive(sender, envelope)
+
+    def _message(self, node: NodeId, envelope: Envelope, shape: Shape | None) -> None:
+        sender = envelope.sender
+        asker: Asker | None = None
+        try:
+            message = message_from(envelope.tag, envelope.body, shape)
+            if envelope.kind is Kind.ASK:
+                answer_schema(type(message))
+        except MessageError as error:
+            self._report_unreadable(node, envelope.path, envelope.tag, error)
+            unreadable = Delivery(
+                Unreadable(envelope.tag, envelope.body), sender, None, envelope.path
+            )
+            self._runtime.dead_letter(unreadable, envelope.path, Why.UNREADABLE)
+            if envelope.kind is Kind.ASK:
+                back_to = node if sender is None else sender.node
+                self._replies.send_failure(
+                    back_to, envelope.corr, UnhandledMessageError(str(error))
+                )
+            return
+        if envelope.kind is Kind.ASK:
+            asker, sender = self._asker(node, envelope, type(message)), None
+        delivery = Delivery(message, sender, asker, envelope.path, envelope.uid, envelope.hops)
+        if shape is None:
+            self._warn_of_count(node, type(message), envelope.body)
+        elif shape.data != SHAPES[type(message)]:
+            delivery.original = _original(message, envelope.body, shape)
+        self._runtime.deliver(delivery, node)
+
+    def _asker(self, node: NodeId, envelope: Envelope, cls: type) -> Asker | None:
+        """Return the asker of an incoming ask. It is local if a former singleton host forwarded
+        this node's own ask back to it.
+        """
+        sender = envelope.sender
+        if sender is not None and sender.is_local:
+            return self._asks.pop(envelope.corr, None)
+        return RemoteAsk(self._replies, node if sender is None else sender.node, envelope.corr, cls)
+
+    def _answer(self, envelope: Envelope, shape: Shape | None) -> None:
+        ask = self._asks.pop(envelope.corr, None)
+        if ask is None:
+            self._runtime.count("late answers")
+            return
+        try:
+            if envelope.kind is Kind.FAIL:
+                ask.fail(read_failure(envelope.body))
+            elif envelope.tag:
+                value = message_from(envelope.tag, envelope.body, shape)
+                if not ask.schema.takes_any:
+                    ask.schema.check(value)
+                ask.complete(value)
+            else:
+                self._complete(ask, envelope.body[0] if envelope.body else None, shape)
+        except MessageError as error:
+            ask.fail(ActorFailedError("MessageError", str(error)))
+            self._refused("unreadable answer", str(error))
+
+
+def _ignore(_reason: str, _detail: str) -> None:
+    """Report nothing about a frame that has been refused already."""
+
+
+def _original(message: object, body: Any, shape: Shape | None) -> tuple[bytes, list[Any]] | None:
+    """Return the payload to forward in place of a message converted from another shape."""
+    return None if shape is None or shape.data == SHAPES[type(message)] else (shape.data, body)

@@ -1,0 +1,147 @@
+"""Send replies and failures to askers on other members."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from gossip.membership import NodeId
+from node.actors.events import Unreadable, Why
+from node.actors.mailbox import Delivery
+from node.actors.runtime import Runtime
+from node.errors import (
+    ActorFailedError,
+    AuthorityLostError,
+    DeadActorError,
+    MailboxFullError,
+    MessageError,
+    TenureError,
+    UnhandledMessageError,
+)
+from node.remote.codec import (
+    SHORT_REPLY,
+    TEMP,
+    Codec,
+    Envelope,
+    Kind,
+    printable,
+    unpackable,
+)
+from node.remote.links import Links, takes_large
+from node.serialization.messages import wire_name
+from node.serialization.payloads import (
+    message_parts,
+)
+from node.serialization.schema import (
+    ANSWERS,
+    LARGE_BYTES_MIN,
+    ValueSchema,
+    schema_of,
+)
+from node.serialization.shapes import SHAPES
+from node.transport.interface import DataLink
+
+ANSWERS_TOGETHER = 32  # this many queued replies are flushed before the end of the iteration
+ANSWERED = object()  # marks a queued item as a reply
+# Failure codes on the wire. An unknown code is read as _DEAD.
+_FAILED, _UNHANDLED, _DEAD, _MAILBOX_FULL, _AUTHORITY_LOST, _INVALID = 1, 2, 3, 4, 5, 6
+
+
+class Replies:
+    """The outgoing replies of one member."""
+
+    def __init__(self, runtime: Runtime, links: Links, codec: Codec) -> None:
+        self._runtime = runtime
+        self._links = links
+        self._cached = links.cached
+        self._short_bytes_max = links.short_bytes_max
+        self._codec = codec
+
+    def send_reply(self, node: NodeId, corr: int, cls: type, value: object) -> None:
+        """Reply to an ask of class `cls`. Raises `MessageError` if `value` has the wrong type."""
+        schema = ANSWERS[cls]
+        link = self._cached.get(node) or self._links.get(node)
+        if type(value) is schema.as_is and link is not None and link.takes_short:
+            try:
+                payload = self._codec.pack((SHORT_REPLY, corr, value))
+            except (TypeError, ValueError, OverflowError) as error:
+                schema.check(value)  # names the limit of an int
+                raise unpackable("answer", error) from error
+            if len(payload) < LARGE_BYTES_MIN and len(payload) <= self._short_bytes_max:
+                link.send_short(payload, (ANSWERED, value))
+                link.urgent_count = count = link.urgent_count + 1
+                if count >= ANSWERS_TOGETHER:
+                    link.hurry()
+                return
+        tag = ""
+        if schema.takes_any and wire_name(type(value)) is not None:
+            schema_of(type(value)).check(value)
+            tag, body = message_parts(value, large=takes_large(link))
+            shape = SHAPES[type(value)]
+        else:
+            schema.check(value)
+            shape = SHAPES[schema]
+            if link is not None and self._send_short_reply(link, corr, schema, shape, value):
+                return
+            body = [schema.pack_with_large(value) if takes_large(link) else schema.pack(value)]
+        envelope = Envelope(Kind.REPLY, TEMP, 0, None, corr, tag, body, 0)
+        if not self._links.post(node, envelope, (ANSWERED, value), shape):
+            self.dropped(node, value)
+
+    def _send_short_reply(
+        self, link: DataLink, corr: int, schema: ValueSchema, shape: bytes, value: object
+    ) -> bool:
+        """Send a reply in short form, or return False if it needs the general form."""
+        if not link.takes_short:
+            return False
+        codec = self._codec
+        field = self._links.shape_field(link, shape)
+        try:
+            packed = schema.pack_with_large(value)
+            payload = codec.pack(
+                (SHORT_REPLY, corr, packed) if field is None else (SHORT_REPLY, corr, packed, field)
+            )
+        except (TypeError, ValueError, OverflowError) as error:
+            codec.take_parts()
+            raise unpackable("answer", error) from error
+        if codec.taken or len(payload) > self._short_bytes_max:
+            codec.take_parts()
+            return False
+        link.send_short(payload, (ANSWERED, value))
+        return True
+
+    def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None:
+        """Fail an ask."""
+        if isinstance(error, ActorFailedError):
+            body = [_FAILED, printable(error.type_name), printable(error.text)]
+        else:
+            code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
+            if isinstance(error, MailboxFullError):
+                code = _MAILBOX_FULL
+            elif isinstance(error, AuthorityLostError):
+                code = _AUTHORITY_LOST
+            elif isinstance(error, MessageError):
+                code = _INVALID
+            body = [code, "", printable(str(error))]
+        if not self._links.post(node, Envelope(Kind.FAIL, TEMP, 0, None, corr, "", body, 0)):
+            self.dropped(node, Unreadable("fail", body))
+
+    def dropped(self, node: NodeId, reply: object) -> None:
+        """Report a reply that was not sent as a dead letter."""
+        lost = Delivery(reply, None, None, TEMP)
+        self._runtime.dead_letter(lost, f"{node.address}{TEMP}", Why.NOT_SENT)
+
+
+def read_failure(body: list[Any]) -> TenureError:
+    """Return the error that a failure envelope describes. Raises `MessageError`."""
+    if [type(value) for value in body[:3]] != [int, str, str]:
+        raise MessageError("a failure without code, type and text")
+    code, type_name, text = body[:3]
+    if code == _FAILED:
+        return ActorFailedError(type_name, text)
+    if code == _MAILBOX_FULL:
+        return MailboxFullError(text)
+    if code == _AUTHORITY_LOST:
+        return AuthorityLostError(text)
+    if code == _INVALID:
+        return MessageError(text)
+    return UnhandledMessageError(text) if code == _UNHANDLED else DeadActorError(text)

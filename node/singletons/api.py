@@ -1,0 +1,353 @@
+"""The public API of cluster singletons, `system.cluster.singleton`."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import re
+import zlib
+from collections.abc import Callable
+from dataclasses import fields, replace
+from typing import TYPE_CHECKING, Any, Literal, cast
+
+from gossip.membership import NodeId
+from node.actors.actor import Actor
+from node.actors.ref import ActorRef
+from node.control.core import COORDINATOR_PREFIX, NodeCore, ProxyRequested
+from node.errors import SettingsError
+from node.leases.store_names import StoreNames
+from node.singletons.host import SingletonHost, SingletonKind
+from node.singletons.proxy import SingletonProxies
+from singleton.events import (
+    MoveRequested,
+    SingletonStateChanged,
+    StartRequested,
+    StopRequested,
+)
+from singleton.machine import SingletonMachine
+from singleton.settings import SingletonSettings, terms_of
+
+if TYPE_CHECKING:
+    from lease import Lease, LeaseBackend
+    from node.actors.runtime import Runtime
+    from node.leases.registry import Leases
+    from node.settings.model import Settings
+    from node.singletons.leases import SingletonLeases
+
+MOVE_RESEND_S = 0.5
+_TYPE_NAME = re.compile(r"[A-Za-z0-9_.-]{1,128}")
+
+
+class Singletons:
+    """`system.cluster.singleton`: actors of which the cluster runs one instance."""
+
+    def __init__(
+        self,
+        runtime: Runtime,
+        host: SingletonHost,
+        proxies: SingletonProxies,
+        held: SingletonLeases,
+        settings: Settings,
+        leases: Leases,
+        core: NodeCore,
+        feed: Callable[[object], None],
+    ) -> None:
+        self._runtime = runtime
+        self._host = host
+        self._proxies = proxies
+        self._held = held
+        self._settings = settings
+        self._leases = leases
+        self._core = core
+        self._feed = feed
+        self.store_names = StoreNames()
+        self._leased_as: dict[str, object] = {}  # the `lease` argument of each leased type
+
+    def start(
+        self,
+        *,
+        type_name: str,
+        actor: type[Actor],
+        args: tuple[object, ...] = (),
+        role: str | None = None,
+        hand_over_timeout_s: float | None = None,
+        buffer_size: int | None = None,
+        restart_on_termination: bool = True,
+        lease: str | bool | LeaseBackend | None = None,
+        acquire_retry_interval_s: float | None = None,
+        on_lease_lost: Literal["stop", "drain"] = "stop",
+    ) -> ActorRef[Any]:
+        """Make this member a candidate to host `actor(*args)`, and return the singleton's ref.
+
+        The ref works at once, wherever the instance runs. Calling `start` again with the same
+        arguments returns the same ref. docs/singletons.md has the guarantees in full.
+
+        Args:
+            role: Only members with this role host the singleton.
+            hand_over_timeout_s: At protection level none, how long a new host waits for members
+                that do not reply. After that, both sides of a partition run an instance.
+            buffer_size: The limit for messages that wait for a host; more become dead letters.
+            restart_on_termination: Whether an instance that stops by itself is restarted here,
+                after a backoff.
+            lease: The instance runs only while it holds this lease: True for the system's store, a
+                store's URL, a `Lease` or `LeaseBackend`, False for none, or None to follow
+                `Settings.protection`. A member with a different store, name, TTL or role is not
+                eligible. The instance takes no new message in the lease's last `drain_s`.
+            acquire_retry_interval_s: The wait between an instance's termination after losing its
+                lease and the next attempt to acquire it.
+            on_lease_lost: "stop" returns the unhandled messages to the proxy for the next instance.
+                "drain" handles them with `authority.held` False, *while another instance may
+                already run*, unless the loss was noticed late or the member has no contact.
+
+        Raises:
+            SettingsError: An argument is invalid, or conflicts with an earlier start.
+            TypeError: The actor's constructor does not accept `args`.
+        """
+        self._runtime.check_thread()
+        _check_singleton(type_name)
+        check_actor(actor, args)
+        kind = SingletonKind(actor, tuple(args), role, self._chosen_lease(lease))
+        known = self._host.kinds.get(type_name)
+        if known is not None and known != kind:
+            differs = " and ".join(
+                each.name
+                for each in fields(kind)
+                if getattr(known, each.name) != getattr(kind, each.name)
+            )
+            raise SettingsError(
+                f"type_name={type_name!r} is already started with a different {differs} "
+                f"({known.actor.__qualname__}); use another name for the second singleton"
+            )
+        settings = self._settings.singleton(role)
+        chosen: dict[str, Any] = {
+            "hand_over_timeout_s": hand_over_timeout_s,
+            "buffer_size": buffer_size,
+            "acquire_retry_interval_s": acquire_retry_interval_s,
+        }
+        try:
+            settings = replace(
+                settings,
+                terms=terms_of(role),
+                on_lease_lost=on_lease_lost,
+                restart_on_termination=restart_on_termination,
+                leased=kind.lease is not None,
+                **{name: value for name, value in chosen.items() if value is not None},
+            )
+        except ValueError as error:
+            raise SettingsError(f"singleton {type_name!r}: {error}") from error
+        self._check_lease(type_name, kind)
+        if kind.lease is not None:
+            settings = self._under_lease(type_name, kind, settings, role)
+        self._host.kinds[type_name] = kind
+        proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
+        self._feed(StartRequested(type_name, settings))
+        return proxy.ref
+
+    def _chosen_lease(self, lease: object) -> object:
+        """Return the lease to use, or None. A backend counts even if it is falsy."""
+        given = self._settings.leases_singletons if lease is None else lease
+        return (given or None) if isinstance(given, int | str) else given
+
+    def _check_lease(self, type_name: str, kind: SingletonKind) -> None:
+        """Refuse another lease, because the one from the first start may still be held."""
+        known = self._leased_as.get(type_name)
+        if known is not None and known != kind.lease:
+            raise SettingsError(
+                f"type_name={type_name!r} was started here with a different lease, which a member "
+                "keeps until it exits; pass the same lease, or restart the member"
+            )
+
+    def _under_lease(
+        self, type_name: str, kind: SingletonKind, settings: SingletonSettings, who: str | None
+    ) -> SingletonSettings:
+        """Create the lease at the first start, and add it to the configuration that all candidates
+        must share. `who` describes the eligible members.
+        """
+        lease = self._held.leases.get(type_name)
+        if lease is None:
+            lease = self._lease_of(type_name, kind.lease)
+            self._leased_as[type_name] = kind.lease
+            self._held.add(type_name, lease)
+        self.store_names.restarts[type_name] = lambda: self._feed(
+            StartRequested(type_name, self._under_lease(type_name, kind, settings, who))
+        )
+        store, named = self.store_names.shared(lease.store.identity), lease.settings
+        terms = terms_of(who, store=store, lease=named.name, ttl_s=named.ttl_s)
+        return replace(settings, terms=terms, lease_ttl_s=named.ttl_s)
+
+    def _lease_of(self, type_name: str, given: object) -> Lease:
+        # Type names contain no slash, so this cannot collide with another lease.
+        name = f"{self._settings.cluster_name}/singleton/{type_name}"
+        if given is True or isinstance(given, str):
+            return self._leases.lease(name, store=None if given is True else given)
+        from lease import Lease  # imported lazily, as most members use none
+        from lease.backend import why_no_backend
+
+        if (why := why_no_backend(given)) is not None:
+            raise SettingsError(
+                f"singleton {type_name!r}: lease must be True, the URL of a store, a Lease, or an "
+                f"object with acquire, release, check_alive and on_lost: {why}"
+            )
+        for other, used in self._leased_as.items():
+            if used is given and not isinstance(given, Lease):
+                raise SettingsError(
+                    f"singleton {type_name!r}: this lease object already guards {other!r}, whose "
+                    "release would end both: pass a separate lease for each"
+                )
+        return self._leases.manage(name, cast("LeaseBackend", given))
+
+    def coordinator(
+        self,
+        type_name: str,
+        *,
+        role: str | None,
+        lease: str | bool | LeaseBackend | None,
+        shards: str,
+        agreement: str = "",
+    ) -> Callable[[], None]:
+        """Validate a sharded type's coordinator, and return a function that starts it.
+
+        The coordinator is a singleton whose instance is a state machine in `node.control.core`.
+        Raises `SettingsError` without side effects.
+        """
+        kind = SingletonKind(Actor, (), role, self._chosen_lease(lease))
+        who = f"{role or 'all'} with {shards}"
+        if agreement:
+            who = f"{who}, {zlib.crc32(agreement.encode()):08x}"  # every member record has it
+        settings = replace(
+            self._settings.singleton(role), terms=terms_of(who), leased=kind.lease is not None
+        )
+        self._check_lease(type_name, kind)
+        if kind.lease is not None:
+            settings = self._under_lease(type_name, kind, settings, who)
+
+        def start() -> None:
+            self._host.kinds[type_name] = kind
+            self._feed(StartRequested(type_name, settings))
+
+        return start
+
+    def follow(self, type_name: str, role: str | None) -> None:
+        """Track a singleton's location without hosting it or sending to it."""
+        self._feed(ProxyRequested(type_name, self._settings.singleton(role)))
+
+    def start_proxy(self, *, type_name: str, role: str | None = None) -> ActorRef[Any]:
+        """Return the ref of a singleton without hosting it. Raises `SettingsError`."""
+        self._runtime.check_thread()
+        _check_singleton(type_name)
+        settings = self._settings.singleton(role)
+        proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
+        self._feed(ProxyRequested(type_name, settings))
+        return proxy.ref
+
+    async def move(self, *, type_name: str, to: str | None = None, timeout_s: float = 30.0) -> str:
+        """Move the instance to the member at `host:port`, and return the new host's address.
+
+        Without `to`, the oldest other candidate takes it. Any member that knows the singleton may
+        call this. The instance drains its mailbox while new messages are buffered, and it does not
+        move back by itself.
+
+        Raises:
+            LookupError: The target is not eligible, or did not take over.
+            TimeoutError: The move did not finish within `timeout_s`.
+        """
+        self._runtime.check_thread()
+        machine = self._core.singletons.get(type_name)
+        if machine is None:
+            raise LookupError(f"unknown singleton {type_name!r}; use a member that started it")
+        able = {node.address: node for node in machine.movable()}
+        host = machine.host
+        if host is not None and to == host.address:
+            return to
+        if host is None or not able or (to is not None and to not in able):
+            who = f"to {to}: " if to is not None and host is not None else ""
+            why = f"it can move to {', '.join(able) or 'no other member'}"
+            if host is None:
+                why = f"it has no host now: {machine.explain(self._runtime.clock())}"
+            raise LookupError(f"{type_name} was not moved; {who}{why}")
+        target = able[to] if to is not None else next(iter(able.values()))
+        try:
+            async with asyncio.timeout(timeout_s):
+                await self._request_until_moved(machine, target)
+        except TimeoutError:
+            explain = machine.explain(self._runtime.clock())
+            raise TimeoutError(
+                f"{type_name} is not at {target.address} after {timeout_s:g} s: {explain}"
+            ) from None
+        return target.address
+
+    async def _request_until_moved(self, machine: SingletonMachine, target: NodeId) -> None:
+        """Repeat the request, which is not acknowledged, until the host has acted on it. It is not
+        repeated after that, because each failed attempt leaves seconds without an instance.
+        """
+        name, was_tried = machine.type_name, False
+        moved: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+
+        def check(host: NodeId | None) -> None:
+            nonlocal was_tried
+            is_tried = machine.is_promised_to(target)
+            was_tried |= is_tried
+            if host is None or moved.done():
+                return
+            if host == target:
+                moved.set_result(None)
+            elif target not in (machine.host, *machine.movable()):
+                why = f"that member is no longer eligible, and {host.address} hosts it"
+                moved.set_exception(LookupError(f"{name} was not moved to {target.address}: {why}"))
+            elif was_tried and not is_tried:
+                why = f"that member did not take over in time, and {host.address} hosts it"
+                moved.set_exception(LookupError(f"{name} was not moved to {target.address}: {why}"))
+
+        def changed(fact: SingletonStateChanged) -> None:
+            if fact.type_name == name:
+                check(fact.host)
+
+        unsubscribe = self._runtime.events.subscribe(SingletonStateChanged, changed)
+        try:
+            while not moved.done():
+                if machine.host is not None and not was_tried:
+                    self._feed(MoveRequested(name, target))
+                await asyncio.wait([moved], timeout=MOVE_RESEND_S)
+                check(machine.host)
+        finally:
+            unsubscribe()
+        moved.result()
+
+    def stop(self, *, type_name: str) -> None:
+        """Withdraw this member as a candidate until the next `start`. A local instance stops, and
+        another member takes over. An unknown name is ignored.
+        """
+        self._runtime.check_thread()
+        self.store_names.restarts.pop(type_name, None)
+        if self._host.kinds.pop(type_name, None) is not None:
+            self._feed(StopRequested(type_name))
+
+
+def check_name(type_name: str) -> None:
+    """Raise `SettingsError` for an invalid type name."""
+    if not isinstance(type_name, str) or not _TYPE_NAME.fullmatch(type_name):
+        raise SettingsError(f"type_name={type_name!r} must have 1 to 128 letters, digits and _ . -")
+
+
+def _check_singleton(type_name: str) -> None:
+    check_name(type_name)
+    if type_name.startswith(COORDINATOR_PREFIX):
+        raise SettingsError(
+            f"invalid type_name={type_name!r}: the prefix {COORDINATOR_PREFIX!r} is reserved for "
+            "shard coordinators; use another name"
+        )
+
+
+def check_actor(actor: type[Actor], args: tuple[object, ...], *, takes_id: bool = False) -> None:
+    """Raise `TypeError` now for what would otherwise fail much later, possibly on another
+    member."""
+    if not (isinstance(actor, type) and issubclass(actor, Actor)):
+        raise TypeError(f"actor={actor!r} is not an Actor class; write actor=Counter, args=(…)")
+    if not isinstance(args, tuple | list):
+        raise TypeError(f"args={args!r} must be a tuple: write args=(…,)")
+    try:
+        inspect.signature(actor).bind(*["an-id"] * takes_id, *args)
+    except TypeError as error:
+        name = actor.__qualname__
+        how = f" is built as {name}(entity_id, *args) with" if takes_id else ","
+        raise TypeError(f"actor={name}{how} args={tuple(args)!r}: {error}") from None

@@ -1,0 +1,298 @@
+"""Build the parts of a system and connect them."""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import logging
+import math
+from collections.abc import Callable
+from typing import Any, get_args
+
+from downing.events import AskArbiter, ReleaseArbiter, SetContact, UpdateDownedList, WatchArbiter
+from downing.machine import DowningMachine
+from downing.strategies import LeaseMajority
+from gossip.events import (
+    Exit,
+    MemberChanged,
+    MemberRemoved,
+    ReachabilityChanged,
+    SettingAdopted,
+    Started,
+)
+from gossip.machine import GossipMachine
+from gossip.membership import Cause, Member, MembershipView, NodeId, Status
+from node.actors.ask import LocalAsk
+from node.actors.runtime import Runtime
+from node.cluster.api import NO_LEASE, Cluster
+from node.cluster.ask_diagnostics import AskDiagnostics
+from node.control.core import NodeCore
+from node.control.driver import Daemon
+from node.discovery.seeds import SeedResolver, own_address
+from node.entities.api import Sharding
+from node.entities.router import Effect as RegionEffect
+from node.entities.router import Regions
+from node.environment.interface import Environment
+from node.leases.arbiter import LeaseArbiter
+from node.leases.registry import Leases
+from node.leases.store_names import same_store
+from node.remote.codec import HEADS_BYTES_MAX
+from node.remote.endpoint import Remote
+from node.settings.model import Settings
+from node.singletons.api import Singletons
+from node.singletons.host import SingletonHost
+from node.singletons.leases import SingletonLeases
+from node.singletons.proxy import SingletonProxies
+from node.system.event_log import EventLog
+from node.transport.interface import DataLink, Lane, Transport
+from singleton.effects import (
+    DropLease,
+    RouteSingleton,
+    StartInstance,
+    StopInstance,
+    WantLease,
+    WatchLease,
+)
+
+logger = logging.getLogger(__name__)
+
+
+async def build_environment(settings: Settings) -> Environment:
+    """Return the production environment for these settings."""
+    from node.environment.real import real_environment
+    from node.transport.zeromq.links import LinkTiming
+    from node.transport.zeromq.transport import TransportLimits
+
+    gossip = settings.gossip()
+    return real_environment(
+        loop=asyncio.get_running_loop(),
+        # The numeric address is the identity: two names of one host must not look like two hosts.
+        host=settings.host if settings.port is None else await own_address(settings.host),
+        port=settings.port,
+        data_port=settings.data_port,
+        insecure=settings.insecure,
+        keys=settings.keys,
+        frame_bytes_max=settings.frame_bytes_max,
+        limits=TransportLimits(
+            data_pending_bytes_max=settings.pending_bytes_max,
+            timing=LinkTiming(
+                heartbeat_interval_s=gossip.heartbeat_interval_s,
+                heartbeat_timeout_s=gossip.heartbeat_timeout_s,
+            ),
+        ),
+        state_dir=settings.state_dir,
+        cluster_name=settings.cluster_name,
+    )
+
+
+def build_runtime(
+    settings: Settings,
+    environment: Environment,
+    data_link: Callable[[NodeId], DataLink | None] | None = None,
+    refused: Callable[[str, str], None] | None = None,
+    **options: Any,
+) -> Runtime:
+    """Return an actor runtime. Without `data_link` it is purely local."""
+    limit = settings.frame_bytes_max - HEADS_BYTES_MAX
+    return Runtime(
+        loop=asyncio.get_running_loop(),
+        clock=environment.clock,
+        rng=environment.rng,
+        remoting=functools.partial(
+            Remote, data_link=data_link, refused=refused, envelope_bytes_max=limit
+        ),
+        stop_timeout_s=settings.stop_timeout_s,
+        blocked_after_s=settings.blocked_after_s,
+        **options,
+    )
+
+
+class ClusterNode:
+    """The parts that a cluster member has and a local system lacks, on a bound transport.
+
+    `exited` is called when the state machines end the membership.
+    """
+
+    def __init__(
+        self,
+        settings: Settings,
+        environment: Environment,
+        transport: Transport,
+        leases: Leases,
+        exited: Callable[[Exit], None],
+    ) -> None:
+        self.transport = transport
+        self._settings = settings
+        self._environment = environment
+        self._member_at: dict[tuple[str, int], NodeId] = {}
+        self._resolving: asyncio.Task[None] | None = None
+        self_id = NodeId(
+            transport.host, transport.control_port, environment.rng.getrandbits(64) or 1
+        )
+        self.runtime = runtime = build_runtime(
+            settings,
+            environment,
+            self._data_link,
+            lambda reason, detail: self.daemon.frame_refused(Lane.DATA, reason, detail),
+            self_id=self_id,
+            explain_timeout=self._explain_timeout,
+        )
+        assert isinstance(runtime.remote, Remote)
+        self._remote = runtime.remote
+        self._held = held = SingletonLeases(runtime, self.feed)
+        self.log = EventLog(settings, runtime, held.tokens)
+        self.core = core = self._build_core(self_id)
+        self.arbiter = LeaseArbiter(
+            None if settings.lease is None else leases,
+            cluster_name=settings.cluster_name,
+            self_id=self_id,
+            ttl_s=settings.downing_settings().down_after_s,
+            loop=runtime.loop,
+            environment=environment,
+            feed=self.feed,
+        )
+        self.proxies = proxies = SingletonProxies(runtime)
+        self.host = host = SingletonHost(runtime, proxies, held, self.feed)
+        self.regions = regions = Regions(runtime, self.feed)
+        self.daemon = Daemon(
+            environment=environment,
+            transport=transport,
+            core=core,
+            runtime=runtime,
+            inbound=self._remote.inbound,
+            dropped=self._remote.dropped,
+            performers={Exit: exited, **self._performers()},
+            publish=self._publish,
+            pause_s=settings.gossip().probe_interval_s,
+            dial_timeout_s=settings.gossip().dial_timeout_s,
+        )
+        feed, wall_clock = self.daemon.feed, environment.wall_clock
+        singletons = Singletons(runtime, host, proxies, held, settings, leases, core, feed)
+        sharding = Sharding(runtime, regions, singletons, settings, core, environment, feed)
+        self.cluster = Cluster(
+            runtime, core, singletons, sharding, host, held, settings, transport, wall_clock, feed
+        )
+        self._ask_diagnostics = AskDiagnostics(runtime, core, self.cluster, proxies, regions)
+        transport.open(self_id, self.daemon)
+        self.log.bound(transport.data_port)
+
+    def _build_core(self, self_id: NodeId) -> NodeCore:
+        settings, transport, host = self._settings, self.transport, self._environment.host
+        record = Member(
+            id=self_id,
+            name=settings.name,
+            roles=tuple(sorted(set(settings.roles))),
+            protocol_min=transport.versions[0],
+            protocol_max=transport.versions[1],
+            data_port=transport.data_port,
+            public_key=transport.public_key,
+            boot_id=host.boot_id,
+            net_ns=host.net_ns,
+            pid_ns=host.pid_ns,
+            pid=host.pid,
+            start_ticks=host.start_ticks,
+        )
+        gossip = GossipMachine(
+            record,
+            cluster_name=settings.cluster_name,
+            settings=settings.gossip(),
+            rng=self._environment.rng,
+            agreement=settings.agreement(),
+            equivalent=same_store,
+        )
+        strategy, timings = settings.strategy(), settings.downing_settings()
+        has_store = settings.lease is not None
+        downing = DowningMachine(self_id, strategy, timings, gossip.seen_by, has_store=has_store)
+        if strategy is not None:
+            gate = self.runtime.gate
+            gate.extend(-math.inf)  # closed until this member has contact
+            gate.longest_s, gate.grace_s = timings.contact_s, timings.grace_s
+        if isinstance(strategy, LeaseMajority) and not has_store:
+            self.log.unsuitable_strategy(NO_LEASE)
+        return NodeCore(
+            gossip,
+            downing,
+            self._environment.rng,
+            may_act=self._held.may_act,
+            token_of=lambda singleton: self._held.tokens.get(singleton, 0),
+        )
+
+    def _performers(self) -> dict[type, Callable[[Any], None]]:
+        return {
+            SetContact: lambda effect: self._held.set_contact(effect.until),
+            AskArbiter: self.arbiter.ask,
+            WatchArbiter: self.arbiter.watch,
+            ReleaseArbiter: self.arbiter.release,
+            UpdateDownedList: self.arbiter.update_list,
+            StartInstance: self.host.start_instance,
+            StopInstance: self.host.stop_instance,
+            RouteSingleton: self.proxies.route,
+            WantLease: self._held.want,
+            DropLease: self._held.drop,
+            WatchLease: self._held.watch,
+            **dict.fromkeys(get_args(RegionEffect), self.regions.perform),
+        }
+
+    def feed(self, event: object) -> None:
+        """Pass an event to the driver, for the components that are built before it."""
+        self.daemon.feed(event)
+
+    async def join(self) -> None:
+        """Resolve the seeds and start looking for the cluster."""
+        settings, environment = self._settings, self._environment
+        resolver = SeedResolver(settings.seeds, self.cluster.self_id.host)
+        resolved = await resolver.start()
+        remembered, lineage = environment.state.recall()
+        if settings.found and remembered:
+            logger.warning(
+                "bootstrapping although a previous cluster is remembered; if it is still running, "
+                "the smaller cluster will stop. Use --found for one start only",
+                extra={"remembered": " ".join(remembered[:8])},
+            )
+        self.feed(
+            Started(
+                resolved.seeds,
+                remembered,
+                found=settings.found,
+                wall_s=int(environment.wall_clock()),
+                unresolved=resolved.unresolved,
+                lineage=lineage,
+                has_names=resolver.has_names,
+            )
+        )
+        if resolver.has_names:
+            following = resolver.follow(self.feed, lambda: self.cluster.view is not None)
+            self._resolving = asyncio.create_task(following, name="resolve seeds")
+
+    def stop_routing(self) -> None:
+        """Stop resolving seeds, and turn all buffered messages into dead letters."""
+        if self._resolving is not None:
+            self._resolving.cancel()
+        self.proxies.close()
+        self.regions.close()
+
+    def _data_link(self, node: NodeId) -> DataLink | None:
+        if node.uid == 0:  # an address alone means its current member
+            node = self._member_at.get(node[:2], node)
+        return self.transport.data_link(node)
+
+    def _explain_timeout(self, ask: LocalAsk, path: str) -> tuple[str, str] | None:
+        return self._ask_diagnostics.explain(ask, path)
+
+    def _publish(self, event: object) -> None:
+        """Apply an event of the state machines, log it, and pass it to the subscribers."""
+        match event:
+            case MembershipView():
+                self._member_at = {m.id[:2]: m.id for m in event.members if m.status < Status.DOWN}
+                self.proxies.set_member_count(len(self._member_at))
+                self.cluster.view_changed(event)
+            case SettingAdopted():
+                self.cluster.singleton.store_names.adopt(event.own, event.adopted)
+            case MemberChanged(member=member) if member.status is Status.DOWN:
+                self._remote.node_removed(member.id, left=member.cause is Cause.LEFT)
+            case MemberRemoved():
+                self._remote.node_removed(event.id, left=event.cause is Cause.LEFT)
+            case ReachabilityChanged(reachable=True):
+                self._remote.death_watch.node_reachable(event.id)
+        self.log.record(event)
+        self.runtime.events.publish(event)

@@ -1,0 +1,213 @@
+"""Write the events of the state machines to the log and the history file."""
+
+from __future__ import annotations
+
+import logging
+import shlex
+from collections.abc import Iterable, Mapping
+from logging import ERROR, INFO, WARNING
+
+from downing.events import ContactChanged, DowningDecided, DowningDoubted, DowningUnsettled
+from gossip import events as gossip
+from gossip.membership import Cause, NodeId, Status
+from node.actors.runtime import Runtime
+from node.cluster.api import instance_id
+from node.settings.model import Settings
+from node.system.history import History
+from sharding.events import RegionNotAdmitted, ShardsMoved, ShardsNotProven, TermBegan
+from singleton import events as singleton
+from singleton.machine import STATE_BYTES_MAX
+
+logger = logging.getLogger(__name__)
+
+
+class EventLog:
+    """The log and history of one member. `tokens` holds each singleton's latest fencing token."""
+
+    def __init__(self, settings: Settings, runtime: Runtime, tokens: Mapping[str, int]) -> None:
+        self._settings = settings
+        self._runtime = runtime
+        self._tokens = tokens
+        self._history: History | None = None
+        if settings.history is not None:
+            address = runtime.here.address
+            self._history = History(settings.history, node=address, clock=runtime.clock)
+
+    def record(self, event: object) -> None:
+        """Record an event, if it is of a kind that operators see."""
+        for record in (self._membership, self._downing, self._singleton, self._sharding):
+            record(event)
+
+    def write(self, name: str, detail: str = "", singleton: str | None = None) -> None:
+        """Append an event to the history file, if there is one."""
+        if self._history is not None:
+            self._history.write(name, detail=detail, singleton=singleton)
+
+    def bound(self, data_port: int) -> None:
+        """Record that both lanes are listening."""
+        address = self._runtime.here.address
+        _log(INFO, "bound", address=address, data_port=data_port)
+        self.write("bound", f"{address} {data_port}")
+
+    def unsuitable_strategy(self, why: str) -> None:
+        """Warn that the downing strategy cannot work as configured."""
+        _log(WARNING, "the downing strategy does not fit this cluster", why=why)
+
+    def close(self) -> None:
+        """Close the history file."""
+        if self._history is not None:
+            self._history.close()
+
+    def _both(self, level: int, name: str, detail: str) -> None:
+        _log(level, name.replace("_", " "), detail=detail)
+        self.write(name, detail)
+
+    def _membership(self, event: object) -> None:
+        match event:
+            case gossip.MemberChanged(member=member):
+                is_down = member.status is Status.DOWN
+                self._both(
+                    WARNING if is_down and member.cause is not Cause.LEFT else INFO,
+                    "downed" if is_down else f"member_{member.status.name.lower()}",
+                    f"{_named(member.id)} {member.cause.name.lower()}",
+                )
+            case gossip.MemberRemoved():
+                self._both(INFO, "member_removed", f"{_named(event.id)} {event.cause.name.lower()}")
+            case gossip.ReachabilityChanged():
+                level, name = (INFO, "reachable") if event.reachable else (WARNING, "unreachable")
+                self._both(level, name, _named(event.id))
+            case gossip.LinkChanged():
+                level, name = (INFO, "link_works") if event.works else (WARNING, "link_fails")
+                self._both(level, name, _named(event.peer))
+            case gossip.HeardNobody():
+                text = "no messages from any member; this node is probably isolated"
+                _log(WARNING, text, for_s=round(event.for_s, 1))
+            case gossip.ClusterFounded():
+                if self._settings.state_dir is None:
+                    logger.warning(
+                        "bootstrapped a cluster without --state-dir; after a restart this member "
+                        "cannot know that the cluster is still running, and may start a second one"
+                    )
+                self._both(INFO, "founded", f"{event.cluster_id:016x}")
+            case gossip.ClusterJoined():
+                self._both(INFO, "joined", f"{event.cluster_id:016x} {event.by.address}")
+            case gossip.IslandMet():
+                self._both(WARNING, "island_met", f"{event.address} {event.other_cluster_id:016x}")
+            case gossip.SurvivorMet():
+                _log(
+                    ERROR,
+                    "split brain: two parts of this cluster have removed each other",
+                    member=event.address,
+                    cause=event.cause.name.lower(),
+                    its_size=event.other_size,
+                    we_stop=event.we_stop,
+                )
+                self.write("survivor_met", f"{event.address} {event.other_size}")
+            case gossip.ConvergenceBlocked():
+                _log(WARNING, "convergence is blocked", explain=event.explain)
+                self.write("blocked", _addresses(event.members))
+            case gossip.LookingFor():
+                self._both(INFO, "looking", event.explain)
+            case gossip.BootstrapBlocked():
+                fix = f"if you are sure that no cluster is running, {self._bootstrap_command()}"
+                for_s = round(event.for_s)
+                _log(WARNING, "bootstrap is blocked", for_s=for_s, explain=event.explain, fix=fix)
+                self.write("bootstrap_blocked", event.explain)
+            case gossip.ClaimRefused():
+                # A new member often sends before this one has learned that it joined.
+                level = INFO if event.reason == "no-standing" else WARNING
+                text = "a membership update was refused; further ones of this kind are only counted"
+                _log(level, text, reason=event.reason, peer=str(event.sender))
+
+    def _bootstrap_command(self) -> str:
+        http, token_file = self._settings.http, self._settings.http_token_file
+        if http is None:
+            return "restart one member with --found (or, with --http, `python -m node bootstrap`)"
+        flags = ["--http", http, *(() if token_file is None else ("--token-file", token_file))]
+        return f"run `python -m node bootstrap {shlex.join(flags)}` for this member only"
+
+    def _downing(self, event: object) -> None:
+        match event:
+            case ContactChanged(held=True):
+                self._both(INFO, "authority_gained", event.explain)
+            case ContactChanged():
+                self._both(WARNING, "authority_lost", event.explain)
+            case DowningDecided():
+                detail = f"{event.kind}: {_addresses(event.downed) or 'nobody'}: {event.explain}"
+                self._both(WARNING, "downing_decided", detail)
+            case DowningUnsettled():
+                text = "members are unreachable, and the downing strategy cannot decide"
+                _log(ERROR, text, for_s=round(event.for_s, 1), explain=event.explain)
+                self.write("downing_unsettled", event.explain)
+            case DowningDoubted():
+                for warning in event.warnings:
+                    self.unsuitable_strategy(warning)
+
+    def _singleton(self, event: object) -> None:
+        name = getattr(event, "type_name", "")
+        match event:
+            case singleton.InstanceChanged() if self._history is not None:
+                token = self._tokens.get(name)
+                self._history.write(
+                    event.event.value,
+                    singleton=name,
+                    instance_id=instance_id(self._runtime.here, event.attempt),
+                    token=None if token is None else str(token),
+                    detail=event.detail,
+                )
+            case singleton.UniquenessNotProven():
+                silent, waited_s = _addresses(event.silent_peers, ", "), round(event.waited_s, 3)
+                text = "hosting although uniqueness is not proven: silent peers may host too"
+                _log(WARNING, text, singleton=name, silent_peers=silent, waited_s=waited_s)
+                self.write("not_proven", f"{name} {silent}")
+            case singleton.TermsDiffer(other=NodeId() as other):
+                text = (
+                    "not eligible to host: all members must start a singleton with the same role "
+                    "and lease, and a sharded type with the same shard_count and remember="
+                )
+                _log(WARNING, text, singleton=name, other=other.address, differs=event.explain)
+                self.write("terms_differ", f"{other.address} {event.explain}", name)
+            case singleton.TermsDiffer():
+                _log(INFO, "the singleton's configuration matches again", singleton=name)
+            case singleton.FitnessChanged():
+                text = "fit to host again" if event.is_fit else "unfit to host"
+                _log(INFO if event.is_fit else WARNING, text, singleton=name, why=event.explain)
+                self.write("fit" if event.is_fit else "unfit", event.explain, name)
+            case singleton.StateTooLarge():
+                text = "the singleton's state is too large to hand over"
+                _log(ERROR, text, singleton=name, bytes=event.byte_count, bytes_max=STATE_BYTES_MAX)
+            case singleton.SingletonStateChanged(state=state, explain=explain):
+                host = event.host.address if event.host else None
+                _log(INFO, "singleton", singleton=name, state=state, host=host, explain=explain)
+
+    def _sharding(self, event: object) -> None:
+        name = getattr(event, "type_name", "")
+        match event:
+            case RegionNotAdmitted():
+                text = "the coordinator refused this region, so it gets no shards"
+                _log(ERROR, text, sharded_type=name, why=event.explain)
+                self.write("region_refused", event.explain, name)
+            case ShardsNotProven():
+                silent, waited_s = _addresses(event.silent_peers), round(event.waited_s, 3)
+                text = "reallocating shards although their previous hosts may still run them"
+                _log(WARNING, text, sharded_type=name, silent_peers=silent, waited_s=waited_s)
+                self.write("shards_not_proven", silent, name)
+            case TermBegan():
+                text = "a coordinator begins a term"
+                _log(INFO, text, sharded_type=name, term=event.number, why=event.why)
+                self.write("term", f"{event.number} {event.why}", name)
+            case ShardsMoved():
+                shards = " ".join(map(str, event.shards))
+                self.write("shards", f"{event.node.address} {shards}", name)
+
+
+def _log(level: int, text: str, /, **fields: object) -> None:
+    logger.log(level, text, extra=fields)
+
+
+def _named(node: NodeId) -> str:
+    return f"{node.address} {node.uid:016x}"
+
+
+def _addresses(nodes: Iterable[NodeId], separator: str = " ") -> str:
+    return separator.join(node.address for node in nodes)

@@ -1,0 +1,266 @@
+"""The graceful shutdown of a system, in phases.
+
+1. Singletons and shards stop and move to other members.
+2. All other actors drain their mailboxes and stop.
+3. Buffered messages are forwarded.
+4. The leave is announced, which tells the cluster that no singleton or entity runs here.
+5. Stores and sockets close. The control listener is last, because peers take a refused connection
+   to mean that this process runs nothing.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+
+from gossip.events import Exit, LeaveRequested
+from node import exit_codes
+from node.actors.runtime import Runtime
+from node.control.core import AllReleased
+from node.environment.interface import Environment
+from node.leases.registry import Leases
+from node.settings.model import Settings
+from node.system.assembly import ClusterNode
+from singleton.events import LeaveStarted
+
+logger = logging.getLogger(__name__)
+
+FLUSH_TIMEOUT_S = 1.0
+HOSTED_PART = 0.75  # phase 1 ends after this fraction of the shutdown timeout
+SENDING_PART = 0.9  # and phase 3 after this one
+FAIL_HELD_S = 1.0  # the wait for a successor, which normally takes milliseconds
+FORWARD_S, FORWARD_ROUNDS_MAX = 0.1, 10
+_NOT_STOPPED = "a singleton or a shard did not stop, so the leave was not announced"
+_CUT_SHORT = "the graceful shutdown timed out, so the leave was not announced"
+_NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
+
+Hook = Callable[[], Awaitable[None] | None]
+
+
+@dataclass(frozen=True, slots=True)
+class Terminated:
+    """Why a system ended, and the exit code that `python -m node` would use."""
+
+    reason: str
+    exit_code: int
+
+
+class CoordinatedShutdown:
+    """Runs the phases once and completes `terminated`. `node` is None for a local system."""
+
+    def __init__(
+        self,
+        settings: Settings,
+        runtime: Runtime,
+        node: ClusterNode | None,
+        leases: Leases,
+        close: Callable[[], Awaitable[None]],
+        terminated: asyncio.Future[Terminated],
+    ) -> None:
+        self._settings = settings
+        self._runtime = runtime
+        self._node = node
+        self._leases = leases
+        self._close = close
+        self._terminated = terminated
+        self._loop = runtime.loop
+        self._exit: asyncio.Future[Exit] = self._loop.create_future()
+        self._released: asyncio.Future[None] = self._loop.create_future()
+        self._task: asyncio.Task[None] | None = None
+        self._rounds_forwarded = 0
+        runtime.events.subscribe(AllReleased, self._all_released)
+
+    @property
+    def state(self) -> str:
+        """Why the system is not ready any more; empty before the shutdown."""
+        if self._task is None:
+            return ""
+        if self._exit.done() and not self._exit.cancelled() and self._exit.result().code:
+            return f"ending: {self._exit.result().reason}"
+        return "leaving"
+
+    def start(self, forced: Exit | None = None) -> asyncio.Task[None]:
+        """Start the shutdown unless it is running. A `forced` one announces no leave."""
+        if self._task is None:
+            self._task = self._loop.create_task(self._run(forced))
+        return self._task
+
+    def exited(self, exit_: Exit) -> None:
+        """Handle the end of the membership: a completed leave, a refusal or a downing."""
+        if not self._exit.done():
+            self._exit.set_result(exit_)
+        self.start(exit_)
+
+    def _all_released(self, _event: AllReleased) -> None:
+        if not self._released.done():
+            self._released.set_result(None)
+
+    async def _run(self, forced: Exit | None) -> None:
+        node, runtime, timeout_s = self._node, self._runtime, self._settings.shutdown_timeout_s
+        end, on_timeout = forced or Exit(0, "left"), Exit(exit_codes.BUG, _CUT_SHORT)
+        begun, released = self._loop.time(), True
+        try:
+            async with asyncio.timeout(timeout_s):
+                if node is not None:
+                    node.log.write("leaving", end.reason)
+                    released = await self._stop_hosting(node, begun + HOSTED_PART * timeout_s)
+                    self._fail_held_soon(node)
+                # A handler and the `post_stop` after it each get the stop timeout.
+                in_time = await runtime.stop_actors(2 * self._settings.stop_timeout_s)
+                if node is not None and not node.daemon.closed and self._awaits_host(node):
+                    await self._forward_buffered(node, begun + SENDING_PART * timeout_s)
+                if not released and not (in_time and self._released.done()):
+                    self._leases.releases_at_close = False
+                    end = Exit(exit_codes.BUG, _NOT_STOPPED)
+                elif forced is None and node is not None:
+                    on_timeout = Exit(0, _NOT_ACKNOWLEDGED)
+                    end = await self._announce_leave(node)
+        except TimeoutError:
+            end = forced or on_timeout
+            self._leases.releases_at_close = False
+            logger.error(
+                "the graceful shutdown timed out; abandoning the remaining actors",
+                extra={"shutdown_timeout_s": timeout_s, "not_ended": runtime.abandon_all()},
+            )
+        # Forwarding stays possible until here: a member that has not seen the leave may still send.
+        runtime.close()
+        await self._close()
+        if not self._terminated.done():
+            self._terminated.set_result(Terminated(end.reason, end.code))
+
+    async def _stop_hosting(self, node: ClusterNode, until: float) -> bool:
+        """Return whether all singletons and shards stopped by `until` (loop time)."""
+        if node.daemon.closed:
+            return True  # a machine failed; the next phase stops all actors
+        had_shards = bool(node.regions.by_type)
+        node.feed(LeaveStarted())
+        # A singleton gets two stop timeouts for its mailbox and one for its last message. Shards
+        # get two more to move.
+        stop_s = self._settings.stop_timeout_s
+        limit_s = min((5 if had_shards else 3) * stop_s, until - self._loop.time())
+        spare_s = min(stop_s, limit_s / 2)
+        last_at = self._loop.time() + limit_s - spare_s / 5
+        hurry = self._loop.call_later(limit_s - spare_s, _hurry, node, last_at)
+        try:
+            async with asyncio.timeout(limit_s):
+                await asyncio.shield(self._released)
+        except TimeoutError:
+            logger.error("timed out stopping singletons and shards", extra=_still_hosted(node))
+            return False
+        finally:
+            hurry.cancel()
+        # Other members may still address this one as the previous or the next host.
+        is_addressed = had_shards or any(m.is_offered for m in node.core.singletons.values())
+        if is_addressed or self._awaits_host(node):
+            await self._forward_buffered(node, until - stop_s)  # leave time for the other actors
+        return True
+
+    def _fail_held_soon(self, node: ClusterNode) -> None:
+        """Fail the asks that wait for a host, so that their actors can stop."""
+
+        def fail() -> None:
+            why = "this node is leaving, and no other member took over"
+            node.proxies.fail_held(why)
+            node.regions.fail_held(why, besides=_coordinated_types(node))
+
+        if _is_alone(node):
+            fail()
+        else:
+            self._loop.call_later(FAIL_HELD_S, fail)
+
+    def _awaits_host(self, node: ClusterNode) -> bool:
+        """Return whether buffered messages can still expect a host."""
+        if self._exit.done():
+            return False
+        held = node.proxies.held_types
+        return bool(node.regions.held_types & _coordinated_types(node)) or any(
+            machine.expects_host for name, machine in node.core.singletons.items() if name in held
+        )
+
+    async def _forward_buffered(self, node: ClusterNode, until: float) -> None:
+        """Wait until no message is buffered or passing through. All calls together wait at most one
+        stop timeout, and only the first round may start after `until` (loop time)."""
+        if _is_alone(node):
+            return
+        rounds_max = max(FORWARD_ROUNDS_MAX, round(self._settings.stop_timeout_s / FORWARD_S))
+        for number in range(max(1, rounds_max - self._rounds_forwarded)):
+            self._rounds_forwarded += 1
+            before = node.proxies.forwarded_count, node.regions.forwarded_count
+            await asyncio.sleep(FORWARD_S)
+            after = node.proxies.forwarded_count, node.regions.forwarded_count
+            is_quiet = after == before and not node.regions.held_types
+            is_over = is_quiet or number + 1 >= FORWARD_ROUNDS_MAX
+            if (is_over and not self._awaits_host(node)) or self._loop.time() >= until:
+                break
+        if number:
+            # The link to a new host may still be connecting, and closes with the membership.
+            await node.transport.flush(FLUSH_TIMEOUT_S)
+
+    async def _announce_leave(self, node: ClusterNode) -> Exit:
+        node.feed(LeaveRequested())
+        # A member whose vote is needed for a downing decision stays until that is made.
+        vote_s = 0.0 if self._settings.strategy() is None else self._settings.vote_timeout_s
+        try:
+            async with asyncio.timeout(self._settings.leave_timeout_s + vote_s + FLUSH_TIMEOUT_S):
+                return await self._exit
+        except TimeoutError:
+            return Exit(0, _NOT_ACKNOWLEDGED)
+
+
+async def close_resources(
+    environment: Environment, leases: Leases, node: ClusterNode | None, before_close: Hook | None
+) -> None:
+    """Run the last phase, which also cleans up after a failed start."""
+    if node is not None:
+        node.stop_routing()
+    interrupted: BaseException | None = None
+    try:
+        await call_hook(before_close)
+    except Exception:
+        logger.exception("before_close failed")
+    except BaseException as error:  # noqa: BLE001 - raised again once the sockets are closed
+        interrupted = error
+    if node is not None:
+        await node.transport.flush(FLUSH_TIMEOUT_S)
+        node.daemon.close()
+        await node.arbiter.close()
+        await node.cluster.sharding.close()
+    await leases.close()
+    environment.processes.close()
+    environment.state.close()
+    if node is not None:
+        node.log.close()
+        await node.transport.close()
+    if interrupted is not None:
+        raise interrupted
+
+
+async def call_hook(hook: Hook | None) -> None:
+    """Call an optional hook, which may be a coroutine function."""
+    if hook is not None and (result := hook()) is not None:
+        await result
+
+
+def _hurry(node: ClusterNode, last_at: float) -> None:
+    node.regions.end_drains()
+    node.host.hurry(last_at)
+
+
+def _is_alone(node: ClusterNode) -> bool:
+    return node.cluster.view is None or len(node.cluster.view.members) < 2
+
+
+def _coordinated_types(node: ClusterNode) -> set[str]:
+    return {name for name, region in node.core.regions.items() if region.coordinator is not None}
+
+
+def _still_hosted(node: ClusterNode) -> dict[str, object]:
+    return {
+        "singletons": [m.type_name for m in node.core.singletons.values() if m.has_instance],
+        "shards": {
+            name: each.explain() for name, each in node.core.regions.items() if each.owned()
+        },
+        "why": "; ".join(node.cluster.sharding.troubles()),
+    }
