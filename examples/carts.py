@@ -1,9 +1,8 @@
-"""Shopping carts by id, spread over the cluster: one actor per cart, on one node at a time.
+"""Sharded shopping carts: one actor per cart id, on one node at a time.
 
-Start it on several members with `--app examples.carts:setup`. A cart is built at its first message,
-on the node where its shard lives, and passivated after two minutes without one. It moves when
-nodes come and go; what is in it is memory, so it is empty then: a real cart reads its content when
-it starts (`pre_start`), from a place that all nodes reach.
+Start several members with `--app examples.carts:setup`. A cart starts at its first message, on the
+node that hosts its shard, and is passivated after two idle minutes. It loses its in-memory items
+when its shard moves. A real cart would load them from shared storage in `pre_start`.
 """
 
 from __future__ import annotations
@@ -11,19 +10,19 @@ from __future__ import annotations
 from node import Actor, ActorSystem, Ask, message, on
 
 SHARD_COUNT = 60
-"""For ever, and the same on all members: an id belongs to a shard by its hash."""
+"""Must never change, and must be the same on all members: ids map to shards by hash."""
 
 
-@message("carts.add-item", entity_id="cart_id")  # the field that says whom it is for
+@message("carts.add-item", entity_id="cart_id")  # the field that holds the entity id
 class AddItem(Ask[int]):
-    """Answered with how many items are in the cart."""
+    """Add an item. The reply is the number of items in the cart."""
 
     cart_id: str
     item: str
 
 
 class Cart(Actor):
-    """One cart. Its id is given to it, and is in `self.context.entity_id` as well."""
+    """One cart. Its id is the first argument, and is also in `self.context.entity_id`."""
 
     def __init__(self, cart_id: str) -> None:
         self.cart_id = cart_id
@@ -31,15 +30,15 @@ class Cart(Actor):
 
     @on(AddItem)
     def add(self, msg: AddItem) -> int:
-        """One cart handles one message after the other; carts do not wait for each other."""
+        """A cart handles one message at a time. Different carts run independently."""
         self.items.append(msg.item)
         return len(self.items)
 
 
 def setup(system: ActorSystem) -> None:
-    """Called once on each member, before it joins: it offers to host carts.
+    """Offer to host carts. Called once on each member, before it joins.
 
-    What `start` returns is good on every member: `await carts.ask(AddItem("c-42", "book"))`, or
-    `await carts["c-42"].ask(…)`, reaches the cart wherever it is, and waits while it moves.
+    The result of `start` works on every member: `await carts.ask(AddItem("c-42", "book"))` or
+    `await carts["c-42"].ask(…)` reaches the cart wherever it is, and waits while it moves.
     """
     system.cluster.sharding.start(type_name="cart", actor=Cart, shard_count=SHARD_COUNT)

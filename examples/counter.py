@@ -1,8 +1,8 @@
-"""A counter that runs once in the whole cluster.
+"""A counter that runs as a cluster singleton.
 
-Start it on several members with `--app examples.counter:setup`: one of them hosts the counter.
-When that process ends another one hosts it; the total starts again at `start`, because memory
-dies with its process (level "none", no journal).
+Start several members with `--app examples.counter:setup`. One of them hosts the counter, and
+another takes over when that process exits. The total is kept in memory, so it then restarts at
+`start`.
 """
 
 from __future__ import annotations
@@ -10,31 +10,31 @@ from __future__ import annotations
 from node import Actor, ActorSystem, Ask, message, on
 
 
-@message("counter.add")  # the name on the wire: stable, whatever the class is called later
+@message("counter.add")  # the wire name stays the same if the class is renamed
 class Add(Ask[int]):
-    """Add `amount`; answered with the new total."""
+    """Add `amount`. The reply is the new total."""
 
     amount: int
 
 
 class Counter(Actor):
-    """Keeps one number. Handlers run one after the other, so it needs no lock."""
+    """Keeps one number. Handlers run one at a time, so it needs no lock."""
 
     def __init__(self, start: int = 0) -> None:
         self.total = start
 
     @on(Add)
     def add(self, msg: Add) -> int:
-        """A plain `def` is the fastest handler; what it returns answers the ask."""
+        """A plain `def` is the fastest kind of handler. Its return value is the reply."""
         self.total += msg.amount
         return self.total
 
 
 def setup(system: ActorSystem) -> None:
-    """Called once on each member, before it joins.
+    """Offer to host the counter. Called once on each member, before it joins.
 
-    Each one offers to host the counter. What `start` returns is good on every member:
-    `await counter.ask(Add(2))` reaches the counter wherever it runs, and waits while it moves.
-    How unique it is, `--protection none|downing|downing+lease` says when the members are started.
+    The result of `start` works on every member: `await counter.ask(Add(2))` reaches the counter
+    wherever it runs, and waits while it moves. Choose the protection against a second instance with
+    `--protection none|downing|downing+lease`.
     """
     system.cluster.singleton.start(type_name="counter", actor=Counter)

@@ -1,6 +1,6 @@
-"""A write that only the present holder of a lease can make, into the etcd that keeps the lease.
+"""A fenced write to the etcd that stores the lease: only the current holder can make it.
 
-etcd compares the token in the transaction that writes: nothing has to be remembered elsewhere.
+etcd compares the fencing token in the writing transaction, so no other state is needed.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ from lease.etcd import EtcdStore
 
 
 async def put(url: str, store: EtcdStore, name: str, token: int, key: str, value: str) -> bool:
-    """Put `key` under `token` of the lease `name`; False when the holder is another one by now.
+    """Put `key` if `token` still holds the lease `name`. Return False otherwise.
 
-    `url` is the etcd of `store`, as http://127.0.0.1:2379.
+    `url` is the endpoint of `store`, such as http://127.0.0.1:2379.
     """
     put = {"key": _base64(key), "value": _base64(value)}
     transaction = {

@@ -1,7 +1,6 @@
--- A write that only the present holder of a lease can make, into PostgreSQL, in one statement.
--- It returns one row when the payment was written (or had been before), and none when a later
--- holder was here: then stop. `:token`, `:payment` and `:cents` are parameters of psql; with a
--- driver write $1, $2, $3.
+-- A fenced write to PostgreSQL in one statement. It returns one row if the payment was written (now
+-- or earlier), and none if a later holder has already written: stop in that case. `:token`,
+-- `:payment` and `:cents` are psql variables; with a driver, use $1, $2 and $3.
 --
 --   CREATE TABLE payments (id text PRIMARY KEY, cents bigint NOT NULL);
 --   CREATE TABLE fences (name text PRIMARY KEY, token bigint NOT NULL);

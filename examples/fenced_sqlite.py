@@ -1,7 +1,7 @@
-"""A write that only the present holder of a lease can make, into a database of your own (SQLite).
+"""A fenced write to an application's own SQLite database.
 
-The database keeps the highest token it has seen. A write looks at it in its own transaction, so
-that a holder that was frozen between its last look at the clock and its write is refused.
+The database stores the highest fencing token it has seen, and each write checks it in the same
+transaction. This rejects a holder that was paused between checking its lease and writing.
 """
 
 from __future__ import annotations
@@ -17,9 +17,9 @@ CREATE TABLE IF NOT EXISTS fences (name TEXT PRIMARY KEY, token INTEGER NOT NULL
 
 
 def pay(connection: sqlite3.Connection, token: int, payment: str, cents: int) -> None:
-    """Write a payment under `token`; raises `StaleTokenError` when a later holder was here.
+    """Write a payment. Raises `StaleTokenError` if a later holder has already written.
 
-    `connection` was opened with `isolation_level=None`, so that transactions begin here.
+    Open `connection` with `isolation_level=None`, so that this function controls the transaction.
     """
     connection.execute("BEGIN IMMEDIATE")
     try:

@@ -1,7 +1,6 @@
-"""One holder for a name: the lease's contract, its machine, and stores to keep it in.
+"""Leases with fencing tokens, and the stores that keep them.
 
-Names are loaded when they are first used: a member without a lease loads neither a store nor the
-machine's shell.
+Names are imported on first use, so a member without a lease loads no store.
 """
 
 from __future__ import annotations

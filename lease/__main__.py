@@ -1,4 +1,4 @@
-"""`python -m lease`: look at leases, hold one, give one back."""
+"""`python -m lease`: inspect, hold or release a lease."""
 
 import sys
 

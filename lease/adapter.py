@@ -75,7 +75,7 @@ class BackendLease(Lease):
         self._is_release_wanted = False
         self._wanted_at = self._polled_at = self._allowed_at = -math.inf
         self._failures = 0
-        self._said = ""
+        self._status = ""
         self._counts: Counter[str] = Counter(grants=0, failures=0, losses=0)
         self._acquire_s_sum = 0.0
         self._worker: asyncio.Task[None] | None = None
@@ -116,14 +116,14 @@ class BackendLease(Lease):
             return
         released: asyncio.Future[LeaseReleased] = self._loop.create_future()
 
-        def follow(fact: object) -> None:
-            if isinstance(fact, LeaseReleased) and not released.done():
-                released.set_result(fact)
+        def follow(event: object) -> None:
+            if isinstance(event, LeaseReleased) and not released.done():
+                released.set_result(event)
 
         self.follow(follow)
         self.unwant()
-        if not (fact := await released).confirmed:
-            raise LeaseUnavailableError(f"lease {fact.name!r} could not be released: {fact.why}")
+        if not (event := await released).confirmed:
+            raise LeaseUnavailableError(f"lease {event.name!r} could not be released: {event.why}")
 
     async def close(self) -> None:
         """Stop calling the backend. The backend itself belongs to the application."""
@@ -176,12 +176,12 @@ class BackendLease(Lease):
     def _lose(self, why: str) -> None:
         if not self._is_alive:
             return
-        self._is_alive, self._said = False, why
+        self._is_alive, self._status = False, why
         self._counts["losses"] += 1
         late_s = max(0.0, self._clock() - self._polled_at - POLL_S)
         # Deferred, because the caller may be an actor in the middle of a step.
         lost = LeaseLost(self.settings.name, why, late_s, needs_release=True)
-        self._loop.call_soon_threadsafe(self._told, lost)
+        self._loop.call_soon_threadsafe(self._on_event, lost)
 
     def _poll(self) -> None:
         now = self._clock()
@@ -208,7 +208,7 @@ class BackendLease(Lease):
         """Run one step at a time, so that an acquisition never overtakes a release."""
         while True:
             if self._is_release_wanted or (self._state is State.IDLE and self._may_be_held):
-                self._step = self._loop.create_task(self._give_back())
+                self._step = self._loop.create_task(self._release_backend())
             elif self._state is State.ACQUIRING:
                 self._step = self._loop.create_task(self._try_to_acquire())
             else:
@@ -233,8 +233,8 @@ class BackendLease(Lease):
             return
         self._failures = 0
         if not is_granted:
-            self._said = "it is held by another contender"
-            self._told(LeaseDenied(name, "another contender", interval_s))
+            self._status = "it is held by another contender"
+            self._on_event(LeaseDenied(name, "another contender", interval_s))
             await self._wait(self._wait_for_holder, interval_s)
             return
         now = self._polled_at = self._allowed_at = self._clock()
@@ -243,7 +243,7 @@ class BackendLease(Lease):
         self._acquire_s_sum += now - self._wanted_at
         if self._timer is None:
             self._timer = self._loop.call_later(POLL_S, self._poll)
-        self._told(LeaseGranted(name, self.token or 0, self.valid_until))
+        self._on_event(LeaseGranted(name, self.token or 0, self.valid_until))
 
     async def _ask_backend(self) -> bool:
         if not self._is_subscribed:
@@ -269,7 +269,7 @@ class BackendLease(Lease):
             f"{type(self.backend).__qualname__}.acquire returned a value of type "
             f"{type(result).__name__}: return True if the lease is held and False if it is not"
         )
-        if why not in self._said:
+        if why not in self._status:
             extra = {"lease": self.settings.name, "error": why}
             log.error("a custom lease backend's acquire did not return a bool", extra=extra)
         if self._is_alive:
@@ -286,7 +286,7 @@ class BackendLease(Lease):
     async def _wait_for_holder(self, within_s: float) -> None:
         await asyncio.sleep(within_s)
 
-    async def _give_back(self) -> None:
+    async def _release_backend(self) -> None:
         failure = None
         try:
             if self._may_be_held:
@@ -299,7 +299,7 @@ class BackendLease(Lease):
             raise
         if self._is_release_wanted:
             self._is_release_wanted = False
-            self._told(LeaseReleased(self.settings.name, failure is None, str(failure or "")))
+            self._on_event(LeaseReleased(self.settings.name, failure is None, str(failure or "")))
         if failure is not None and self._state is State.IDLE:
             await self._back_off(failure)  # a backend that still renews would block all others
 
@@ -353,8 +353,8 @@ class BackendLease(Lease):
             self._wake(interrupt=False)
 
     def _report(self, unknown: LeaseUnknown) -> None:
-        self._said = f"unknown: {unknown.why}"
-        self._told(unknown)
+        self._status = f"unknown: {unknown.why}"
+        self._on_event(unknown)
 
     # -- status
 
@@ -386,7 +386,7 @@ class BackendLease(Lease):
         """See `Lease.explain`."""
         if self._state is State.IDLE:
             return "not wanted here"
-        return "held here, according to its backend" if self._is_alive else self._said or "asking"
+        return "held here, according to its backend" if self._is_alive else self._status or "asking"
 
 
 class SubclassLease(BackendLease):
@@ -401,10 +401,10 @@ class SubclassLease(BackendLease):
         lease.may_hold = lambda: self.may_hold is None or self.may_hold()
         lease.follow(self._forward)
 
-    def _forward(self, fact: object) -> None:
-        is_progress = isinstance(fact, LeaseGranted | LeaseRenewed | LeaseAtRisk)
-        if isinstance(fact, StoreAnswers) or (is_progress and self._is_alive):
-            self._told(fact)
+    def _forward(self, event: object) -> None:
+        is_progress = isinstance(event, LeaseGranted | LeaseRenewed | LeaseAtRisk)
+        if isinstance(event, StoreAnswers) or (is_progress and self._is_alive):
+            self._on_event(event)
 
     def _is_suspended(self) -> bool:
         lease = self._lease

@@ -119,7 +119,7 @@ class LeaseBackendContract:
         assert losses == []
 
     async def test_partitioned_holder_stops_before_its_successor_starts(self) -> None:
-        """The holder renews while it is connected, and is told once when it has lost the lease."""
+        """The holder renews while it is connected, and is notified once of its loss."""
         holder, other = await self._backend("a"), await self._backend("b")
         losses: list[object] = []
         await _result(holder.on_lost(_recorder(losses)))

@@ -1,8 +1,7 @@
 """`python -m lease show|watch|acquire|release URL NAME`, for operators.
 
-Decides what is printed and the exit code: 0; 1 the lease says no (somebody else holds it, it was
-lost, the token is another one); 2 usage; 69 the store does not answer; of `acquire … -- COMMAND`
-that of the command, 127 when it cannot be started. Everything else is `lease.lease` and the stores.
+Exit codes: 0 success; 1 refused (another holder, a lost lease or a wrong token); 2 usage; 69 store
+unavailable. `acquire … -- COMMAND` returns the command's exit code, or 127 if it cannot start.
 """
 
 from __future__ import annotations
@@ -35,7 +34,7 @@ from lease.urls import from_url
 OK, SAYS_NO, USAGE, NOT_REACHABLE, NOT_FOUND, INTERRUPTED = 0, 1, 2, 69, 127, 130
 RETRY_S = 1.0
 LOOK_S = 5.0
-"""A store that is silent for so long is asked whether it is there."""
+"""`watch` reads the record at least this often, to detect a failed store."""
 RELEASE_S = 5.0
 WAIT_MAX_S = 1e7
 PR_SET_PDEATHSIG = 1
@@ -43,21 +42,21 @@ TTL_S = 15.0
 
 
 class _Parser(argparse.ArgumentParser):
-    """argparse whose errors are one line."""
+    """An argument parser with one-line errors."""
 
     def error(self, message: str) -> NoReturn:
-        """Print the line and exit with 2."""
+        """Print the error and exit with 2."""
         message = redact_text(message)
-        print(f"tenure: {message}: `{self.prog} --help` lists what there is", file=sys.stderr)
+        print(f"tenure: {message}: see `{self.prog} --help`", file=sys.stderr)
         sys.exit(USAGE)
 
 
-class _SaysNoError(Exception):
-    """The lease says no."""
+class _RefusedError(Exception):
+    """The lease has another holder, was lost, or has another token."""
 
 
 def main(argv: Sequence[str]) -> int:
-    """Carry out one command; returns the exit code. argparse exits with 2 by itself."""
+    """Run one command and return its exit code. argparse exits with 2 on its own."""
     words, command = _split(argv)
     arguments = _parser().parse_args(words)
     if command and arguments.run is not _acquire:
@@ -79,15 +78,15 @@ def main(argv: Sequence[str]) -> int:
     try:
         return asyncio.run(_run(arguments.run, store, settings, arguments))
     except LeaseUnavailableError as error:
-        print(f"tenure: nobody can tell: {error}", file=sys.stderr)
+        print(f"tenure: lease state unknown: {error}", file=sys.stderr)
         return NOT_REACHABLE
-    except _SaysNoError as error:
+    except _RefusedError as error:
         print(f"tenure: {error}", file=sys.stderr)
         return SAYS_NO
     except KeyboardInterrupt:
         return INTERRUPTED
     except BrokenPipeError:
-        # Whoever read our words has read enough; nor is there anybody for the last flush.
+        # The reader has closed the pipe. Keep the final flush from failing too.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return OK
 
@@ -99,7 +98,7 @@ def _owner(arguments: argparse.Namespace) -> str:
 
 def _check_exists(store: SqliteStore) -> None:
     if not store.path.exists():
-        raise ValueError(f"there is no lease store {store.path}: nobody has held a lease there yet")
+        raise ValueError(f"there is no lease store {store.path}: the first `acquire` creates it")
 
 
 def _wait(text: str) -> float:
@@ -108,7 +107,7 @@ def _wait(text: str) -> float:
     except ValueError:
         wait_s = -1.0
     if not 0 <= wait_s <= WAIT_MAX_S:
-        raise argparse.ArgumentTypeError(f"{text!r} is no number of seconds from 0 up")
+        raise argparse.ArgumentTypeError(f"{text!r} is not a non-negative number of seconds")
     return wait_s
 
 
@@ -135,56 +134,56 @@ def _split(argv: Sequence[str]) -> tuple[list[str], list[str]]:
 def _parser() -> argparse.ArgumentParser:
     parser = _Parser(
         prog="python -m lease",
-        description="Look at leases, hold one, give one back.",
+        description="Inspect, hold or release a lease.",
         epilog="URL: sqlite:///var/lib/app/leases.db, postgresql://user@host/database, "
-        "etcd://host:port[,host:port], kubernetes://namespace. Exit codes: 0; 1 the lease says "
-        "no; 2 usage; 69 the store does not answer.",
+        "etcd://host:port[,host:port], kubernetes://namespace. Exit codes: 0 success; 1 "
+        "refused or lost; 2 usage; 69 store unavailable.",
         allow_abbrev=False,
     )
     commands = parser.add_subparsers(metavar="COMMAND", required=True, parser_class=_Parser)
     for name, run, text in (
-        ("show", _show, "Who holds it, since when, its token, and how long it lasts."),
+        ("show", _show, "Show the holder, acquisition time, fencing token and expiry."),
         ("watch", _watch, "Print each change until interrupted."),
         (
             "acquire",
             _acquire,
-            "Hold it until interrupted, or while a command runs: acquire URL NAME -- COMMAND. The "
-            "command finds its token in TENURE_LEASE_TOKEN. When the lease is lost it is killed "
-            "with all of its process group, and what it leaves there at its end is killed too. "
-            "The exit code is the command's, 127 when there is none.",
+            "Hold the lease until interrupted, or while a command runs. With `-- COMMAND`, the "
+            "fencing token is in TENURE_LEASE_TOKEN. The command's process group is killed when "
+            "the lease is lost or the command exits. The exit code is the command's, or 127 if "
+            "it cannot start.",
         ),
         (
             "release",
             _release,
-            "Take it away from its holder, as after a crash. A holder that lives goes on acting "
-            "until its next renewal, so stop it first.",
+            "Force a release, for example after a crash. A live holder keeps running until its "
+            "next renewal, so stop it first.",
         ),
     ):
         one = commands.add_parser(name, help=text.split(".")[0], description=text)
         one.set_defaults(run=run)
-        one.add_argument("url", metavar="URL", help="the store")
-        one.add_argument("name", metavar="NAME", help="of the lease")
+        one.add_argument("url", metavar="URL", help="the lease store")
+        one.add_argument("name", metavar="NAME", help="the lease name")
         if name in ("show", "watch"):
             one.add_argument("--json", action="store_true", help="one JSON object per line")
         if name == "acquire":
-            one.add_argument("--owner", metavar="TEXT", help="who holds it, for people (host:pid)")
+            one.add_argument("--owner", metavar="TEXT", help="holder name to display (host:pid)")
             one.add_argument(
                 "--ttl-s", type=float, default=TTL_S, metavar="S",
-                help=f"others wait so long after our end without a release ({TTL_S:g})",
+                help=f"how long the lease outlasts a crash of this process ({TTL_S:g})",
             )  # fmt: skip
             one.add_argument(
                 "--wait-s", type=_wait, default=0.0, metavar="S",
-                help="wait so long for one who holds it (0)",
+                help="how long to wait for another holder (0)",
             )  # fmt: skip
         if name == "release":
             one.add_argument(
                 "--token", type=int, required=True, metavar="N",
-                help="of the holder, as `show` says: nobody else's lease is touched",
+                help="the holder's token from `show`; any other holder keeps the lease",
             )  # fmt: skip
     return parser
 
 
-# -- looking
+# -- show and watch
 
 
 async def _show(store: LeaseStore, settings: LeaseSettings, arguments: argparse.Namespace) -> int:
@@ -193,7 +192,7 @@ async def _show(store: LeaseStore, settings: LeaseSettings, arguments: argparse.
     if arguments.json:
         print(json.dumps(_as_json(settings.name, store, record, left_s)))
     else:
-        print("\n".join(_in_words(settings.name, store, record, left_s)))
+        print("\n".join(_as_text(settings.name, store, record, left_s)))
     return OK
 
 
@@ -213,7 +212,7 @@ async def _watch(store: LeaseStore, settings: LeaseSettings, arguments: argparse
                     async with asyncio.timeout(LOOK_S):
                         await store.changed(settings.name, record.version)
         except LeaseUnavailableError as error:
-            print(f"tenure: nobody can tell: {error}", file=sys.stderr, flush=True)
+            print(f"tenure: lease state unknown: {error}", file=sys.stderr, flush=True)
             await asyncio.sleep(RETRY_S)
 
 
@@ -243,11 +242,11 @@ def _print_change(
     print(f"{_time_of(time.time())}  {words}", flush=True)
 
 
-def _in_words(
+def _as_text(
     name: str, store: LeaseStore, record: LeaseRecord | None, left_s: float | None
 ) -> list[str]:
     if record is None:
-        return [f"{name}: nobody has held it, or its record was deleted"]
+        return [f"{name}: no record (never held, or deleted)"]
     if record.free:
         return [f"{name}: free, last token {record.token}"]
     lines = [
@@ -261,13 +260,13 @@ def _in_words(
     lines.append(f"  ttl      {trusted_ttl_s(record):g} s")
     if left_s is None:
         lines.append(
-            "  expires  when nothing renews it for its ttl; this store has no clock that tells "
-            "when it was renewed last: see `watch`"
+            "  expires  one ttl after its last renewal, whose time this store does not report: "
+            "see `watch`"
         )
     elif left_s > 0:
         lines.append(f"  expires  in {left_s:.1f} s unless it is renewed")
     else:
-        lines.append(f"  expired  {_span(-left_s)} ago: whoever asks next gets it")
+        lines.append(f"  expired  {_span(-left_s)} ago and can be acquired")
     return lines
 
 
@@ -282,7 +281,7 @@ def _as_json(
         "held": held,
         "owner": record.owner if record is not None and held else None,
         "holder": record.holder if record is not None and held else None,
-        # A string, as uids are: JavaScript's numbers end at 2**53.
+        # A string, like uids, because JavaScript numbers lose precision above 2**53.
         "token": None if record is None or record.token is None else str(record.token),
         "since": None if since is None else _time_of(since),
         "ttl_s": None if record is None else trusted_ttl_s(record),
@@ -294,7 +293,7 @@ def _time_of(wall_s: float) -> str:
     try:
         instant = datetime.datetime.fromtimestamp(wall_s, datetime.UTC)
     except (ValueError, OverflowError, OSError):
-        return "at no time"  # others may have written anything
+        return "invalid time"  # another writer may have stored anything
     return instant.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
@@ -306,30 +305,30 @@ def _span(seconds: float) -> str:
     return f"{hours} h {minutes} min" if hours else f"{minutes} min {left_s} s"
 
 
-# -- holding
+# -- acquire and release
 
 
 async def _acquire(
     store: LeaseStore, settings: LeaseSettings, arguments: argparse.Namespace
 ) -> int:
     lease = Lease(store, settings)
-    facts: asyncio.Queue[object] = asyncio.Queue()
-    lease.follow(facts.put_nowait)
+    events: asyncio.Queue[object] = asyncio.Queue()
+    lease.follow(events.put_nowait)
     interrupted = asyncio.Event()
     loop = asyncio.get_running_loop()
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         loop.add_signal_handler(number, interrupted.set)
     try:
-        if not await _got(lease, facts, arguments.wait_s, interrupted):
+        if not await _wait_until_held(lease, events, arguments.wait_s, interrupted):
             return INTERRUPTED
         if interrupted.is_set():
-            await _give_back(lease)
+            await _try_release(lease)
             return INTERRUPTED
         if arguments.command:
-            code = await _while_held(arguments.command, lease, facts, interrupted)
+            code = await _run_while_held(arguments.command, lease, events, interrupted)
         else:
             print(f"held, token {lease.token}, until interrupted", flush=True)
-            await _until_over(facts, interrupted)
+            await _wait_for_signal(events, interrupted)
             code = OK
         await _release_after(lease, settings.name)
         return code
@@ -337,10 +336,10 @@ async def _acquire(
         await lease.close()
 
 
-async def _got(
-    lease: Lease, facts: asyncio.Queue[object], wait_s: float, interrupted: asyncio.Event
+async def _wait_until_held(
+    lease: Lease, events: asyncio.Queue[object], wait_s: float, interrupted: asyncio.Event
 ) -> bool:
-    """True: held. False: interrupted, and given back. Raises when it is not to be had in time."""
+    """Return True once held, or False if interrupted. Raises if `wait_s` passes first."""
     give_up_at = time.monotonic() + wait_s
     stop = asyncio.ensure_future(interrupted.wait())
     refused: Exception | None = None
@@ -348,62 +347,64 @@ async def _got(
     try:
         while not interrupted.is_set():
             left_s = max(0.0, give_up_at - time.monotonic())
-            # The first answer is waited for, however short the time: the store bounds it.
+            # Always wait for the first result, which the store's timeout bounds.
             timeout_s = None if refused is None else left_s
-            told = asyncio.ensure_future(facts.get())
-            await asyncio.wait({told, stop}, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED)
-            if not told.done():
-                told.cancel()
+            received = asyncio.ensure_future(events.get())
+            await asyncio.wait(
+                {received, stop}, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED
+            )
+            if not received.done():
+                received.cancel()
                 if refused is not None and not interrupted.is_set():
                     break
                 continue
-            match told.result():
+            match received.result():
                 case LeaseGranted():
                     return True
-                case LeaseDenied() as fact:
-                    refused = _SaysNoError(f"{fact.name} is held by {fact.holder}")
-                case LeaseAwaited() as fact:
-                    refused = _SaysNoError(
-                        f"{fact.name} is held by {fact.holder}, or was a moment ago: this store "
-                        "tells no ages; wait for it with --wait-s"
+                case LeaseDenied() as event:
+                    refused = _RefusedError(f"{event.name} is held by {event.holder}")
+                case LeaseAwaited() as event:
+                    refused = _RefusedError(
+                        f"{event.name} is held by {event.holder}, or was recently: this store does "
+                        "not report a record's age; wait with --wait-s"
                     )
-                case LeaseUnknown() as fact:
-                    refused = LeaseUnavailableError(fact.why)
+                case LeaseUnknown() as event:
+                    refused = LeaseUnavailableError(event.why)
                 case _:
                     continue
             if time.monotonic() >= give_up_at:
                 break
     finally:
         stop.cancel()
-    await _give_back(lease)
+    await _try_release(lease)
     if refused is not None and not interrupted.is_set():
         raise refused
     return False
 
 
-async def _until_over(facts: asyncio.Queue[object], interrupted: asyncio.Event) -> None:
-    """Until a signal; raises when the lease is lost first."""
+async def _wait_for_signal(events: asyncio.Queue[object], interrupted: asyncio.Event) -> None:
+    """Wait for a signal. Raises if the lease is lost first."""
     stop = asyncio.ensure_future(interrupted.wait())
     try:
         while not interrupted.is_set():
-            told = asyncio.ensure_future(facts.get())
-            await asyncio.wait({told, stop}, return_when=asyncio.FIRST_COMPLETED)
-            if not told.done():
-                told.cancel()
-            elif isinstance(fact := told.result(), LeaseLost):
-                raise _SaysNoError(f"{fact.name} was lost: {fact.why}")
+            received = asyncio.ensure_future(events.get())
+            await asyncio.wait({received, stop}, return_when=asyncio.FIRST_COMPLETED)
+            if not received.done():
+                received.cancel()
+            elif isinstance(event := received.result(), LeaseLost):
+                raise _RefusedError(f"{event.name} was lost: {event.why}")
     finally:
         stop.cancel()
 
 
-async def _give_back(lease: Lease) -> None:
+async def _try_release(lease: Lease) -> None:
     with contextlib.suppress(LeaseUnavailableError, TimeoutError):
         async with asyncio.timeout(RELEASE_S):
             await lease.release()
 
 
 async def _release_after(lease: Lease, name: str) -> None:
-    """The work is done: a store that can not be told changes nothing of how it ended."""
+    """Release after the work is done. A store failure does not change the exit code."""
     try:
         async with asyncio.timeout(RELEASE_S):
             await lease.release()
@@ -415,26 +416,27 @@ async def _release_after(lease: Lease, name: str) -> None:
         )
 
 
-async def _while_held(
+async def _run_while_held(
     command: list[str],
     lease: Lease,
-    facts: asyncio.Queue[object],
+    events: asyncio.Queue[object],
     interrupted: asyncio.Event,
 ) -> int:
-    """Run it in a process group of its own. A signal to us is passed on to all of it, each time; a
-    loss kills all of it, and so does its own end what it has left behind."""
+    """Run `command` in its own process group, which gets SIGTERM for each signal to this process.
+    The group is killed when the lease is lost or the command exits.
+    """
     environment = {**os.environ, "TENURE_LEASE_TOKEN": str(lease.token)}
     try:
         process = await asyncio.create_subprocess_exec(
-            *command, env=environment, process_group=0, preexec_fn=_dies_with_us()
+            *command, env=environment, process_group=0, preexec_fn=_kill_with_parent()
         )
     except OSError as error:
-        await _give_back(lease)
+        await _try_release(lease)
         print(f"tenure: {command[0]} cannot be started: {error.strerror}", file=sys.stderr)
         return NOT_FOUND
     terminal = _lend_terminal(process.pid)
     ended = asyncio.ensure_future(process.wait())
-    over = asyncio.ensure_future(_until_over(facts, interrupted))
+    over = asyncio.ensure_future(_wait_for_signal(events, interrupted))
     try:
         while not ended.done():
             await asyncio.wait({ended, over}, return_when=asyncio.FIRST_COMPLETED)
@@ -443,7 +445,7 @@ async def _while_held(
             over.result()  # raises when the lease is lost
             interrupted.clear()
             _signal_group(process.pid, signal.SIGTERM)
-            over = asyncio.ensure_future(_until_over(facts, interrupted))
+            over = asyncio.ensure_future(_wait_for_signal(events, interrupted))
     finally:
         over.cancel()
         _signal_group(process.pid, signal.SIGKILL)
@@ -457,16 +459,16 @@ def _signal_group(group: int, number: signal.Signals) -> None:
         os.killpg(group, number)
 
 
-def _dies_with_us() -> Callable[[], object] | None:
-    """What the child does before it begins, to be killed by the kernel when we are. Linux only."""
+def _kill_with_parent() -> Callable[[], object] | None:
+    """Return a `preexec_fn` that makes Linux kill the child when this process dies."""
     if sys.platform != "linux":
         return None
-    library = ctypes.CDLL(None)  # loaded here: a child must take no lock
+    library = ctypes.CDLL(None)  # load before the fork: the child must not take a lock
     return lambda: library.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
 
 
 def _lend_terminal(group: int) -> int | None:
-    """A command that asks for a password reads the terminal: only its foreground group may."""
+    """Make `group` the terminal's foreground group, so that the command can prompt for input."""
     try:
         terminal = os.open("/dev/tty", os.O_RDWR | os.O_CLOEXEC)
     except OSError:
@@ -494,12 +496,12 @@ async def _release(
 ) -> int:
     record = await store.read(settings.name)
     if record is None or record.free:
-        print(f"{settings.name} is free already")
+        print(f"{settings.name} is already free")
         return OK
     if record.token != arguments.token:
-        raise _SaysNoError(
+        raise _RefusedError(
             f"{settings.name} is held by {record.owner} with token {record.token}, not "
-            f"{arguments.token}: nothing was done"
+            f"{arguments.token}: nothing was changed"
         )
     free = LeaseRecord(
         name=settings.name,
@@ -511,8 +513,8 @@ async def _release(
     try:
         await store.write(free, if_version=record.version)
     except WriteConflict as conflict:
-        raise _SaysNoError(
-            f"{settings.name} was renewed at this moment: its holder lives. Stop it first"
+        raise _RefusedError(
+            f"{settings.name} was just renewed, so its holder is alive: stop the holder first"
         ) from conflict
-    print(f"{settings.name} is free; {record.owner} had it")
+    print(f"{settings.name} is free; its holder was {record.owner}")
     return OK

@@ -1,17 +1,14 @@
-"""What every lease store promises, as tests: derive a class, say how a store is made, run pytest.
+"""The contract of a lease store as pytest tests. Subclass it and implement `make_store`.
 
     class TestMyStore(LeaseStoreContract):
         async def make_store(self) -> LeaseStore:
             return MyStore(self.folder / "leases")
 
-Some tests ask the store alone, the others whole leases with everything that goes wrong between
-holder and store: lost, late and missing answers, pauses, clocks that jump or run at other rates.
-They run in real time, about a minute for a store, and need pytest and pytest-asyncio. Not imported
-by anything that runs in production.
+Some tests exercise the store alone. The others run whole leases under lost and late replies,
+pauses, and clocks that jump or drift. They run in real time and need pytest and pytest-asyncio.
+Some start `python -m lease.conformance` as a child process.
 
-`LeaseBackendContract` has the scenarios for a backend with four methods instead of a store.
-
-`python -m lease.conformance` is what the tests start as further processes.
+`LeaseBackendContract` has the scenarios for a four-method backend.
 """
 
 from __future__ import annotations
@@ -48,39 +45,39 @@ PATIENCE_S = 60.0
 
 
 class FaultyStore(LeaseStore):
-    """A store behind a connection that can fail. Writes may be done though nobody hears of it."""
+    """A store behind a faulty connection. A write may be applied although its reply is lost."""
 
     def __init__(self, store: LeaseStore) -> None:
         self.store = store
         self.down = False  # every request fails at once
-        self.silent = False  # no request arrives, and nobody says so
-        self.lost_answers = 0  # so many writes more are done, and their answer is lost
+        self.silent = False  # requests hang and never arrive
+        self.lost_answers = 0  # how many more writes are applied but lose their reply
         self.retry_after_s: float | None = None  # the hint of a request that fails
         self.requests = 0
-        self.late_s = 0.0  # answers come so much later than the store gave them
+        self.late_s = 0.0  # delay added to replies
 
     @property
     def identity(self) -> str:
-        """That of the store behind."""
+        """The wrapped store's identity."""
         return self.store.identity
 
     async def read(self, name: str) -> LeaseRecord | None:
-        """Read, unless something fails."""
-        await self._go()
+        """Read, subject to faults."""
+        await self._inject_faults()
         found = await self.store.read(name)
         await asyncio.sleep(self.late_s)
         return found
 
     async def look(self, name: str) -> LeaseRecord | None:
-        """Look, unless something fails."""
-        await self._go()
+        """Look, subject to faults."""
+        await self._inject_faults()
         found = await self.store.look(name)
         await asyncio.sleep(self.late_s)
         return found
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
-        """Write, unless something fails."""
-        await self._go()
+        """Write, subject to faults."""
+        await self._inject_faults()
         stored = await self.store.write(record, if_version=if_version)
         if self.lost_answers > 0:
             self.lost_answers -= 1
@@ -89,27 +86,27 @@ class FaultyStore(LeaseStore):
         return stored
 
     async def changed(self, name: str, version: str) -> LeaseRecord | None:
-        """Watch, unless something fails."""
-        await self._go()
+        """Watch, subject to faults."""
+        await self._inject_faults()
         record = await self.store.changed(name, version)
         return None if self.down or self.silent else record
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
-        """What the store behind says."""
+        """Delegate to the wrapped store."""
         return self.store.remaining_s(record)
 
-    async def _go(self) -> None:
+    async def _inject_faults(self) -> None:
         self.requests += 1
         if self.down:
             raise LeaseUnavailableError(
                 "the connection is refused", retry_after_s=self.retry_after_s
             )
-        while self.silent:  # noqa: ASYNC110 - a test sets it as it likes
+        while self.silent:  # noqa: ASYNC110  # tests set the flag directly
             await asyncio.sleep(0.01)
 
 
 class Clock:
-    """A clock that runs at `rate` of the true one, and jumps when told."""
+    """A clock that runs at `rate` times the true one. Set `ahead_s` to make it jump."""
 
     def __init__(self, true: Callable[[], float], rate: float = 1.0) -> None:
         self._true = true
@@ -118,12 +115,12 @@ class Clock:
         self.ahead_s = 0.0
 
     def __call__(self) -> float:
-        """What it shows now."""
+        """Return the current reading."""
         return self._begun + (self._true() - self._begun) * self._rate + self.ahead_s
 
 
 class Contender:
-    """A lease, its connection, its clocks, and what was lost."""
+    """A lease with its own connection, clocks and list of losses."""
 
     def __init__(self, store: LeaseStore, settings: LeaseSettings, rate: float = 1.0) -> None:
         self.connection = FaultyStore(store)
@@ -134,7 +131,7 @@ class Contender:
         self.lease.on_lost(self.lost.append)
 
     async def hold(self) -> int:
-        """Acquire it, as soon as it is free; returns the token."""
+        """Acquire the lease as soon as it is free, and return the token."""
         async with asyncio.timeout(PATIENCE_S):
             while True:
                 with contextlib.suppress(LeaseUnavailableError):
@@ -148,45 +145,46 @@ class Contender:
 
 @pytest.mark.asyncio
 class LeaseStoreContract:
-    """See the module. Implement `make_store`. The other hooks enable the tests that need them.
+    """Implement `make_store`. The other hooks enable the tests that need them.
 
     `folder` is empty when a test begins, and the same for all processes of one test.
     """
 
     folder: Path
     ttl_s: ClassVar[float] = 1.5
-    """Of the leases in these tests; larger where a request of the store takes long."""
+    """The ttl in these tests. Raise it for a slow store."""
     in_other_processes: ClassVar[bool] = True
-    """False when a store that another process makes is another store."""
+    """False if the store cannot be shared between processes."""
     racers: ClassVar[int] = 20
     race_rounds: ClassVar[int] = 200
 
     async def make_store(self) -> LeaseStore:
-        """Another store object for the same records. Also called in processes that tests start:
-        take what it needs from `folder`, or from the environment."""
+        """Return a new store object for the same records. Also called in child processes, so
+        configure it from `folder` or the environment.
+        """
         raise NotImplementedError("a lease store's contract needs make_store")
 
     async def restart_server(self) -> None:
-        """End what keeps the records and start it again; returns when it answers."""
-        pytest.skip("restart_server is not given")
+        """Restart the store's server and return when it responds."""
+        pytest.skip("restart_server is not implemented")
 
     async def delete_record(self, name: str) -> None:
-        """Take the record away, as somebody with access to the store might."""
-        pytest.skip("delete_record is not given")
+        """Delete the record, as an operator might."""
+        pytest.skip("delete_record is not implemented")
 
     async def damage_record(self, name: str) -> None:
-        """Overwrite the record with what makes no sense."""
-        pytest.skip("damage_record is not given")
+        """Overwrite the record with garbage."""
+        pytest.skip("damage_record is not implemented")
 
     async def edit_metadata(self, name: str) -> None:
         """Change something about the record that is not part of the lease, such as a label."""
-        pytest.skip("edit_metadata is not given")
+        pytest.skip("edit_metadata is not implemented")
 
     async def back_up(self) -> None:
         """Do, in this process, what a backup or cleanup job does to the store."""
-        pytest.skip("back_up is not given")
+        pytest.skip("back_up is not implemented")
 
-    # -- means
+    # -- helpers
 
     @pytest_asyncio.fixture(autouse=True)
     async def _prepared(self, tmp_path: Path) -> AsyncIterator[None]:
@@ -221,7 +219,7 @@ class LeaseStoreContract:
         self._contenders.append(contender)
         return contender
 
-    def _wish(self, number: int, **fields: object) -> LeaseRecord:
+    def _new_record(self, number: int, **fields: object) -> LeaseRecord:
         plain: dict[str, object] = {
             "name": self.name,
             "holder": "o#n",
@@ -233,16 +231,16 @@ class LeaseStoreContract:
 
     async def _until(self, true: Callable[[], bool]) -> None:
         async with asyncio.timeout(PATIENCE_S):
-            while not true():  # noqa: ASYNC110 - nobody tells of it
+            while not true():  # noqa: ASYNC110  # there is no event to wait for
                 await asyncio.sleep(STEP_S)
 
     # -- the store alone
 
     async def test_what_was_written_is_read(self) -> None:
-        """By others too, and nothing is there before."""
+        """A record is absent at first, and visible to other clients once written."""
         store, other = await self._store(), await self._store()
         assert await store.read(self.name) is None
-        written = await store.write(self._wish(1), if_version=None)
+        written = await store.write(self._new_record(1), if_version=None)
         found = await other.read(self.name)
         assert found is not None
         assert (found.holder, found.ttl_s, found.write_id) == ("o#n", 15.0, "w1")
@@ -254,10 +252,10 @@ class LeaseStoreContract:
             assert abs(found.acquired_at_wall_s - time.time()) < 60.0
 
     async def test_a_look_shows_what_a_read_shows_and_changes_nothing(self) -> None:
-        """What a standby knows of the record is what whoever wants it reads."""
+        """`look` returns the same record as `read`, and has no side effect."""
         store, other = await self._store(), await self._store()
         assert await store.look(self.name) is None
-        written = await store.write(self._wish(1), if_version=None)
+        written = await store.write(self._new_record(1), if_version=None)
         looked = await other.look(self.name)
         assert looked is not None
         assert (looked.holder, looked.token, looked.version) == (
@@ -265,71 +263,71 @@ class LeaseStoreContract:
             written.token,
             written.version,
         )
-        again = self._wish(2, token=written.token)
+        again = self._new_record(2, token=written.token)
         assert (await store.write(again, if_version=written.version)).version != written.version
 
     async def test_a_write_on_another_version_changes_nothing(self) -> None:
-        """And is told the present one."""
+        """The conflict carries the current record."""
         store = await self._store()
-        first = await store.write(self._wish(1), if_version=None)
+        first = await store.write(self._new_record(1), if_version=None)
         with pytest.raises(WriteConflict) as absent_expected:
-            await store.write(self._wish(2), if_version=None)
+            await store.write(self._new_record(2), if_version=None)
         assert _same(absent_expected.value.current, first)
-        second = await store.write(self._wish(3, token=first.token), if_version=first.version)
+        second = await store.write(self._new_record(3, token=first.token), if_version=first.version)
         with pytest.raises(WriteConflict) as older_expected:
-            await store.write(self._wish(4), if_version=first.version)
+            await store.write(self._new_record(4), if_version=first.version)
         assert _same(older_expected.value.current, second)
         assert _same(await store.read(self.name), second)
 
     async def test_there_is_nothing_to_replace(self) -> None:
-        """A write on a version must not create: it would bring a deleted record back."""
+        """A conditional write must not recreate a deleted record."""
         store = await self._store()
-        other = await store.write(self._wish(1, name=f"{self.name}-other"), if_version=None)
+        other = await store.write(self._new_record(1, name=f"{self.name}-other"), if_version=None)
         with pytest.raises(WriteConflict) as conflict:
-            await store.write(self._wish(1), if_version=other.version)
+            await store.write(self._new_record(1), if_version=other.version)
         assert conflict.value.current is None
         assert await store.read(self.name) is None
 
     async def test_a_renewal_keeps_token_and_time_of_acquisition(self) -> None:
-        """It is the same holding."""
+        """A renewal changes the version."""
         store = await self._store()
-        first = await store.write(self._wish(1), if_version=None)
-        second = await store.write(self._wish(2, token=first.token), if_version=first.version)
+        first = await store.write(self._new_record(1), if_version=None)
+        second = await store.write(self._new_record(2, token=first.token), if_version=first.version)
         assert second.token == first.token
         assert second.version != first.version
         assert second.acquired_at_wall_s == first.acquired_at_wall_s
 
     async def test_tokens_grow_over_release_and_takeover(self) -> None:
-        """I-18."""
+        """Fencing tokens are unique and increasing."""
         store = await self._store()
         tokens = []
-        record = await store.write(self._wish(0), if_version=None)
+        record = await store.write(self._new_record(0), if_version=None)
         for number in range(1, 4):
             tokens.append(record.token)
             free = await store.write(
-                self._wish(number, token=record.token, holder=""), if_version=record.version
+                self._new_record(number, token=record.token, holder=""), if_version=record.version
             )
-            record = await store.write(self._wish(10 + number), if_version=free.version)
+            record = await store.write(self._new_record(10 + number), if_version=free.version)
             tokens.append(record.token)
-            record = await store.write(self._wish(20 + number), if_version=record.version)
+            record = await store.write(self._new_record(20 + number), if_version=record.version)
         tokens.append(record.token)
         numbers = [token for token in tokens if token is not None]
         assert len(numbers) == len(tokens)
         assert numbers == sorted(set(numbers))
 
     async def test_no_version_ever_returns(self) -> None:
-        """Also not when the same is written again."""
+        """Even an identical write gets a new version."""
         store = await self._store()
         seen: set[str] = set()
         version = None
         for number in range(10):
-            record = await store.write(self._wish(number // 2, token=1), if_version=version)
+            record = await store.write(self._new_record(number // 2, token=1), if_version=version)
             version = record.version
             assert version not in seen
             seen.add(version)
 
     async def test_names_are_apart_whatever_they_are(self) -> None:
-        """I-13: a name is only compared."""
+        """Names are opaque: case and special characters are preserved."""
         store = await self._store()
         names = [
             self.name,
@@ -344,54 +342,56 @@ class LeaseStoreContract:
         ]
         for index, name in enumerate(names):
             assert await store.read(name) is None, name
-            await store.write(self._wish(index, name=name, holder=f"h{index}"), if_version=None)
+            await store.write(
+                self._new_record(index, name=name, holder=f"h{index}"), if_version=None
+            )
         for index, name in enumerate(names):
             found = await store.read(name)
             assert found is not None, name
             assert (found.name, found.holder) == (name, f"h{index}")
 
     async def test_a_change_is_told(self) -> None:
-        """Also one that is over already."""
+        """`changed` also returns for a change made before the call."""
         store = await self._store()
-        first = await store.write(self._wish(1), if_version=None)
+        first = await store.write(self._new_record(1), if_version=None)
         watch = asyncio.create_task(store.changed(self.name, first.version))
         done, _ = await asyncio.wait([watch], timeout=0.2)
         assert not done
-        await store.write(self._wish(2, token=first.token), if_version=first.version)
+        await store.write(self._new_record(2, token=first.token), if_version=first.version)
         await asyncio.wait_for(watch, PATIENCE_S)
         await asyncio.wait_for(store.changed(self.name, first.version), PATIENCE_S)
 
     async def test_a_watch_can_be_given_up(self) -> None:
-        """And the store goes on."""
+        """The store keeps working after a watch is cancelled."""
         store = await self._store()
-        first = await store.write(self._wish(1), if_version=None)
+        first = await store.write(self._new_record(1), if_version=None)
         for pause_s in (0.0, 0.1):
             watch = asyncio.create_task(store.changed(self.name, first.version))
             await asyncio.sleep(pause_s)
             watch.cancel()
             with pytest.raises(asyncio.CancelledError):
                 await watch
-        await store.write(self._wish(2, token=first.token), if_version=first.version)
+        await store.write(self._new_record(2, token=first.token), if_version=first.version)
 
     async def test_the_age_of_a_record_is_told_or_unknown(self) -> None:
-        """Never more than its ttl, which nobody may prolong."""
+        """`remaining_s` never exceeds the ttl."""
         store = await self._store()
-        record = await store.write(self._wish(1), if_version=None)
+        record = await store.write(self._new_record(1), if_version=None)
         left_s = store.remaining_s(record)
         assert left_s is None or 0.0 < left_s <= 15.0
 
     async def test_what_is_hostile_is_kept_and_read(self) -> None:
-        """I-12, I-13: a record that makes no sense is a record, and is not free."""
+        """A record with invalid fields can be read and is not free."""
         store = await self._store()
         for index, ttl_s in enumerate((math.inf, math.nan, 0.0, -1.0, 1e12)):
-            hostile = self._wish(
+            hostile = self._new_record(
                 0, name=f"{self.name}-{index}", holder="x" * 1000, ttl_s=ttl_s,
                 write_id="'; DROP TABLE --\u2028",
             )  # fmt: skip
             try:
                 await store.write(hostile, if_version=None)
             except LeaseUnavailableError:
-                continue  # a store may refuse it: then it does not come from there
+                continue  # a store may refuse to write it
             found = await store.read(hostile.name)
             assert found is not None
             assert found.write_id == hostile.write_id
@@ -401,7 +401,7 @@ class LeaseStoreContract:
         """The second contender learns who holds the lease."""
         store = await self._store()
         answers = await asyncio.gather(
-            *(store.write(self._wish(number), if_version=None) for number in range(20)),
+            *(store.write(self._new_record(number), if_version=None) for number in range(20)),
             return_exceptions=True,
         )
         won = [answer for answer in answers if isinstance(answer, LeaseRecord)]
@@ -432,14 +432,14 @@ class LeaseStoreContract:
 
     async def test_both_sides_of_a_partition_try_to_renew(self) -> None:
         """A holder that cannot reach the store stops before its successor starts."""
-        for cut in ("down", "silent"):
+        for fault in ("down", "silent"):
             a, b = await self._contender("a"), await self._contender("b")
             first = await a.hold()
-            setattr(a.connection, cut, True)
+            setattr(a.connection, fault, True)
             second = await b.hold()
             assert not a.lease.check_alive()
             assert second > first
-            setattr(a.connection, cut, False)
+            setattr(a.connection, fault, False)
             await self._until(lambda a=a: bool(a.lost))  # type: ignore[misc]
             with contextlib.suppress(LeaseUnavailableError):
                 assert not await a.lease.acquire()
@@ -473,7 +473,7 @@ class LeaseStoreContract:
         assert b.lease.check_alive()
 
     async def test_a_lost_answer_of_an_acquire_leaves_nothing_behind(self) -> None:
-        """I-3: the write was done; nobody heard of it."""
+        """The write was applied, but the contender does not know it."""
         a, b = await self._contender("a"), await self._contender("b")
         a.connection.lost_answers = 1
         with pytest.raises(LeaseUnavailableError):
@@ -483,7 +483,7 @@ class LeaseStoreContract:
         assert not a.lease.check_alive()
 
     async def test_a_lost_answer_of_a_renewal_costs_nothing(self) -> None:
-        """I-10: one's own late write is no other holder."""
+        """A holder recognizes its own unconfirmed write."""
         a = await self._contender("a")
         token = await a.hold()
         for _ in range(3):
@@ -514,14 +514,14 @@ class LeaseStoreContract:
         await a.hold()
 
     async def test_a_short_outage_costs_nothing(self) -> None:
-        """I-11: renewals that fail are repeated."""
+        """Failed renewals are retried."""
         a = await self._contender("a")
         token = await a.hold()
-        for cut in ("down", "silent"):
-            setattr(a.connection, cut, True)
+        for fault in ("down", "silent"):
+            setattr(a.connection, fault, True)
             await asyncio.sleep(self.ttl_s / 4)
             assert a.lease.check_alive()
-            setattr(a.connection, cut, False)
+            setattr(a.connection, fault, False)
             await asyncio.sleep(self.ttl_s)
             assert a.lease.check_alive()
         assert a.lease.token == token
@@ -543,8 +543,9 @@ class LeaseStoreContract:
         assert len(a.lost) == 1
 
     async def test_wall_clocks_may_jump(self) -> None:
-        """I-23: nobody believes them; one that ran ahead has it proven first, since this machine
-        may have been frozen."""
+        """Expiry ignores wall clocks. A forward jump may mean a frozen VM, so it suspends the lease
+        until a renewal confirms it.
+        """
         a, b = await self._contender("a"), await self._contender("b")
         token = await a.hold()
         for jump_s in (3600.0, -3600.0):
@@ -558,7 +559,7 @@ class LeaseStoreContract:
         assert not a.lost
 
     async def test_the_holders_boot_clock_jumps(self) -> None:
-        """It slept for an hour, by its own clock: it has lost it, and others wait for the ttl."""
+        """The holder loses the lease at once, and contenders still wait for the ttl."""
         a, b = await self._contender("a"), await self._contender("b")
         first = await a.hold()
         until = a.lease.valid_until
@@ -570,7 +571,7 @@ class LeaseStoreContract:
         assert not a.lease.check_alive()
 
     async def test_clocks_may_run_one_percent_off(self) -> None:
-        """I-23: the margin is for that."""
+        """The safety margin covers clock drift."""
         for rates in ((0.99, 1.01), (1.01, 0.99)):
             a = await self._contender("a", rate=rates[0])
             b = await self._contender("b", rate=rates[1])
@@ -583,7 +584,7 @@ class LeaseStoreContract:
             await b.lease.release()
 
     async def test_a_challenger_with_a_smaller_ttl_steals_nothing(self) -> None:
-        """I-14: the ttl of the record counts."""
+        """Contenders respect the ttl in the record, not their own."""
         a = await self._contender("a", ttl_s=self.ttl_s * 2)
         b = await self._contender("b", ttl_s=self.ttl_s / 3)
         first = await a.hold()
@@ -595,7 +596,7 @@ class LeaseStoreContract:
         assert not a.lease.check_alive()
 
     async def test_who_held_it_before_does_not_touch_the_successor(self) -> None:
-        """I-17."""
+        """A former holder's release leaves its successor's lease intact."""
         a, b = await self._contender("a"), await self._contender("b")
         await a.hold()
         a.connection.silent = True
@@ -609,7 +610,7 @@ class LeaseStoreContract:
         assert found is None or found.holder == b.lease.holder
 
     async def test_the_same_owner_restarted_is_another_holder(self) -> None:
-        """I-20: the process before it may still run."""
+        """The previous process may still be running."""
         a, again = await self._contender("same"), await self._contender("same")
         first = await a.hold()
         again.lease.watch()
@@ -621,7 +622,7 @@ class LeaseStoreContract:
         assert await again.hold() > first
 
     async def test_tokens_grow_over_everything(self) -> None:
-        """I-18, I-19: release, expiry, another store object."""
+        """Tokens increase across release, expiry and store objects."""
         tokens = []
         for ending in ("release", "crash", "release", "crash", "release"):
             one = await self._contender("one")
@@ -633,7 +634,7 @@ class LeaseStoreContract:
         assert tokens == sorted(set(tokens))
 
     async def test_a_restart_of_the_store_is_survived(self) -> None:
-        """Records and tokens outlive it."""
+        """Records and token order survive a restart."""
         a = await self._contender("a")
         first = await a.hold()
         await a.lease.release()
@@ -646,7 +647,7 @@ class LeaseStoreContract:
         assert [a.lease.check_alive(), b.lease.check_alive()].count(True) <= 1
 
     async def test_a_record_deleted_by_hand_ends_the_holding(self) -> None:
-        """I-18: and the next token is greater all the same."""
+        """The next token is still greater."""
         a, b = await self._contender("a"), await self._contender("b")
         first = await a.hold()
         await self.delete_record(self.name)
@@ -658,9 +659,9 @@ class LeaseStoreContract:
         assert b.lease.check_alive()
 
     async def test_a_damaged_record_is_not_free(self) -> None:
-        """I-13: garbage counts as a holder."""
+        """Garbage counts as a holder."""
         store = await self._store()
-        await store.write(self._wish(1), if_version=None)
+        await store.write(self._new_record(1), if_version=None)
         await self.damage_record(self.name)
         with contextlib.suppress(LeaseUnavailableError):
             found = await store.read(self.name)
@@ -710,7 +711,9 @@ class LeaseStoreContract:
         a = await self._contender("a", ttl_s=self.ttl_s * 2)
         store = a.connection.store
         records = [
-            await store.write(self._wish(n, name=f"{self.name}-{n}", ttl_s=600.0), if_version=None)
+            await store.write(
+                self._new_record(n, name=f"{self.name}-{n}", ttl_s=600.0), if_version=None
+            )
             for n in range(120)
         ]
         await a.hold()
@@ -754,12 +757,12 @@ class LeaseStoreContract:
     async def test_a_record_delivered_by_a_watch_is_the_stored_one(self) -> None:
         """Delivering the record is optional. Standbys time a takeover by one that is delivered."""
         store, other = await self._store(), await self._store()
-        last = await other.write(self._wish(1), if_version=None)
+        last = await other.write(self._new_record(1), if_version=None)
         for number in range(2, 5):
             watch = asyncio.create_task(store.changed(self.name, last.version))
             await asyncio.wait([watch], timeout=0.05)
-            wish = self._wish(number, token=last.token)
-            last = await other.write(wish, if_version=last.version)
+            renewal = self._new_record(number, token=last.token)
+            last = await other.write(renewal, if_version=last.version)
             delivered = await asyncio.wait_for(watch, PATIENCE_S)
             assert delivered is None or (_same(delivered, last) and delivered.ttl_s == last.ttl_s)
 
@@ -773,7 +776,7 @@ class LeaseStoreContract:
 
     async def _start(self, *words: str) -> asyncio.subprocess.Process:
         if not self.in_other_processes:
-            pytest.skip("a store in another process is another store")
+            pytest.skip("the store cannot be shared between processes")
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(p or "." for p in sys.path)}
         process = await asyncio.create_subprocess_exec(
             sys.executable, "-m", "lease.conformance", type(self).__module__,
@@ -794,15 +797,15 @@ class LeaseStoreContract:
         token = await b.hold()
         taken_at = boot_time_s()
         holder.send_signal(signal.SIGCONT)
-        said = await _line(holder)
-        assert said.startswith("lost"), said
+        line = await _line(holder)
+        assert line.startswith("lost"), line
         steps = [float(line) for line in (self.folder / "steps").read_text().split()]
         assert steps
         assert max(steps) < taken_at
         assert b.lease.token == token
 
     async def test_processes_that_race_have_one_winner_each_round(self) -> None:
-        """I-18: tokens distinct and increasing, round for round."""
+        """Tokens are distinct and increase from round to round."""
         rounds = self.race_rounds
         racers = [await self._start("race", str(n), str(rounds)) for n in range(self.racers)]
         for racer in racers:
@@ -816,7 +819,7 @@ class LeaseStoreContract:
         for out, _ in outputs:
             for line in out.decode().splitlines():
                 one = json.loads(line)
-                assert one["round"] not in won, "two had the same round"
+                assert one["round"] not in won, "a round had two winners"
                 won[one["round"]] = one["token"]
         assert sorted(won) == list(range(rounds))
         tokens = [won[number] for number in range(rounds)]
@@ -836,15 +839,15 @@ async def _line(process: asyncio.subprocess.Process) -> str:
     return line.decode().strip()
 
 
-def _say(text: str) -> None:
+def _print_line(text: str) -> None:
     sys.stdout.write(text + "\n")
     sys.stdout.flush()
 
 
 async def _race(lease: Lease, folder: Path, rounds: int) -> None:
-    """The round is told by a file that only the holder touches."""
+    """Compete for rounds, which are counted in a file that only the holder touches."""
     counter = folder / "round"
-    _say("ready")
+    _print_line("ready")
     await asyncio.get_running_loop().run_in_executor(None, sys.stdin.readline)
     while True:
         won = False
@@ -857,7 +860,7 @@ async def _race(lease: Lease, folder: Path, rounds: int) -> None:
         done = int(counter.read_text()) if counter.exists() else 0
         if done < rounds:
             counter.write_text(str(done + 1))
-            _say(json.dumps({"round": done, "token": lease.token}))
+            _print_line(json.dumps({"round": done, "token": lease.token}))
         await lease.release()
         if done >= rounds:
             return
@@ -865,18 +868,18 @@ async def _race(lease: Lease, folder: Path, rounds: int) -> None:
 
 
 async def _hold(lease: Lease, folder: Path) -> None:
-    """Step as long as it is held; say when it is lost."""
+    """Record steps while the lease is held, then report its loss."""
     lost: list[LeaseLost] = []
     lease.on_lost(lost.append)
     assert await lease.acquire()
-    _say("held")
+    _print_line("held")
     with (folder / "steps").open("w") as steps:
         while not lost:
             if lease.check_alive():
                 steps.write(f"{boot_time_s()}\n")
                 steps.flush()
             await asyncio.sleep(STEP_S)
-    _say(f"lost: {lost[0].why}")
+    _print_line(f"lost: {lost[0].why}")
 
 
 async def _main(words: list[str]) -> None:

@@ -1,4 +1,4 @@
-"""Orders of a lease machine; performed by `lease.keeper`."""
+"""Effects of the lease machine, performed by `lease.keeper`."""
 
 from __future__ import annotations
 
@@ -9,24 +9,24 @@ from lease.record import LeaseRecord
 
 @dataclass(frozen=True, slots=True)
 class ReadStore:
-    """Read the record; answered by `RecordRead` or `StoreFailed`.
+    """Read the record. Answered by `RecordRead` or `StoreFailed`.
 
-    Whatever request is still under way was given up and is to be cancelled.
+    Any earlier request has been abandoned and must be cancelled.
     """
 
     name: str
     attempt: int
-    timeout_s: float  # the machine waits no longer for the answer
-    only_looks: bool = False  # nobody wants it here: `LeaseStore.look`
+    timeout_s: float  # how long the machine waits for the reply
+    only_looks: bool = False  # the lease is only watched: use `LeaseStore.look`
     is_optional: bool = False  # only checks that the store answers: `ReadSkipped` will do
     is_retry: bool = False  # the last one failed too: another lease's recent failure will do
 
 
 @dataclass(frozen=True, slots=True)
 class WriteStore:
-    """Write the record where `if_version` is the present one; answered by `RecordWritten`,
-    `WriteRefused` or `StoreFailed`. Never sent again by whoever performs it. For the request still
-    under way see `ReadStore`."""
+    """Write the record if `if_version` is current, cancelling any earlier request. The driver never
+    retries it. Answered by `RecordWritten`, `WriteRefused` or `StoreFailed`.
+    """
 
     name: str
     attempt: int
@@ -37,10 +37,7 @@ class WriteStore:
 
 @dataclass(frozen=True, slots=True)
 class WatchRecord:
-    """Tell `RecordChanged` when the record has another version; None: watch no more.
-
-    Replaces the watch before it.
-    """
+    """Replace the watch: send `RecordChanged` when the version differs. None stops watching."""
 
     name: str
     version: str | None

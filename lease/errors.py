@@ -17,13 +17,13 @@ if TYPE_CHECKING:
 
 
 class LeaseError(Exception):
-    """Root of every error of this package, but for wrong settings (ValueError)."""
+    """The base of this package's errors. Invalid settings raise ValueError instead."""
 
 
-class WriteConflict(LeaseError):  # noqa: N818 - an answer of the contract, not a failure
-    """The record was not the one that the write was based on; nothing was written.
+class WriteConflict(LeaseError):  # noqa: N818  # an expected result, not a failure
+    """The write was based on an outdated version and was not applied.
 
-    `current` is the record as it is, None when there is none.
+    `current` is the stored record, or None if there is none.
     """
 
     def __init__(self, current: LeaseRecord | None) -> None:

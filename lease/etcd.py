@@ -1,18 +1,13 @@
-"""A store in etcd (version 3), for processes on different hosts.
+"""A lease store in etcd v3, for processes on different hosts. Use on one event loop.
 
-Decides nothing; see `lease.store`. It asks through `lease.etcd_client`. Built by `lease.urls` or by
-hand; used on one event loop.
+Each lease has two keys. `PREFIX/leases/NAME` holds the record. `PREFIX/fences/NAME` is written only
+on acquisition and release, so its `mod_revision` is the holder's fencing token, which a guarded
+write can compare in its own transaction (`EtcdStore.fence_compare`). etcd's revisions always
+increase, even when keys are deleted, so tokens do too.
 
-Two keys per lease. `PREFIX/leases/NAME` holds the record. `PREFIX/fences/NAME` is written by the
-transactions that acquire and release, and by no other: while somebody holds the lease its
-`mod_revision` is the holder's token, so that a guarded write can ask for it in its own transaction
-(`EtcdStore.fence_compare`). Revisions of etcd grow with each transaction of the whole store and are
-never given twice, also when keys are deleted by hand, so tokens do too (I-18).
-
-A record is replaced on its `mod_revision` only, and read linearizably. How old it is, is known to
-those who watched it; etcd's own leases are not what it expires by, since a new leader prolongs them
-all. A server lease of several ttls is attached all the same: what a whole cluster left behind is
-gone when it comes back.
+Reads are linearizable, and writes compare the record's `mod_revision`. Contenders learn a record's
+age by watching it. Expiry does not rely on etcd's own leases, because a new etcd leader extends
+them all. A server lease of several ttls is attached only to clean up after a stopped cluster.
 """
 
 from __future__ import annotations
@@ -39,19 +34,19 @@ from lease.shared_watch import SharedWatch
 from lease.store import LeaseStore
 
 SERVER_LEASE_TTLS = 3
-"""A server lease lasts so many ttls, so that it is granted anew only every other ttl."""
+"""A server lease lasts this many ttls, so a new one is needed only every other ttl."""
 
 
 @dataclass(frozen=True, slots=True)
 class _ServerLease:
-    """A lease of etcd's, and until when it certainly exists, by two clocks of ours."""
+    """An etcd lease and its earliest possible expiry on two local clocks."""
 
     id: str
     boot_until_s: float
     wall_until_s: float
 
     def outlasts(self, seconds: float) -> bool:
-        """True when it exists for so long at least, also if this machine was frozen meanwhile."""
+        """Return whether it lasts at least `seconds` more, even if this VM was frozen."""
         return (
             boot_time_s() + seconds < self.boot_until_s
             and time.time() + seconds < self.wall_until_s
@@ -59,9 +54,9 @@ class _ServerLease:
 
 
 class EtcdStore(LeaseStore):
-    """Leases in the etcd behind `endpoints` (`http://host:port` or `https://host:port`).
+    """Leases in the etcd at `endpoints` (`http://host:port` or `https://host:port`).
 
-    `lease.etcd_client.EtcdClient` describes the arguments. Raises ValueError when they cannot work.
+    `lease.etcd_client.EtcdClient` describes the arguments. Raises ValueError if they are invalid.
     """
 
     poll_interval_s: ClassVar[float] = 1.0
@@ -97,12 +92,12 @@ class EtcdStore(LeaseStore):
 
     @property
     def identity(self) -> str:
-        """Its endpoints, in whatever order they were given, and the prefix."""
+        """The sorted endpoints and the prefix."""
         return f"etcd://{self._client.hosts}/{self._prefix}"
 
     @property
     def requests(self) -> int:
-        """How many requests it made, but for watches."""
+        """The number of requests so far, excluding watches."""
         return self._client.requests
 
     def record_key(self, name: str) -> str:
@@ -114,8 +109,9 @@ class EtcdStore(LeaseStore):
         return f"{self._prefix}/fences/{name}"
 
     def fence_compare(self, name: str, token: int) -> dict[str, str]:
-        """What a transaction of the JSON gateway has to compare, for its writes to happen only
-        while `token` is that of the holder: put it into `compare`."""
+        """Return a `compare` entry for a JSON gateway transaction, which then succeeds only while
+        `token` holds the lease.
+        """
         return _compare(self.fence_key(name), "MOD", token)
 
     async def read(self, name: str) -> LeaseRecord | None:
@@ -125,7 +121,7 @@ class EtcdStore(LeaseStore):
             return self._found(name, answer)
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
-        """See `LeaseStore`. One transaction, on what a majority of etcd's members has stored."""
+        """See `LeaseStore`. One transaction, durable on an etcd quorum."""
         for attempt in (1, 2):
             try:
                 with self._parsing():
@@ -133,7 +129,7 @@ class EtcdStore(LeaseStore):
             except RefusedError as refusal:
                 if refusal.code != NOT_FOUND or attempt == 2:
                     raise self._unavailable(str(refusal)) from refusal
-                # The server lease was revoked by hand: without it nothing was written.
+                # The server lease was revoked externally, so nothing was written.
                 self._server_leases.pop(trusted_ttl_s(record), None)
         raise AssertionError("two attempts end by an answer or an error")
 
@@ -167,7 +163,7 @@ class EtcdStore(LeaseStore):
             compare = _compare(key, "CREATE", 0)
         elif if_version.isdecimal():
             compare = _compare(key, "MOD", int(if_version))
-        else:  # no version of this store's
+        else:  # not a version from this store
             raise WriteConflict(await self.read(record.name))
         acquires = record.token is None
         since = time.time() if acquires else self._known_since(record)
@@ -226,7 +222,7 @@ class EtcdStore(LeaseStore):
         answer = await self._client.call("lease/grant", request, priority=Priority.HOLDER)
         granted_s = int(answer.get("TTL", 0))
         if granted_s <= ttl_s:
-            raise self._unavailable(f"it grants {granted_s} s where {wanted_s} s were asked for")
+            raise self._unavailable(f"etcd granted a lease of {granted_s} s, not {wanted_s} s")
         self._server_leases[ttl_s] = lease = _ServerLease(
             str(answer["ID"]), asked_boot_s + granted_s, asked_wall_s + granted_s
         )
@@ -247,7 +243,7 @@ class EtcdStore(LeaseStore):
     # -- errors
 
     def _was_closed(self) -> LeaseUnavailableError:
-        return LeaseUnavailableError(f"the lease store {self.identity} was closed here")
+        return LeaseUnavailableError(f"the lease store {self.identity} was closed")
 
     def _unavailable(self, why: str, retry_after_s: float | None = None) -> LeaseUnavailableError:
         return LeaseUnavailableError(
@@ -268,7 +264,7 @@ def _compare(key: str, target: str, revision: int) -> dict[str, str]:
 
 
 def _value(record: LeaseRecord, since: float | None) -> str:
-    """The token stands in renewals only: an acquiring write learns it from its own revision."""
+    """Encode a record. An acquisition has no token yet: its revision becomes the token."""
     return json.dumps(
         {
             "holder": record.holder,
@@ -281,7 +277,7 @@ def _value(record: LeaseRecord, since: float | None) -> str:
 
 
 def _record(name: str, kv: Mapping[str, Any]) -> LeaseRecord:
-    """What a key holds. Others may have written anything: no damage makes it free (I-13)."""
+    """Decode a key. Other writers may have put anything there; damage is not "free"."""
     revision = int(kv["mod_revision"])
     raw = ""
     try:
@@ -306,7 +302,7 @@ def _record(name: str, kv: Mapping[str, Any]) -> LeaseRecord:
     )
 
 
-def _number(value: object, instead: float) -> float:
+def _number(value: object, default: float) -> float:
     if isinstance(value, int | float) and not isinstance(value, bool) and abs(value) < 1e300:
         return float(value)
-    return instead
+    return default

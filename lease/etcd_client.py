@@ -47,8 +47,8 @@ _LOGIN_NEEDED = (
 )
 _TOO_LARGE = ("too many operations in txn", "request is too large", "larger than max")
 _HINTS = {
-    "permission denied": "give the user read and write permission on its prefix",
-    "user name is empty": "it wants a user; name one, as in etcd://user:password@host:port",
+    "permission denied": "grant the user read and write permission on its prefix",
+    "user name is empty": "etcd requires a login, as in etcd://user:password@host:port",
     "database space exceeded": (
         "compact and defragment etcd, disarm its alarm, and set --auto-compaction-retention"
     ),
@@ -109,9 +109,9 @@ class EtcdClient:
         known_as: str | None = None,
     ) -> None:
         if not endpoints:
-            raise ValueError("an etcd store needs an endpoint: give at least one http://host:port")
+            raise ValueError("an etcd store needs an endpoint: pass at least one http://host:port")
         if (user is None) is not (password is None):
-            raise ValueError("user and password of etcd go together: give both or neither (I-15)")
+            raise ValueError("etcd's user and password go together: pass both or neither")
         self.endpoints = [endpoint.rstrip("/") for endpoint in endpoints]
         hosts = [endpoint.partition("://")[2] for endpoint in self.endpoints]
         if known_as is not None:

@@ -1,8 +1,8 @@
-"""Facts that a lease machine is told, and facts it tells.
+"""Events that the lease machine consumes and emits.
 
-Told by its user: `AcquireWanted`, `ReleaseWanted`, `WatchWanted`; by whoever performs
-`lease.effects`: the answers of the store. `attempt` names the request that an answer belongs to.
-Everything from `LeaseGranted` on comes out of the machine, for whoever wanted the lease.
+The user sends `AcquireWanted`, `ReleaseWanted` and `WatchWanted`. The driver sends the store's
+replies, in which `attempt` identifies the request. The machine emits `LeaseGranted` and the events
+defined after it.
 """
 
 from __future__ import annotations
@@ -14,10 +14,10 @@ from lease.record import LeaseRecord
 
 @dataclass(frozen=True, slots=True)
 class AcquireWanted:
-    """Get the lease and keep it; stands until `ReleaseWanted`, a loss or the end.
+    """Acquire the lease and keep it until `ReleaseWanted` or a loss.
 
-    Answered after each try: `LeaseGranted`, `LeaseDenied`, `LeaseAwaited` or `LeaseUnknown`. While
-    it is held already: a round trip to the store that proves it, answered in the same way.
+    Each attempt yields `LeaseGranted`, `LeaseDenied`, `LeaseAwaited` or `LeaseUnknown`. A lease
+    that is already held is confirmed with a round trip.
     """
 
     name: str
@@ -25,9 +25,9 @@ class AcquireWanted:
 
 @dataclass(frozen=True, slots=True)
 class ReleaseWanted:
-    """The lease is not wanted any more, whether it is held, asked for, or neither.
+    """Release the lease or stop acquiring it. Answered by `LeaseReleased`.
 
-    Answered by `LeaseReleased`. Nothing may act under the lease any more when this is told.
+    All work under the lease must have stopped before this is sent.
     """
 
     name: str
@@ -35,8 +35,7 @@ class ReleaseWanted:
 
 @dataclass(frozen=True, slots=True)
 class WatchWanted:
-    """Keep an eye on the record though nobody here wants it yet, so that a later `AcquireWanted`
-    knows how old it is. With `wanted=False` this ends."""
+    """Start or stop watching the record, so that a later `AcquireWanted` knows its age."""
 
     name: str
     wanted: bool = True
@@ -44,7 +43,7 @@ class WatchWanted:
 
 @dataclass(frozen=True, slots=True)
 class RecordRead:
-    """Answer to `ReadStore`. `remaining_s` is what `LeaseStore.remaining_s` says of the record."""
+    """Answer to `ReadStore`. `remaining_s` comes from `LeaseStore.remaining_s`."""
 
     name: str
     attempt: int
@@ -54,7 +53,7 @@ class RecordRead:
 
 @dataclass(frozen=True, slots=True)
 class RecordWritten:
-    """Answer to `WriteStore`: it is done; `record` is what the store keeps now."""
+    """Answer to `WriteStore`: `record` is now stored."""
 
     name: str
     attempt: int
@@ -63,7 +62,7 @@ class RecordWritten:
 
 @dataclass(frozen=True, slots=True)
 class WriteRefused:
-    """Answer to `WriteStore`: the record was another one already (`WriteConflict`)."""
+    """Answer to `WriteStore`: the version was outdated (`WriteConflict`)."""
 
     name: str
     attempt: int
@@ -73,10 +72,9 @@ class WriteRefused:
 
 @dataclass(frozen=True, slots=True)
 class StoreFailed:
-    """Answer to either: none is known. A write may have been applied, or may be later.
+    """A request's outcome is unknown. A write may have been applied, or may be later.
 
-    With `asked=False` nothing was sent: this process must not ask now, and the store is not to
-    blame.
+    `asked=False` means that this process withheld the request; the store did not fail.
     """
 
     name: str
@@ -108,9 +106,9 @@ class RecordChanged:
 
 @dataclass(frozen=True, slots=True)
 class LeaseGranted:
-    """It is ours, on the clock of `now` until `valid_until` unless it is renewed.
+    """The lease is held until `valid_until`, on the machine's clock, unless it is renewed.
 
-    `token` is greater than that of everybody who held it before.
+    `token` is greater than that of every earlier holder.
     """
 
     name: str
@@ -120,7 +118,7 @@ class LeaseGranted:
 
 @dataclass(frozen=True, slots=True)
 class LeaseRenewed:
-    """It was ours and is so until `valid_until` now."""
+    """The lease was extended to `valid_until`."""
 
     name: str
     token: int
@@ -129,10 +127,10 @@ class LeaseRenewed:
 
 @dataclass(frozen=True, slots=True)
 class LeaseAtRisk:
-    """It is ours, and no renewal was confirmed for so long that it ends in `left_s` (at most
-    `drain_s`) unless one is: finish what was begun, begin nothing new.
+    """Renewals are overdue and the lease ends in `left_s` (at most `drain_s`): finish current work
+    and start nothing new.
 
-    Once until a renewal or a loss; the next `LeaseRenewed` or `LeaseGranted` ends it.
+    Emitted once. The next `LeaseRenewed` or `LeaseGranted` clears it.
     """
 
     name: str
@@ -142,11 +140,11 @@ class LeaseAtRisk:
 
 @dataclass(frozen=True, slots=True)
 class StoreAnswers:
-    """Whether the store answers this process at all; told when that changes.
+    """The store's availability to this process has changed.
 
-    It does with its first answer; it does not with the first request that gets none; it does
-    again after `ANSWERS_IN_A_ROW` of them (`lease.machine`). `heard_at`: when the request was sent
-    that was answered last, on the clock of `now`; where there was none, when the first was sent.
+    It is available after its first reply, unavailable after one failed request, and available again
+    after `lease.machine.ANSWERS_IN_A_ROW` replies. `heard_at` is when the last answered request was
+    sent, or the first request if none was answered.
     """
 
     name: str
@@ -157,9 +155,9 @@ class StoreAnswers:
 
 @dataclass(frozen=True, slots=True)
 class LeaseDenied:
-    """Another holder definitely has it. It is asked for again when that may have ended.
+    """Another holder certainly has the lease. The machine keeps trying.
 
-    `expires_in_s`: after so long, unless it is renewed, it can be taken.
+    The lease can be taken over in `expires_in_s` unless it is renewed.
     """
 
     name: str
@@ -169,9 +167,9 @@ class LeaseDenied:
 
 @dataclass(frozen=True, slots=True)
 class LeaseAwaited:
-    """There is a record of another holder, and whether that one still renews it is not known yet.
+    """The record names another holder, which may or may not be alive.
 
-    It is watched: a change makes this a `LeaseDenied`, none until `expires_in_s` frees it.
+    A change to the record leads to `LeaseDenied`. Without one it expires in `expires_in_s`.
     """
 
     name: str
@@ -181,10 +179,9 @@ class LeaseAwaited:
 
 @dataclass(frozen=True, slots=True)
 class LeaseUnknown:
-    """The store did not answer; who holds the lease is unknown, we may. It is asked again.
+    """The store did not reply, so the holder is unknown. The machine keeps trying.
 
-    Given while the lease is not held, or as the answer to an `AcquireWanted` of its holder (who
-    holds it still).
+    Also answers a holder's `AcquireWanted`; the lease is then still held.
     """
 
     name: str
@@ -193,11 +190,9 @@ class LeaseUnknown:
 
 @dataclass(frozen=True, slots=True)
 class LeaseLost:
-    """It was held and is not any more, against our will; once per loss. It is not asked for again
-    before the next `AcquireWanted` (I-29).
+    """The lease was lost without a release. It is not acquired again until `AcquireWanted`.
 
-    `late_s`: for so long it was over when this was noticed; greater than 0 only where its time
-    had passed, which a process that stood still notices late.
+    `late_s`: how long ago it had expired when this was noticed, for example after a pause.
 
     `needs_release`: a custom backend may still hold it, so release it once the work has stopped.
     """
@@ -210,9 +205,9 @@ class LeaseLost:
 
 @dataclass(frozen=True, slots=True)
 class LeaseReleased:
-    """Answer to `ReleaseWanted`: we do not hold it, nor will a late write of ours make it so.
+    """Answer to `ReleaseWanted`: the lease is not held, and no late write can acquire it.
 
-    With `confirmed=False` the store could not be told; its record ends by its ttl.
+    `confirmed=False` means that the store was unavailable and the record is left to expire.
     """
 
     name: str

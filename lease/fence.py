@@ -1,8 +1,7 @@
-"""What a resource does with fencing tokens: refuse whoever comes with an older one than was seen.
+"""Check fencing tokens at an in-process resource, such as a file, a device or a service.
 
-Decides that and nothing more. For resources that live in this process (a file, a device, a service
-of your own); where a database is written to, compare in its own transaction instead: see
-`examples/` and docs/leases.md. After M. Kleppmann, "How to do distributed locking" (2016).
+For a database, compare the token in the writing transaction instead: see `examples/` and
+docs/leases.md. After M. Kleppmann, "How to do distributed locking" (2016).
 """
 
 from __future__ import annotations
@@ -13,25 +12,22 @@ from lease.errors import LeaseError
 
 
 class StaleTokenError(LeaseError):
-    """The token is older than one that was seen: its holder has been replaced.
-
-    `token` is the one refused, `highest` the one seen.
-    """
+    """`token` is older than `highest`, so its holder has been replaced."""
 
     def __init__(self, name: str, token: int, highest: int) -> None:
         self.name = name
         self.token = token
         self.highest = highest
         super().__init__(
-            f"token {token} of {name!r} is refused: a later holder with token {highest} was here. "
-            "Whoever holds the older one has lost its lease: stop it"
+            f"token {token} of {name!r} is refused: token {highest} was already seen, so this "
+            "holder has lost its lease and must stop"
         )
 
 
 class Fence:
-    """The highest token seen for each name. Safe to use from several threads.
+    """The highest fencing token seen for each name. Thread-safe.
 
-    It forgets with its process: start it from what the resource itself has stored, if it has.
+    The state is in memory: pass the tokens that the resource has stored, if any, as `highest`.
     """
 
     def __init__(self, highest: dict[str, int] | None = None) -> None:
@@ -39,20 +35,17 @@ class Fence:
         self._lock = threading.Lock()
 
     def check(self, name: str, token: int | None) -> None:
-        """Let this token pass, and no older one from now on.
+        """Accept `token` and reject older ones from now on.
 
-        Raises `StaleTokenError` for one that is older than any before, ValueError for None, which
-        is what there is without a lease, and TypeError for what is no number (a text would be
-        compared letter by letter).
+        Raises `StaleTokenError` for an older token, ValueError for None (no lease is held), and
+        TypeError for a non-integer, because strings would compare alphabetically.
         """
         if token is None:
             raise ValueError(
                 f"there is no token for {name!r}: it is not held, or there is no lease at all"
             )
         if isinstance(token, bool) or not isinstance(token, int):
-            raise TypeError(
-                f"token={token!r} of {name!r} is no whole number: give int(…) of what was handed on"
-            )
+            raise TypeError(f"token={token!r} of {name!r} is not an integer: convert it with int()")
         with self._lock:
             highest = self._highest.get(name, token)
             if token < highest:
@@ -60,5 +53,5 @@ class Fence:
             self._highest[name] = token
 
     def highest(self, name: str) -> int | None:
-        """The highest token seen; None when there was none."""
+        """Return the highest token seen, if any."""
         return self._highest.get(name)

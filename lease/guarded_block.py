@@ -89,8 +89,8 @@ class GuardedBlock:
                     await self._left.wait()
         return not self.interrupt(why)
 
-    def _on_lost(self, fact: object = None) -> None:
-        self._cancel(getattr(fact, "why", "its backend reported the loss"))
+    def _on_lost(self, event: object = None) -> None:
+        self._cancel(getattr(event, "why", "its backend reported the loss"))
 
     def _cancel(self, why: str) -> None:
         if self._task is not None and self._lost is None:

@@ -1,7 +1,4 @@
-"""The clock that all processes of a host share, and how two of them know that they share it.
-
-Decides nothing. Read by `lease.sqlite`.
-"""
+"""The boot clock, which all processes of a host share, and its identity."""
 
 from __future__ import annotations
 
@@ -10,16 +7,16 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-# macOS has no clock that counts sleep as well as Linux's; its monotonic one is the nearest.
+# CLOCK_BOOTTIME counts system suspend. macOS lacks it, so use the monotonic clock there.
 _CLOCK: int = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
 
 boot_time_s: Callable[[], float] = functools.partial(time.clock_gettime, _CLOCK)
 
 
 def clock_identity() -> str:
-    """Boot and time namespace: equal texts mean that `boot_time_s` tells the same instants.
+    """Identify the boot and time namespace. Processes with equal identities share `boot_time_s`.
 
-    Empty where that cannot be known (macOS, a hidden /proc); an empty one equals none.
+    Empty if unknown (macOS, a hidden /proc). An empty identity matches no other.
     """
     try:
         boot_id = Path("/proc/sys/kernel/random/boot_id").read_text("ascii").strip()

@@ -1,7 +1,7 @@
-"""Drives one lease machine against one store: performs its orders, arms its timer, tells its facts.
+"""The I/O driver of a lease machine: it calls the store, arms the timer and delivers events.
 
-Decides nothing about the lease. The loop, the clocks and the store are given, so that the same
-code runs in a simulated world. Built by whoever wants a lease; used on its loop's thread only.
+The loop, the clocks and the store are injected, so the same code runs in the simulator. Use it only
+on its loop's thread.
 """
 
 from __future__ import annotations
@@ -49,16 +49,14 @@ MAY_NOT_HOLD = "this node may not hold it now: it has no contact with enough mem
 
 
 class LeaseKeeper:
-    """One lease of one process.
+    """Keeps one lease for one process. Call `check_alive` before each guarded step.
 
-    Two ways to use it. `want`, `unwant` and `watch` say what is wanted and return at once; every
-    fact of `lease.events` from `LeaseGranted` on goes to `told`, in order, on the loop. `acquire`
-    and `release` do the same and wait. Before each guarded step ask `check_alive`.
+    `want`, `unwant` and `watch` return immediately; the machine's events (see `lease.events`) go to
+    `told`, in effect and on the loop. `acquire` and `release` wait for the result.
 
-    `clock` is CLOCK_BOOTTIME seconds, `wall_clock` seconds since 1970; `nonce` tells this process
-    from all others (a restarted one has another) and must not be used twice for one lease.
-    `may_hold` is asked before each write that acquires or renews: while it says False none is sent,
-    and the machine takes that for a store that does not answer.
+    `clock` returns CLOCK_BOOTTIME seconds and `wall_clock` Unix time. `nonce` identifies this
+    process and must never be reused for the same lease. While `may_hold` returns False,
+    acquisitions and renewals are withheld and treated as failed requests.
     """
 
     def __init__(
@@ -81,7 +79,7 @@ class LeaseKeeper:
         self._loop = loop
         self._clock = clock
         self._wall_clock = wall_clock
-        self._told = told
+        self._on_event = told
         self._closed = False
         self._feeding = False
         self._inbox: list[object] = []
@@ -90,35 +88,29 @@ class LeaseKeeper:
         self._no_tick_before = -math.inf
         self._request: asyncio.Task[None] | None = None
         self._watch: asyncio.Task[None] | None = None
-        self._ended: dict[asyncio.Task[None], None] = {}  # cancelled, in order, and not over yet
+        self._ended: dict[asyncio.Task[None], None] = {}  # cancelled and still running, in order
         self._wall = WallWatch(settings.margin_s / 2)
         self._proof_asked = False
         self._acquirers: list[asyncio.Future[bool]] = []
-        self._granted_to: asyncio.Future[bool] | None = None  # the only one that got it
+        self._granted_to: asyncio.Future[bool] | None = None  # the sole waiter that was answered
         self._releasers: list[asyncio.Future[None]] = []
 
-    # -- what is wanted
+    # -- commands
 
     def want(self) -> None:
-        """Get it and keep it. While it is held: prove it by a round trip (see `AcquireWanted`)."""
+        """Acquire and keep the lease, or confirm it if held (see `AcquireWanted`)."""
         self._feed(AcquireWanted(self._settings.name))
 
     def unwant(self) -> None:
-        """Give it up, or stop trying (see `ReleaseWanted`); from here on it is not held."""
+        """Release the lease or stop acquiring it. It immediately counts as not held."""
         self._feed(ReleaseWanted(self._settings.name))
 
     def watch(self, wanted: bool = True) -> None:
-        """Watch the record before it is wanted, so that an old one is known to be old."""
+        """Watch the record, so that its age is known when the lease is wanted."""
         self._feed(WatchWanted(self._settings.name, wanted))
 
     async def acquire(self) -> bool:
-        """Try once. True: held; by the holder itself: held, proven by a round trip.
-
-        False: another holder definitely has it. A record of which nobody knows whether its holder
-        lives is watched until that is known, at most for its ttl. Raises `LeaseUnavailableError`
-        when the store does not answer. Where the answer is not True, and when this is cancelled,
-        the lease is not wanted any more: what a late write might still win is given back.
-        """
+        """See `Lease.acquire`."""
         if self._closed:
             raise LeaseUnavailableError(f"lease {self._settings.name!r} was closed by this process")
         answer: asyncio.Future[bool] = self._loop.create_future()
@@ -137,20 +129,20 @@ class LeaseKeeper:
             raise
 
     async def release(self) -> None:
-        """Give it up; returns once the store confirmed. Nothing to do when it is not held.
+        """Release the lease and wait for the store. It immediately counts as not held.
 
-        Not held from the first instant on. Raises `LeaseUnavailableError` when the store could
-        not be told until its record had expired by itself; bound the wait if that is too long.
+        Raises `LeaseUnavailableError` if the store stays unavailable until the record has expired.
+        Use a timeout for a shorter wait.
         """
         if self._closed:
-            return  # what was held then is left to its ttl
+            return  # a lease held at close is left to expire
         answer: asyncio.Future[None] = self._loop.create_future()
         self._releasers.append(answer)
         self.unwant()
         await answer
 
     async def close(self) -> None:
-        """Stop at once. Release it first: what is held is left to its ttl. The store stays open."""
+        """Stop immediately. A held lease is left to expire, and the store stays open."""
         self._closed = True
         if self._timer is not None:
             self._timer.cancel()
@@ -165,17 +157,17 @@ class LeaseKeeper:
 
     @property
     def token(self) -> int | None:
-        """Greater than that of each holder before; None while it is not held."""
+        """See `Lease.token`."""
         return None if self._closed else self.machine.token
 
     @property
     def valid_until(self) -> float:
-        """On `clock`; minus infinity while it is not held."""
+        """See `Lease.valid_until`."""
         return -math.inf if self._closed else self.machine.valid_until
 
     @property
     def state(self) -> State:
-        """Where the machine stands; `HELD` alone does not allow to act."""
+        """See `Lease.state`."""
         return self.machine.state
 
     @property
@@ -184,15 +176,15 @@ class LeaseKeeper:
         return not self._closed and self.machine.is_at_risk and self.check_alive()
 
     def remaining_s(self) -> float:
-        """Seconds for which this process may act if nothing renews it; 0 when it may not."""
+        """See `Lease.remaining_s`."""
         return max(0.0, self.valid_until - self._clock()) if self.check_alive() else 0.0
 
     def check_alive(self) -> bool:
-        """May this process act now? Local, two clock reads.
+        """Return whether this process may act now. Reads two clocks and does no I/O.
 
-        False also when the wall clock ran ahead of `clock` since the write that it was counted
-        from: this machine may have been frozen while others ran. A renewal is asked for then, and
-        its answer opens it again.
+        Also False if the wall clock has run ahead of `clock` since the last confirmed write,
+        because the VM may have been frozen. That triggers a renewal, whose success ends the
+        suspension.
         """
         now = self._clock()
         if self._closed or not self.machine.held(now):
@@ -209,12 +201,12 @@ class LeaseKeeper:
             self.want()
 
     def explain(self) -> str:
-        """Why it is or is not held, in words."""
+        """See `Lease.explain`."""
         return "closed" if self._closed else self.machine.explain(self._clock())
 
     @property
     def seen_ago_s(self) -> float | None:
-        """Seconds since the record was last shown; None: it never was."""
+        """See `Lease.seen_ago_s`."""
         at = self.machine.seen_at
         return None if at == -math.inf else max(0.0, self._clock() - at)
 
@@ -223,14 +215,14 @@ class LeaseKeeper:
         """True once `close` was called."""
         return self._closed
 
-    # -- the machine's shell
+    # -- driving the machine
 
     def _feed(self, event: object) -> None:
         if self._closed:
             return
         self._inbox.append(event)
         if self._feeding:
-            return  # a fact told to the user made it want something: after the facts before it
+            return  # called from an event handler: process it after the earlier events
         self._feeding = True
         try:
             while self._inbox:
@@ -240,7 +232,7 @@ class LeaseKeeper:
         self._arm()
 
     def _tick(self) -> None:
-        # Timers of a loop may fire early, by its rounding: the machine would see "not yet".
+        # The loop's rounding can fire a timer early, and the machine would then do nothing.
         due, self._armed_for, self._timer = self._armed_for, math.inf, None
         self._feeding = True
         try:
@@ -284,67 +276,67 @@ class LeaseKeeper:
                 case WatchRecord():
                     self._replace_watch(effect.version)
                 case _:
-                    self._tell(effect)
+                    self._emit(effect)
 
     def _begin_request(self, request: Coroutine[Any, Any, None]) -> None:
         self._end(self._request)
         self._request = self._loop.create_task(request)
 
-    async def _read(self, order: ReadStore) -> None:
-        answer = await self._answer_without_request(order)
+    async def _read(self, effect: ReadStore) -> None:
+        answer = await self._answer_without_request(effect)
         if answer is None:
             try:
-                if order.only_looks:
-                    record = await self._traffic.look(self._store, order.name)
+                if effect.only_looks:
+                    record = await self._traffic.look(self._store, effect.name)
                 else:
-                    record = await self._store.read(order.name)
-                answer = RecordRead(order.name, order.attempt, record, self._remaining_s(record))
+                    record = await self._store.read(effect.name)
+                answer = RecordRead(effect.name, effect.attempt, record, self._remaining_s(record))
             except Exception as error:  # noqa: BLE001 - a user's store may raise anything
-                answer = self._failed(order, error)
+                answer = self._failed(effect, error)
         self._answer(answer)
 
-    async def _answer_without_request(self, order: ReadStore) -> object:
+    async def _answer_without_request(self, effect: ReadStore) -> object:
         """Return what other leases of this store have found out, or None if a read is needed."""
-        outcome = (order.is_optional or order.is_retry) and await self._traffic.recent_outcome()
+        outcome = (effect.is_optional or effect.is_retry) and await self._traffic.recent_outcome()
         paused_s = self._traffic.paused_until - self._loop.time()
         if paused_s > 0:
             why = f"the lease store asked its clients to wait for another {paused_s:.1f} s"
-            return StoreFailed(order.name, order.attempt, why, False, paused_s)
-        if outcome is True and order.is_optional:
-            return ReadSkipped(order.name, order.attempt)
-        if isinstance(outcome, LeaseUnavailableError) and order.is_retry:
-            return StoreFailed(order.name, order.attempt, str(outcome), asked=False)
+            return StoreFailed(effect.name, effect.attempt, why, False, paused_s)
+        if outcome is True and effect.is_optional:
+            return ReadSkipped(effect.name, effect.attempt)
+        if isinstance(outcome, LeaseUnavailableError) and effect.is_retry:
+            return StoreFailed(effect.name, effect.attempt, str(outcome), asked=False)
         return None
 
-    async def _write(self, order: WriteStore) -> None:
+    async def _write(self, effect: WriteStore) -> None:
         answer: object
         try:
-            if not order.record.free and self._may_hold is not None and not self._may_hold():
-                answer = StoreFailed(order.name, order.attempt, MAY_NOT_HOLD, asked=False)
+            if not effect.record.free and self._may_hold is not None and not self._may_hold():
+                answer = StoreFailed(effect.name, effect.attempt, MAY_NOT_HOLD, asked=False)
             else:
-                record = await self._store.write(order.record, if_version=order.if_version)
-                answer = RecordWritten(order.name, order.attempt, record)
+                record = await self._store.write(effect.record, if_version=effect.if_version)
+                answer = RecordWritten(effect.name, effect.attempt, record)
         except WriteConflict as conflict:
             current = conflict.current
             remaining_s = self._remaining_s(current)
-            answer = WriteRefused(order.name, order.attempt, current, remaining_s)
+            answer = WriteRefused(effect.name, effect.attempt, current, remaining_s)
         except Exception as error:  # noqa: BLE001 - a user's store may raise anything
-            answer = self._failed(order, error)
+            answer = self._failed(effect, error)
         self._answer(answer)
 
-    def _failed(self, order: ReadStore | WriteStore, error: Exception) -> StoreFailed:
+    def _failed(self, effect: ReadStore | WriteStore, error: Exception) -> StoreFailed:
         why, retry_after_s = self._note_failure(error)
-        return StoreFailed(order.name, order.attempt, why, retry_after_s=retry_after_s)
+        return StoreFailed(effect.name, effect.attempt, why, retry_after_s=retry_after_s)
 
     def _note_failure(self, error: Exception) -> tuple[str, float]:
         """Share a failure with the store's other keepers. Returns its text and its hint."""
         retry_after_s = checked_retry_after(getattr(error, "retry_after_s", None))
         self._traffic.failed(self._loop.time(), retry_after_s)
-        why = str(error) if isinstance(error, LeaseUnavailableError) else _broken(error)
+        why = str(error) if isinstance(error, LeaseUnavailableError) else _log_unexpected(error)
         return why, retry_after_s
 
     def _answer(self, answer: object) -> None:
-        # A request that was given up may end all the same: it must not cancel its successor.
+        # An abandoned request may still finish, and must not cancel its successor.
         if self._request is asyncio.current_task():
             self._request = None
         self._feed(answer)
@@ -378,26 +370,24 @@ class LeaseKeeper:
             self._ended[task] = None
             task.add_done_callback(lambda ended: self._ended.pop(ended, None))
 
-    # -- facts
+    # -- events
 
-    def _tell(self, fact: object) -> None:
-        if isinstance(fact, LeaseGranted | LeaseRenewed):
+    def _emit(self, event: object) -> None:
+        if isinstance(event, LeaseGranted | LeaseRenewed):
             self._wall.confirmed(self.machine.confirmed_write_id)
             self._proof_asked = False
-        if isinstance(fact, LeaseGranted) and not self.check_alive():
-            return  # this machine stood still since that was written: it is told once it is proven
-        self._answer_acquirers(fact)
-        if isinstance(fact, LeaseReleased):
-            self._answer_releasers(fact)
-        if self._told is not None:
-            self._told(fact)
+        if isinstance(event, LeaseGranted) and not self.check_alive():
+            return  # frozen since the write: report the grant once a renewal confirms it
+        self._answer_acquirers(event)
+        if isinstance(event, LeaseReleased):
+            self._answer_releasers(event)
+        if self._on_event is not None:
+            self._on_event(event)
 
-    def _answer_acquirers(self, fact: object) -> None:
+    def _answer_acquirers(self, event: object) -> None:
         error: Exception | None = None
-        match fact:
-            case LeaseGranted():
-                pass
-            case LeaseDenied():
+        match event:
+            case LeaseGranted() | LeaseDenied():
                 pass
             case LeaseUnknown(why=why) | LeaseLost(why=why):
                 paused_s = self._traffic.paused_until - self._loop.time()
@@ -412,31 +402,31 @@ class LeaseKeeper:
             case _:
                 return
         waiting, self._acquirers = self._acquirers, []
-        if isinstance(fact, LeaseReleased) and self.machine.state is State.ACQUIRING:
-            self._acquirers = waiting  # they came after the release, and it was in their way
+        if isinstance(event, LeaseReleased) and self.machine.state is State.ACQUIRING:
+            self._acquirers = waiting  # they arrived after the release and keep waiting
             return
-        open_ones = [answer for answer in waiting if not answer.done()]
-        self._granted_to = open_ones[0] if len(open_ones) == 1 else None
-        for answer in open_ones:
+        pending = [answer for answer in waiting if not answer.done()]
+        self._granted_to = pending[0] if len(pending) == 1 else None
+        for answer in pending:
             if error is None:
-                answer.set_result(isinstance(fact, LeaseGranted))
+                answer.set_result(isinstance(event, LeaseGranted))
             else:
                 answer.set_exception(error)
-        if open_ones and self.machine.state is State.ACQUIRING:
+        if pending and self.machine.state is State.ACQUIRING:
             self.unwant()
 
-    def _answer_releasers(self, fact: LeaseReleased) -> None:
+    def _answer_releasers(self, event: LeaseReleased) -> None:
         waiting, self._releasers = self._releasers, []
         for answer in waiting:
             if answer.done():
                 continue
-            if fact.confirmed:
+            if event.confirmed:
                 answer.set_result(None)
             else:
                 answer.set_exception(
                     LeaseUnavailableError(
-                        f"lease {self._settings.name!r} could not be released: {fact.why}. Its "
-                        "record has expired by itself; look after the store"
+                        f"lease {self._settings.name!r} could not be released: {event.why}. Its "
+                        "record has expired; check the store"
                     )
                 )
 
@@ -449,10 +439,10 @@ class LeaseKeeper:
         self._acquirers, self._releasers = [], []
 
 
-def _broken(error: Exception) -> str:
-    """Log what a store must not raise; the text for the machine."""
+def _log_unexpected(error: Exception) -> str:
+    """Log an exception that violates the store contract, and return its description."""
     log.error(
-        "a lease store raised what its contract does not name",
+        "a lease store raised an unexpected exception",
         extra={"error": type(error).__name__, "detail": redact_text(str(error))},
         exc_info=error,
     )

@@ -10,9 +10,9 @@ edit must neither fail a renewal nor restart a contender's wait. Each PUT still 
 late PUT would recreate a deleted object.
 
 Fencing tokens come from `resourceVersion`, the revision of the etcd behind the API server, so they
-grow across release, expiry and deletion (I-18). A takeover uses the replaced object's revision plus
-one. That is above every earlier token and at most the revision of the write itself, which release
-0.1 uses, so both releases can contend for one lease. Creating an object uses the write's revision.
+grow across release, expiry and deletion. A takeover uses the replaced object's revision plus one.
+That is above every earlier token and at most the revision of the write itself, which release 0.1
+uses, so both releases can contend for one lease. Creating an object uses the write's revision.
 Kubernetes calls the field opaque; the store reports an error if it is not a number.
 """
 
@@ -97,7 +97,7 @@ class KubernetesStore(LeaseStore):
     """Leases in `namespace`.
 
     In a pod no other argument is needed: the store uses the pod's service account. Elsewhere pass
-    `kubeconfig`, or all of `server` (https://host:port), `token_file` and `ca_file` (I-15).
+    `kubeconfig`, or all of `server` (https://host:port), `token_file` and `ca_file`.
     `kubeconfig` is a path, or "default" for the files that kubectl reads. With it, `context`
     selects a context other than the current one, and an empty `namespace` means the context's.
     Replaced credential files take effect without a restart. `requests` counts requests other than
@@ -141,13 +141,12 @@ class KubernetesStore(LeaseStore):
 
     @property
     def identity(self) -> str:
-        """Server and namespace. Members in one cluster name the server alike."""
+        """The server and namespace. All members must use the same server address."""
         return f"kubernetes://{self.namespace}?server={self.server}"
 
     @staticmethod
     def object_name(name: str) -> str:
-        """The Lease object of a lease: its own name where Kubernetes allows it, else one with a
-        hash."""
+        """Return a lease's object name: `name` if Kubernetes allows it, else a hashed form."""
         if len(name) <= _NAME_CHARACTERS_MAX and _OBJECT_NAME.fullmatch(name):
             return name
         plain = re.sub(r"[^a-z0-9]+", "-", name.lower())[:40].strip("-") or "lease"
@@ -260,14 +259,14 @@ class KubernetesStore(LeaseStore):
         revision = _token(None, text)
         if not revision:
             raise self._unavailable(
-                f"resourceVersion {text!r} is not a number, so it gives no token that grows"
+                f"resourceVersion {text!r} is not a number and cannot be a fencing token"
             )
         return revision
 
     def _now(self) -> str:
         """Return a time that this store has not written before, so that no version repeats.
 
-        The server accepts exactly six fractional digits (I-22).
+        The server accepts exactly six fractional digits.
         """
         self._written_us = max(time.time_ns() // 1000, self._written_us + 1)
         seconds, micros = divmod(self._written_us, 1_000_000)
@@ -328,7 +327,7 @@ class KubernetesStore(LeaseStore):
 
     def _check_open(self) -> None:
         if self._pool.closed:
-            raise LeaseUnavailableError(f"the lease store {self.identity} was closed here")
+            raise LeaseUnavailableError(f"the lease store {self.identity} was closed")
 
     def _refused(self, reply: _Reply) -> LeaseUnavailableError:
         message = str(reply.body.get("message", ""))[:300]
@@ -353,7 +352,7 @@ class KubernetesStore(LeaseStore):
 
 def _check_namespace(namespace: str) -> None:
     if not _NAMESPACE.fullmatch(namespace):
-        raise ValueError(f"{namespace!r} is no name of a Kubernetes namespace")
+        raise ValueError(f"{namespace!r} is not a valid Kubernetes namespace")
 
 
 def _token_access(
@@ -365,8 +364,8 @@ def _token_access(
         )
     if server is None or token_file is None or ca_file is None:
         raise ValueError(
-            "server, token_file and ca_file go together: a token must not be sent to a server "
-            "that it was not made for; give all three, or none inside a cluster"
+            "server, token_file and ca_file go together, so that a token is never sent to the "
+            "wrong server: pass all three, or none inside a cluster"
         )
     if not re.fullmatch(r"https://[^/?#@]+", server):
         raise ValueError("server must be https://host:port, without a path or a user")
@@ -378,8 +377,8 @@ def _server_of_the_pod() -> str:
     port = os.environ.get("KUBERNETES_SERVICE_PORT")
     if not host or not port:
         raise ValueError(
-            "this is no pod of a Kubernetes cluster (KUBERNETES_SERVICE_HOST is not set): give "
-            "server, token_file and ca_file, or kubeconfig=default"
+            "not running in a Kubernetes pod (KUBERNETES_SERVICE_HOST is not set): pass server, "
+            "token_file and ca_file, or kubeconfig=default"
         )
     return f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
 
@@ -434,7 +433,7 @@ def _record_or_none(name: str, found: _Object | None) -> LeaseRecord | None:
 
 
 def _record(name: str, found: _Object) -> LeaseRecord:
-    """Decode an object. Other writers may have put anything there; damage is not "free" (I-13)."""
+    """Decode an object. Other writers may have put anything there; damage is not "free"."""
     metadata, spec = _section(found, "metadata"), _section(found, "spec")
     annotations = _section(metadata, "annotations")
     holder = spec.get("holderIdentity")
@@ -463,7 +462,7 @@ def _version(found: _Object) -> str:
 
 
 def _token(noted: object, revision: object) -> int:
-    """0, which is no token, where neither makes sense."""
+    """Return the annotated token or else the revision, or 0 if the value is invalid."""
     text = revision if noted in (None, _ACQUIRED) else noted
     if isinstance(text, str) and text.isascii() and text.isdecimal() and len(text) < 20:
         return int(text)
@@ -471,7 +470,7 @@ def _token(noted: object, revision: object) -> int:
 
 
 def _ttl_s(exact: object, whole_s: object) -> float:
-    """The exact one only as long as it agrees with the field that others know."""
+    """Return the annotated ttl if it agrees with `leaseDurationSeconds`, or else that field."""
     if isinstance(whole_s, bool) or not isinstance(whole_s, int) or whole_s <= 0:
         return math.nan
     if isinstance(exact, str):

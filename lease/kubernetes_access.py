@@ -71,7 +71,7 @@ class TokenAccess:
     def __init__(self, server: str, token_file: FilePath, ca_file: FilePath) -> None:
         for file, what in ((token_file, "token_file"), (ca_file, "ca_file")):
             if not Path(file).is_file():
-                raise ValueError(f"{what}={str(file)!r} is no file that can be read")
+                raise ValueError(f"{what}={str(file)!r} is not a readable file")
         self.server = server
         self.refusal_hint = f"the token in {token_file} is refused: renew it"
         self._token = SecretFile(token_file)

@@ -1,7 +1,6 @@
-"""A lease as its users hold it: get it, ask before each act whether it is held, hear of its loss.
+"""`Lease`, the public interface: acquire a lease, check it before each action, handle its loss.
 
-Decides nothing: `lease.machine` does, driven by `lease.keeper`. Made by `ActorSystem.lease`, or by
-hand where there is no system.
+Create one with `ActorSystem.lease`, or directly if there is no actor system.
 """
 
 from __future__ import annotations
@@ -32,14 +31,14 @@ _CLOSED = "it was closed by another task or by the system's shutdown"
 
 
 class Lease:
-    """The lease `settings.name` in `store`, as one holder.
+    """One contender for the lease `settings.name` in `store`.
 
-    Each object is a holder of its own: a second one in the same process, or a process that was
-    restarted under the same owner, has to wait like anybody else (I-20). To be used on one event
-    loop. The store is not closed with it.
+    Each object is a separate holder. A second object in the same process, or a restarted process
+    with the same owner, waits like any other contender. Use it on one event loop. Closing it leaves
+    the store open.
 
-    `clock`: seconds that go on while this machine sleeps (CLOCK_BOOTTIME); `wall_clock`: seconds
-    since 1970; `nonce` tells this holder from others of the same owner, random unless given.
+    `clock` must keep counting during system suspend (CLOCK_BOOTTIME), and `wall_clock` returns Unix
+    time. `nonce` distinguishes holders with the same owner, and is random by default.
     """
 
     def __init__(
@@ -62,29 +61,27 @@ class Lease:
         self._block = GuardedBlock()
         self._followers: list[Callable[[object], None]] = []
         self.may_hold: Callable[[], bool] | None = None
-        """Asked before each write that acquires or renews; None: always. To be set before the
-        first use."""
+        """If set before first use, this must return True for each acquisition and renewal."""
 
-    # -- getting and giving up
+    # -- acquiring and releasing
 
     async def acquire(self) -> bool:
-        """Try once. True: held, and renewed from here on; asked by the holder itself a round trip
-        that proves it. False: somebody else holds it, certainly.
+        """Try once. Return True if the lease is now held, or False if another holder has it.
 
-        A record of which nobody knows whether its holder lives is watched until that is known, for
-        its ttl at most. Raises `LeaseUnavailableError` when nobody can tell who holds it. A
-        try that did not end in True, or was cancelled, leaves nothing behind: what a late write
-        might still win is given back.
+        A held lease is renewed automatically, and calling this again confirms it with a round trip.
+        If it is unclear whether the record's holder is alive, this watches it for up to one ttl.
+        Raises `LeaseUnavailableError` if the store does not reply. After a failed or cancelled
+        attempt, a write that lands late is undone.
         """
         if self._closed:
             raise LeaseUnavailableError(f"lease {self.settings.name!r} was closed by this process")
         return await self._open().acquire()
 
     async def release(self) -> None:
-        """Give it up; returns once the store has confirmed. Nothing to do when it is not held.
+        """Release the lease, if held, and wait for the store to confirm.
 
-        Stop what acts under it first: it is not held from the first instant on. Raises
-        `LeaseUnavailableError` when the store could not be told until the ttl was over.
+        Stop the guarded work first: the lease immediately counts as not held. Raises
+        `LeaseUnavailableError` if the store stays unavailable until the ttl has passed.
 
         If another task is inside `async with`, its block is cancelled and the lease stays held
         until the block has ended. If that takes longer than the ttl, the lease is closed and left
@@ -101,12 +98,13 @@ class Lease:
             await self._keeper.release()
 
     def watch(self, wanted: bool = True) -> None:
-        """Watch who holds it without wanting it yet, so that a later `acquire` knows how old its
-        record is, and need not wait for a whole ttl. To be called on the event loop."""
+        """Watch the record, so that a later `acquire` knows its age and need not wait a whole ttl.
+        Call it on the event loop.
+        """
         self._open().watch(wanted)
 
     async def close(self) -> None:
-        """Stop at once, and for good; what is held is left to its ttl, so release it first.
+        """Stop permanently. A held lease is left to expire, so release it first.
 
         Another task's `async with` block is cancelled and gets `CLOSE_WAIT_S` to end.
         """
@@ -149,49 +147,49 @@ class Lease:
     # -- whether it is held
 
     def check_alive(self) -> bool:
-        """May this process act now? Local, two looks at clocks: ask before each act."""
+        """Return whether this process may act now. It does no I/O: call it before each action."""
         return self._keeper is not None and self._keeper.check_alive()
 
     @property
     def token(self) -> int | None:
-        """Greater than that of every holder before; None while it is not held. Hand it to whatever
-        is written to, so that it can refuse an older one (`lease.Fence`)."""
+        """The fencing token, greater than every earlier holder's, or None if not held. Pass it with
+        each write, so that the resource can reject older ones (`lease.Fence`).
+        """
         return None if self._keeper is None else self._keeper.token
 
     @property
     def valid_until(self) -> float:
-        """The instant on `clock` from which it is not held unless it is renewed before; minus
-        infinity while it is not held."""
+        """When the lease ends on `clock` unless renewed, or minus infinity if it is not held."""
         return -math.inf if self._keeper is None else self._keeper.valid_until
 
     def remaining_s(self) -> float:
-        """Seconds until then; 0.0 while it is not held."""
+        """Return the seconds until `valid_until`, or 0.0 if the lease is not held."""
         return 0.0 if self._keeper is None else self._keeper.remaining_s()
 
     @property
     def is_at_risk(self) -> bool:
-        """True while it is held and no renewal was confirmed for so long that less than
-        `LeaseSettings.drain_s` is left: finish what was begun, begin nothing new."""
+        """True while renewals are overdue and less than `LeaseSettings.drain_s` is left. Finish
+        current work and start nothing new.
+        """
         return self._keeper is not None and self._keeper.is_at_risk
 
     def on_lost(self, handler: Callable[[LeaseLost], object]) -> Callable[[], None]:
-        """Call `handler` on the event loop once for each holding that ends without `release`:
-        somebody else has it, its time passed without a renewal, or its record makes no sense.
+        """Call `handler` on the event loop once per loss: the lease expired, or its record was
+        taken over, deleted or damaged. A `release` is not a loss.
 
         Returns a function that unsubscribes. An `async def` handler runs as a task. An exception in
         a handler is logged and does not affect the others.
         """
         return self._handlers.add(handler)
 
-    # -- for what does not wait
+    # -- event-driven interface; call it on the event loop
 
     def want(self) -> None:
-        """Get it and keep it until `unwant` or a loss; what comes of it is told to who follows.
-        To be called on the event loop, as the two below."""
+        """Acquire the lease and keep it until `unwant` or a loss. `follow` reports the results."""
         self._open().want()
 
     def unwant(self) -> None:
-        """Give it up, or stop trying; from here on it is not held.
+        """Release the lease or stop acquiring it. It immediately counts as not held.
 
         If another task is inside `async with`, its block is cancelled and releases the lease.
         """
@@ -199,53 +197,53 @@ class Lease:
             self._open().unwant()
 
     def follow(self, told: Callable[[object], None]) -> None:
-        """Tell each fact of `lease.events`, from `LeaseGranted` on, in order and on the loop."""
+        """Call `told` with each event that the machine emits, in order (see `lease.events`)."""
         self._followers.append(told)
 
-    # -- for people
+    # -- status
 
     @property
     def holder(self) -> str:
-        """What stands in the record while this object holds it."""
+        """The record's holder field while this object holds the lease."""
         return f"{self.settings.owner}#{self._nonce}"
 
     @property
     def closed(self) -> bool:
-        """True once `close` was called: it is held no more, and can not be acquired again."""
+        """True after `close`. The lease cannot be acquired again."""
         return self._closed
 
     @property
     def seen_ago_s(self) -> float | None:
-        """Seconds since the store last showed `record`; None: it never did."""
+        """Seconds since the store last returned `record`, or None if it never did."""
         return None if self._keeper is None else self._keeper.seen_ago_s
 
     @property
     def store_answers(self) -> bool | None:
-        """Whether the store answers this process at all (`StoreAnswers`); None: not asked yet."""
+        """Whether the store is available (see `StoreAnswers`), or None before the first reply."""
         return None if self._keeper is None else self._keeper.machine.store_answers
 
     @property
     def state(self) -> State:
-        """Where it stands; `HELD` alone does not allow to act."""
+        """The machine's state. `HELD` alone does not permit acting: use `check_alive`."""
         return State.IDLE if self._keeper is None else self._keeper.state
 
     @property
     def counts(self) -> Counter[str]:
-        """What happened so far, by name: renewals, failures, losses and more."""
+        """Counters by name: renewals, failures, losses and others."""
         return Counter() if self._keeper is None else self._keeper.machine.counts
 
     @property
     def acquire_s_sum(self) -> float:
-        """Seconds from wanted to held, of all `counts["grants"]`."""
+        """The total time spent acquiring, over all `counts["grants"]`."""
         return 0.0 if self._keeper is None else self._keeper.machine.acquire_s_sum
 
     @property
     def record(self) -> LeaseRecord | None:
-        """The record as it was last seen; None: none was seen, or there is none."""
+        """The record as last seen, if any."""
         return None if self._keeper is None else self._keeper.machine.record
 
     def explain(self) -> str:
-        """Why it is or is not held, in words."""
+        """Describe why the lease is or is not held."""
         return "not wanted here" if self._keeper is None else self._keeper.explain()
 
     def _open(self) -> LeaseKeeper:
@@ -257,15 +255,15 @@ class Lease:
                 loop=asyncio.get_running_loop(),
                 clock=self._clock,
                 wall_clock=self._wall_clock,
-                told=self._told,
+                told=self._on_event,
                 may_hold=self.may_hold,
             )
         return self._keeper
 
-    def _told(self, fact: object) -> None:
+    def _on_event(self, event: object) -> None:
         try:
             for follow in self._followers:
-                follow(fact)
+                follow(event)
         finally:
-            if isinstance(fact, LeaseLost):
-                self._handlers.call(fact)
+            if isinstance(event, LeaseLost):
+                self._handlers.call(event)

@@ -1,37 +1,32 @@
-"""One process and one lease: when to ask the store, when it is ours, when it is ours no more.
+"""The pure state machine of one contender for one lease, driven by `lease.keeper`.
 
-Decides from what the store answered, and when, until which instant this process may act. Does not
-talk to a store (`lease.keeper` performs `lease.effects`) and does not stop what acts: the gate of
-the user reads `valid_until`. One machine per lease and process, called by `lease.keeper`.
+It decides when to call the store and, from the replies, until when this process may act.
 
-**Holding.** A write that the store confirmed is worth `ttl_s - margin_s` seconds from the instant
-at which it was *sent*, so a late answer is worth less, and one that comes too late nothing. The
-others respect the record for `ttl_s` from an instant after that. Renewals that fail are repeated
-until `valid_until`; only that instant, or a record that is not ours any more, ends the holding. A
-lost lease is not asked for again by itself: what acted has to stop first. From `drain_s` before
-`valid_until` on it is *at risk* until a renewal is confirmed.
+**Holding.** A confirmed write is valid for `ttl_s - margin_s` from when it was *sent*, so a late
+reply is worth less or nothing. Contenders respect the record for `ttl_s` from a later instant.
+Failed renewals are retried until `valid_until`. Only that deadline, or a record that is no longer
+ours, ends the holding. A lost lease is not reacquired automatically, because the guarded work must
+stop first. From `drain_s` before `valid_until` the lease is *at risk* until it is renewed.
 
-**Answers that are missing.** One request is under way at a time; one that is not answered in time
-is given up, and its write may land at any later instant. So each write carries an id of its own. As
-long as the record still has the version that such writes were based on, all further writes are
-based on that version too: at most one of them can land. A record with another version ends the
-doubt: if it is one of our writes, that write alone counts, from when *it* was sent; the others can
-not land any more.
+**Missing replies.** One request is in flight at a time. A write that times out may still land at
+any time, so each write has its own id. Later writes use the same base version until the record
+changes, so at most one of them can land. A new version resolves the doubt: if it is one of our
+writes, validity counts from when *that* write was sent.
 
-**Waiting.** A record of somebody else is taken over when it was seen unchanged for its ttl on our
-own clock, from the instant at which we first *received* it, or when the clock of the store says so.
-No instant that another host wrote is ever compared with ours. `LeaseDenied` is only said of a
-holder that certainly lives or lived less than a ttl ago: the record changed under our eyes, or the
-store's clock says so. A record that was merely found is `LeaseAwaited`.
+**Waiting.** Another holder's record is taken over once it has been unchanged for its ttl on our
+clock, counted from when we first *received* it, or when the store's clock says it has expired.
+Timestamps from other hosts are never compared with ours. `LeaseDenied` means that the holder was
+certainly alive less than a ttl ago: we saw the record change, or the store's clock shows it. A
+record of unknown age yields `LeaseAwaited`.
 
 **Load.** Failed requests are repeated with backoff and jitter (`lease.backoff`). A standby that
 only watches takes new versions from the watch where the store delivers them. Its periodic read then
 only shows that the store answers, so the keeper may skip it if another lease has just shown that.
 
-**Giving up.** Released is what the store confirmed as free, or what somebody else has. A write
-that may still land is overtaken by a write of a free record on the same version. While the store
-can not be told, nothing is asked for anew (I-4, I-6); a ttl after our last write the record is
-worth nothing to anybody, and that ends the attempt.
+**Releasing.** A release is complete when the store shows the record as free or as another holder's.
+A write that may still land is preempted by writing a free record on the same version. No new
+acquisition starts meanwhile. The attempt ends one ttl after our last write, when the record has
+expired anyway.
 """
 
 from __future__ import annotations
@@ -68,19 +63,19 @@ from lease.settings import LeaseSettings
 
 REQUEST_TIMEOUT_MAX_S = 5.0
 LOOK_TIMEOUT_MAX_S = 2.0
-"""Of who only watches: nothing waits for that answer but what is said of the store."""
+"""The timeout of a standby's read, which only determines the store's reported health."""
 RETRY_MAX_S = 1.0
 """The longest delay between attempts to release, and between reads of a recovering store."""
 RETRY_MIN_S = backoff.DELAY_MIN_S
-"""Between two requests after a failure, and between two looks that a watch asks for."""
+"""The minimum delay after a failure, and between reads triggered by a watch."""
 ANSWERS_IN_A_ROW = 3
-"""So many before a store that failed counts as answering again."""
+"""Consecutive replies after which a failed store counts as available again."""
 SKIPPED_READS_MAX = 5
 """Consecutive periodic reads that a standby may skip."""
 DELIVERY_SLACK_S = 0.25
 """By default renewals and periodic reads have the same interval: let the renewal come first."""
 PENDING_MAX = 64
-"""Unanswered writes that are remembered; more can only be found as "ours, of unknown age"."""
+"""How many unanswered writes are remembered. Older ones count as ours, but of unknown age."""
 
 
 LOSSES = ("deadline", "deleted", "released", "taken", "token")
@@ -88,19 +83,19 @@ COUNTED_FROM_0 = (
     *("grants", "renewals", "failures", "timeouts", "conflicts", "at risk", "losses"),
     *(f"lost: {kind}" for kind in LOSSES),
 )
-"""There from the start, so that an alarm sees the first one."""
+"""Counters that start at 0, so that an alert sees the first increment."""
 
 
 class State(enum.StrEnum):
-    """Where the machine stands."""
+    """The state of a lease machine."""
 
     IDLE = "idle"  # not wanted here
-    ACQUIRING = "acquiring"  # wanted, and not ours
+    ACQUIRING = "acquiring"  # wanted, but not held yet
     HELD = "held"
-    RELEASING = "releasing"  # given up here; a record or a write of ours may be left at the store
+    RELEASING = "releasing"  # given up here, but our record or a late write may remain
 
 
-class _Aim(enum.Enum):
+class _Purpose(enum.Enum):
     LOOK = enum.auto()
     ACQUIRE = enum.auto()
     RENEW = enum.auto()
@@ -110,63 +105,64 @@ class _Aim(enum.Enum):
 @dataclass(frozen=True, slots=True)
 class _Request:
     attempt: int
-    aim: _Aim
+    purpose: _Purpose
     sent_at: float
     timeout_at: float
     if_version: str | None = None
 
 
 class LeaseMachine:
-    """See the module. `nonce` tells this process from all others that use the owner's name; two
-    machines with the same owner and nonce must not share a lease."""
+    """`nonce` distinguishes this process from others with the same owner. Two machines with the
+    same owner and nonce must not share a lease.
+    """
 
     def __init__(self, settings: LeaseSettings, nonce: str) -> None:
         self.settings = settings
         self.holder = holder_id(settings.owner, nonce)
         self.state = State.IDLE
-        self.token: int | None = None  # of the present holding
-        self.valid_until = -math.inf  # acting ends here
+        self.token: int | None = None  # of the current holding
+        self.valid_until = -math.inf  # the end of the permission to act
         self.confirmed_write_id = ""  # of the write that `valid_until` was counted from
         self.counts: Counter[str] = Counter(dict.fromkeys(COUNTED_FROM_0, 0))
-        self.acquire_s_sum = 0.0  # of all `counts["grants"]`: wanted → held
-        self.is_at_risk = False  # held, and hardly any more
-        self.store_answers: bool | None = None  # see `StoreAnswers`; None: it was not asked yet
+        self.acquire_s_sum = 0.0  # time spent acquiring, over all `counts["grants"]`
+        self.is_at_risk = False  # held, but about to expire
+        self.store_answers: bool | None = None  # see `StoreAnswers`; None before the first reply
         self._nonce = nonce
         self._observing = False
         self._wanted_again = False  # while releasing
-        self._wanted_at = -math.inf  # since when it is being acquired
-        self._asked_at = math.inf  # of the `AcquireWanted` of a holder that is not answered yet
+        self._wanted_at = -math.inf  # when the current acquisition began
+        self._asked_at = math.inf  # time of a holder's unanswered `AcquireWanted`
         self._request: _Request | None = None
         self._attempts = 0
-        self._next_at = math.inf  # the next request, when none is under way
+        self._next_at = math.inf  # the next request, if none is in flight
         self._give_up_at = math.inf  # of a release
         self._failure = ""
-        self._heard_at = math.inf  # when the request was sent that the store answered last
+        self._heard_at = math.inf  # when the last answered request was sent
         self._answers_in_a_row = 0
         self._failures_in_a_row = 0
         self._skips_left = 0  # of periodic reads
         self._delivered_at = -math.inf  # when a watch last delivered a record
 
-        self._looked = False
+        self._has_read = False
         self._record: LeaseRecord | None = None  # as last seen; all writes are based on it
-        self._look_first = True  # it must be read once more before a write is based on it
-        self._seen_at = -math.inf  # when its version was received first
+        self._must_read = True  # read again before the next write
+        self._seen_at = -math.inf  # when its version was first received
         self._shown_at = -math.inf  # when the latest request that showed this version was sent
-        self._changed_after = -math.inf  # it was written after this instant, for certain
+        self._changed_after = -math.inf  # it was certainly written after this instant
         self._remaining: tuple[float, float] | None = None  # (now, seconds) by the store's clock
-        # Write id → sent at, of those that would make it ours, based on the present version.
+        # Write id → send time, for acquisitions and renewals based on the current version.
         self._pending: dict[str, float] = {}
-        self._loose = False  # a write of ours may still land on the present version
-        self._written_at = -math.inf  # when the last write that would make it ours was sent
+        self._write_may_land = False  # one of our writes may still land on the current version
+        self._written_at = -math.inf  # when the last acquisition or renewal was sent
         self._races_lost = 0
         self._watched: str | None = None
         self._out: list[object] = []
 
-    # -- read by others
+    # -- status
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due; `math.inf` when it is idle."""
+        """When `tick` is next due, or `math.inf` if idle."""
         due = self._next_at if self._request is None else self._request.timeout_at
         if self.state is not State.HELD:
             return due
@@ -179,7 +175,7 @@ class LeaseMachine:
 
     @property
     def record(self) -> LeaseRecord | None:
-        """The record as it was last seen, for people; None: none was seen, or there is none."""
+        """The record as last seen, if any."""
         return self._record
 
     @property
@@ -198,13 +194,13 @@ class LeaseMachine:
         return self.state is State.HELD and now < self.valid_until
 
     def explain(self, now: float) -> str:
-        """Why it is or is not held, in words."""
+        """Describe why the lease is or is not held."""
         if self.state is State.HELD:
             return f"held here for another {max(0.0, self.valid_until - now):.1f} s unless renewed"
         if self.state is State.RELEASING:
             return f"being released; {self._failure or 'the store has not confirmed it yet'}"
         if self.state is State.IDLE and self._failure:
-            return f"not wanted here; it is watched in vain: {self._failure}"
+            return f"not wanted here; watching it failed: {self._failure}"
         if self.state is State.IDLE:
             return "not wanted here"
         if self._failure:
@@ -214,10 +210,10 @@ class LeaseMachine:
             return f"waiting for the lease held by {self._record.owner} for another {left_s:.1f} s"
         return "asking the store"
 
-    # -- the door
+    # -- inputs
 
     def handle(self, event: object, now: float) -> list[object]:
-        """Take one fact; the effects and facts that follow, in order."""
+        """Process one event and return the resulting effects and events, in order."""
         self._expire(now)
         match event:
             case AcquireWanted():
@@ -227,17 +223,17 @@ class LeaseMachine:
             case WatchWanted():
                 self._observe(event.wanted, now)
             case RecordChanged():
-                self._look_again(event, now)
+                self._on_changed(event, now)
             case ReadSkipped():
                 self._skipped(event, now)
             case RecordRead() | RecordWritten() | WriteRefused() | StoreFailed():
                 self._answered(event, now)
             case _:
-                raise AssertionError(f"a lease machine takes no {type(event).__name__}")
+                raise AssertionError(f"unexpected event {type(event).__name__}")
         return self._proceed(now)
 
     def tick(self, now: float) -> list[object]:
-        """Do what is due."""
+        """Handle timeouts and send the request that is due."""
         self._expire(now)
         request = self._request
         if request is not None and now >= request.timeout_at:
@@ -248,7 +244,7 @@ class LeaseMachine:
             self._fail(f"the lease store did not answer within {waited_s:.2g} s", now)
         return self._proceed(now)
 
-    # -- what the user wants
+    # -- commands
 
     def _want(self, now: float) -> None:
         if self.state is State.RELEASING:
@@ -260,16 +256,16 @@ class LeaseMachine:
             self._wanted_at = now
         if self.state is State.HELD:
             self._asked_at = now
-        self._look_first = True
+        self._must_read = True
         self._next_at = now
 
     def _unwant(self, now: float) -> None:
         if self.state is State.RELEASING:
             self._wanted_again = False
             return
-        # Before anything is sent: from here on nothing of this process acts (I-2).
+        # Revoke the permission to act before anything is sent.
         self._drop_holding()
-        tried = self.state is State.ACQUIRING and (self._loose or self._ours())
+        tried = self.state is State.ACQUIRING and (self._write_may_land or self._ours())
         if self.state is State.HELD or tried:
             self._begin_release(now)
             return
@@ -291,7 +287,7 @@ class LeaseMachine:
         if self.state is State.IDLE:
             self._next_at = now if wanted else math.inf
 
-    def _look_again(self, event: RecordChanged, now: float) -> None:
+    def _on_changed(self, event: RecordChanged, now: float) -> None:
         if event.version != self._watched:
             return
         self._watched = None
@@ -299,7 +295,7 @@ class LeaseMachine:
             return
         record = event.record
         is_new = record is not None and record.version != event.version
-        if is_new and self.state is State.IDLE and not self._loose:
+        if is_new and self.state is State.IDLE and not self._write_may_land:
             # A delivered record may be outdated. That is safe: its ttl counts from now, and an
             # acquisition starts with a read.
             self._record, self._changed_after = record, self._shown_at
@@ -307,12 +303,12 @@ class LeaseMachine:
             self._failures_in_a_row = 0
             if self.store_answers and self._skips_left > 0:
                 self._skips_left -= 1
-                self._next_at = now + self._look_every_s() + DELIVERY_SLACK_S
+                self._next_at = now + self._read_interval_s() + DELIVERY_SLACK_S
             return
-        self._look_first = True
+        self._must_read = True
         self._skips_left = 0
         if not self._failures_in_a_row:
-            # A watch may return too early, and must not make a loop without a pause.
+            # A watch may return early, which must not cause a hot loop.
             self._next_at = min(self._next_at, max(now, self._shown_at + RETRY_MIN_S))
 
     def _skipped(self, event: ReadSkipped, now: float) -> None:
@@ -323,9 +319,9 @@ class LeaseMachine:
         self._skips_left -= 1
         self._failure, self._failures_in_a_row = "", 0
         if self.state is State.IDLE and self._skips_left >= 0:
-            self._judge(None, now)
+            self._evaluate(None, now)
 
-    # -- what the store says
+    # -- store replies
 
     def _answered(
         self, event: RecordRead | RecordWritten | WriteRefused | StoreFailed, now: float
@@ -347,27 +343,27 @@ class LeaseMachine:
             case RecordRead():
                 self._skips_left = SKIPPED_READS_MAX
                 self._failure = ""
-                self._look_first = False
-                landed = self._see(event.record, request, event.remaining_s, now)
+                self._must_read = False
+                landed = self._adopt(event.record, request, event.remaining_s, now)
                 if self.state is State.IDLE or not self._takeable(now):
                     self._failures_in_a_row = 0  # otherwise the write that follows must succeed too
-                self._judge(landed, now)
+                self._evaluate(landed, now)
             case WriteRefused():
                 current = event.current
                 if (None if current is None else current.version) == request.if_version:
-                    self._fail("the lease store refused a write on the version that it shows", now)
+                    self._fail("the lease store refused a write based on its current version", now)
                     return
                 self._failure, self._failures_in_a_row = "", 0
                 self.counts["conflicts"] += 1
-                self._look_first = False
-                landed = self._see(current, request, event.remaining_s, now)
-                if request.aim is _Aim.ACQUIRE and landed is None:
+                self._must_read = False
+                landed = self._adopt(current, request, event.remaining_s, now)
+                if request.purpose is _Purpose.ACQUIRE and landed is None:
                     self._races_lost += 1
-                self._judge(landed, now)
+                self._evaluate(landed, now)
             case RecordWritten():
                 self._failure, self._failures_in_a_row = "", 0
-                self._look_first = False
-                self._judge(self._see(event.record, request, None, now), now)
+                self._must_read = False
+                self._evaluate(self._adopt(event.record, request, None, now), now)
 
     def _heard(self, request: _Request) -> None:
         self._heard_at = request.sent_at
@@ -383,26 +379,25 @@ class LeaseMachine:
             self.store_answers = False
             self._out.append(StoreAnswers(self.settings.name, False, self._heard_at, why))
 
-    def _see(
+    def _adopt(
         self,
         record: LeaseRecord | None,
         request: _Request,
         remaining_s: float | None,
         now: float,
     ) -> float | None:
-        """Take the record for the present one. Returns when it was sent if it is a write of ours
-        that makes it ours, None for any other and for one whose instant does not count any more."""
+        """Adopt `record` as current. Return its send time if it is one of our pending writes."""
         landed = None
         version = None if record is None else record.version
-        if not self._looked or version != self._base_version():
+        if not self._has_read or version != self._base_version():
             landed = self._landed(record)
-            # All that was based on the former version can not land any more.
+            # Writes based on the previous version can no longer land.
             self._pending.clear()
-            self._loose = False
-            self._changed_after = self._shown_at if self._looked else -math.inf
+            self._write_may_land = False
+            self._changed_after = self._shown_at if self._has_read else -math.inf
             self._seen_at = now
             self._shown_at = -math.inf
-            self._looked = True
+            self._has_read = True
             self._record = record
         self._shown_at = max(self._shown_at, request.sent_at)
         self._remaining = None if remaining_s is None else (now, remaining_s)
@@ -413,26 +408,26 @@ class LeaseMachine:
             return None
         return self._pending.get(record.write_id)
 
-    def _judge(self, landed: float | None, now: float) -> None:
-        """Draw the conclusions from the record; `landed`: it is our own write, sent then."""
+    def _evaluate(self, landed: float | None, now: float) -> None:
+        """Act on the current record. `landed` is its send time if it is our own write."""
         match self.state:
             case State.HELD:
-                self._judge_held(landed, now)
+                self._evaluate_held(landed, now)
             case State.ACQUIRING:
-                self._judge_acquiring(landed, now)
+                self._evaluate_acquiring(landed, now)
             case State.RELEASING:
                 self._next_at = now
             case State.IDLE:
-                self._next_at = now + self._look_every_s() if self._observing else math.inf
+                self._next_at = now + self._read_interval_s() if self._observing else math.inf
 
-    def _judge_held(self, landed: float | None, now: float) -> None:
+    def _evaluate_held(self, landed: float | None, now: float) -> None:
         record = self._record
         if record is None:
             self._lose("deleted", "its record was deleted", now)
         elif record.free and record.token == self.token:
-            self._lose("released", "somebody else released it", now)
+            self._lose("released", "another process released it", now)
         elif record.free:
-            self._lose("taken", "somebody else has taken it, and released it since", now)
+            self._lose("taken", "another holder has taken it and released it since", now)
         elif self._foreign(record):
             self._lose("taken", f"{record.owner} has taken it", now)
         elif record.token != self.token:
@@ -443,7 +438,7 @@ class LeaseMachine:
         else:
             self._credit(landed, now)
 
-    def _judge_acquiring(self, landed: float | None, now: float) -> None:
+    def _evaluate_acquiring(self, landed: float | None, now: float) -> None:
         record = self._record
         name = self.settings.name
         in_time = landed is not None and landed + self.settings.valid_s > now
@@ -452,7 +447,7 @@ class LeaseMachine:
             self.token = record.token
             self.counts["grants"] += 1
             self.acquire_s_sum += now - self._wanted_at
-            self._asked_at = -math.inf  # it was asked for: the answer is `LeaseGranted`
+            self._asked_at = -math.inf  # makes `_credit` emit `LeaseGranted`
             self._credit(landed, now)
             return
         retry_at = now + self.settings.acquire_retry_interval_s
@@ -465,7 +460,7 @@ class LeaseMachine:
             self._next_at = min(expires_at, retry_at)
         elif self._races_lost > self.settings.acquire_retries:
             self._races_lost = 0
-            self._look_first = True
+            self._must_read = True
             owner = "another contender" if record is None or record.free else record.owner
             self._out.append(LeaseDenied(name, owner, retry_at - now))
             self._next_at = retry_at
@@ -475,7 +470,7 @@ class LeaseMachine:
     def _fail(self, why: str, now: float, retry_after_s: float = 0.0) -> None:
         self._failure = why
         self._failures_in_a_row += 1
-        self._look_first = True
+        self._must_read = True
         self._next_at = now + self._retry_s(now, retry_after_s)
         asked = self.state is State.HELD and self._asked_at < math.inf
         if self.state is State.ACQUIRING or asked:
@@ -485,7 +480,7 @@ class LeaseMachine:
     # -- holding
 
     def _credit(self, sent_at: float, now: float) -> None:
-        """A write of ours is the present record: count from when it was sent."""
+        """Extend the lease from the time at which our confirmed write was sent."""
         assert self.token is not None
         assert self._record is not None
         valid_until = sent_at + self.settings.valid_s
@@ -517,7 +512,7 @@ class LeaseMachine:
             silent_s = now - (self.valid_until - self.settings.valid_s)
             why = (
                 f"no renewal was confirmed for {silent_s:.1f} s: "
-                f"{self._failure or 'this process stood still'}"
+                f"{self._failure or 'this process was paused'}"
             )
             self._lose("deadline", why, now)
 
@@ -534,13 +529,13 @@ class LeaseMachine:
         self.valid_until = -math.inf
         self.is_at_risk = False
         self._asked_at = math.inf
-        # What lands from now on was asked for by a holding that has ended, under its token.
+        # A write that lands from now on carries the token of a holding that has ended.
         self._pending.clear()
 
     def _become_idle(self, now: float) -> None:
         self.state = State.IDLE
         self._failure = ""
-        self._next_at = now + self._look_every_s() if self._observing else math.inf
+        self._next_at = now + self._read_interval_s() if self._observing else math.inf
 
     # -- requests
 
@@ -555,11 +550,11 @@ class LeaseMachine:
     def _act(self, now: float) -> None:
         match self.state:
             case State.HELD:
-                self._write(_Aim.RENEW, self.token, now)
-            case State.ACQUIRING if self._look_first or not self._takeable(now):
+                self._write(_Purpose.RENEW, self.token, now)
+            case State.ACQUIRING if self._must_read or not self._takeable(now):
                 self._read(now)
             case State.ACQUIRING:
-                self._write(_Aim.ACQUIRE, None, now)
+                self._write(_Purpose.ACQUIRE, None, now)
             case State.RELEASING:
                 self._release(now)
             case State.IDLE if self._observing:
@@ -569,12 +564,12 @@ class LeaseMachine:
 
     def _release(self, now: float) -> None:
         record = self._record
-        if not self._ours() and not self._loose:
+        if not self._ours() and not self._write_may_land:
             self._end_release(now, confirmed=True)
         elif now >= self._give_up_at:
             self._end_release(now, confirmed=False)
         else:
-            self._write(_Aim.RELEASE, None if record is None else record.token, now)
+            self._write(_Purpose.RELEASE, None if record is None else record.token, now)
 
     def _end_release(self, now: float, *, confirmed: bool) -> None:
         why = "" if confirmed else self._failure
@@ -586,7 +581,7 @@ class LeaseMachine:
             self._act(now)
 
     def _read(self, now: float) -> None:
-        timeout_s = self._begin_request(_Aim.LOOK, now)
+        timeout_s = self._begin_request(_Purpose.LOOK, now)
         only_looks = self.state is State.IDLE
         is_optional = only_looks and self._may_skip(now)
         is_retry = only_looks and self.store_answers is False
@@ -606,18 +601,18 @@ class LeaseMachine:
         # A live watch delivers a renewal at least every half ttl.
         return self._watched is not None and now - self._seen_at < trusted_ttl_s(record) / 2
 
-    def _write(self, aim: _Aim, token: int | None, now: float) -> None:
-        assert self._looked, "a write is based on a record that was seen"
-        timeout_s = self._begin_request(aim, now)
+    def _write(self, purpose: _Purpose, token: int | None, now: float) -> None:
+        assert self._has_read, "a write is based on a record that was seen"
+        timeout_s = self._begin_request(purpose, now)
         record = LeaseRecord(
             name=self.settings.name,
-            holder="" if aim is _Aim.RELEASE else self.holder,
+            holder="" if purpose is _Purpose.RELEASE else self.holder,
             token=token,
             ttl_s=self.settings.ttl_s,
             write_id=f"{self._nonce}.{self._attempts}",
         )
-        self._loose = True
-        if aim is not _Aim.RELEASE:
+        self._write_may_land = True
+        if purpose is not _Purpose.RELEASE:
             self._written_at = now
             self._pending[record.write_id] = now
             if len(self._pending) > PENDING_MAX:
@@ -625,17 +620,17 @@ class LeaseMachine:
         base = self._base_version()
         self._out.append(WriteStore(self.settings.name, self._attempts, record, base, timeout_s))
 
-    def _begin_request(self, aim: _Aim, now: float) -> float:
+    def _begin_request(self, purpose: _Purpose, now: float) -> float:
         timeout_s = self._request_timeout_s(now)
         self._attempts += 1
         base = self._base_version()
         if self._heard_at == math.inf:
             self._heard_at = now
-        self._request = _Request(self._attempts, aim, now, now + timeout_s, base)
+        self._request = _Request(self._attempts, purpose, now, now + timeout_s, base)
         return timeout_s
 
     def _request_timeout_s(self, now: float) -> float:
-        """A quarter of what is left, so that several tries fit in before a loss."""
+        """A holder waits a quarter of its remaining time, so that several attempts fit."""
         if self.state is State.HELD:
             left_s = self.valid_until - now
             return min(max(left_s / 4, RETRY_MIN_S), REQUEST_TIMEOUT_MAX_S)
@@ -661,8 +656,8 @@ class LeaseMachine:
             return min(max(delay_s, hinted_s), self._give_up_at - now)
         return max(delay_s, hinted_s)
 
-    def _look_every_s(self) -> float:
-        """Without wanting it; sooner where it has to be known whether the store answers again."""
+    def _read_interval_s(self) -> float:
+        """Return a standby's read interval, which is shorter while the store is failing."""
         interval_s = self.settings.acquire_retry_interval_s
         return min(RETRY_MAX_S, interval_s) if self.store_answers is False else interval_s
 
@@ -682,7 +677,7 @@ class LeaseMachine:
         return record is None or not self._foreign(record) or now >= self._expires_at()
 
     def _expires_at(self) -> float:
-        """When the present record, if nothing renews it, need not be respected any more."""
+        """Return when the current record expires unless it is renewed."""
         assert self._record is not None
         ttl_s = trusted_ttl_s(self._record)
         if self._remaining is not None:
@@ -691,7 +686,7 @@ class LeaseMachine:
         return self._seen_at + ttl_s
 
     def _alive_until(self) -> float:
-        """Its holder certainly had it at some instant less than a ttl before this one."""
+        """Return until when the record's holder is known to have written within the last ttl."""
         assert self._record is not None
         if self._remaining is not None:
             return self._expires_at()
@@ -703,12 +698,12 @@ class LeaseMachine:
             return False
         if self.state is State.ACQUIRING:
             return True
-        # Where the store tells how old a record is, nobody has to have watched it.
+        # No watch is needed if the store reports a record's age.
         return self.state is State.IDLE and self._observing and self._remaining is None
 
     def _renew_watch(self) -> None:
         wanted = self._base_version() if self._waiting() else None
-        # A look under way may show another version in a moment; the watch before it still counts.
+        # A read in flight may show a new version, so keep the current watch until it returns.
         if wanted is not None and self._request is not None:
             return
         if self._watched is None and self._failures_in_a_row:

@@ -1,7 +1,6 @@
-"""A store inside one process: for tests, simulated worlds, and systems that share a process.
+"""An in-process lease store, for tests, simulations and systems that share a process.
 
-Decides nothing; see `lease.store`. Members in different processes have different ones, so it
-protects nothing between them. No threads, no waiting: it runs on any event loop.
+It provides no protection between processes. It uses no threads and runs on any event loop.
 """
 
 from __future__ import annotations
@@ -18,10 +17,10 @@ from lease.store import LeaseStore
 
 
 class MemoryStore(LeaseStore):
-    """Records in a dict. Hand the same object to all who contend; their loops may differ.
+    """Records in a dict. Pass the same object to all contenders; their loops may differ.
 
-    `clock`: seconds on a clock that all of them share; without it a record is old only for those
-    who watched it. `wall_clock` is for people. Not to be used from several threads.
+    `clock` is a clock that they all share. Without it, contenders learn a record's age by watching
+    it. `wall_clock` is for display. Not thread-safe.
     """
 
     def __init__(
@@ -34,12 +33,12 @@ class MemoryStore(LeaseStore):
         self._wall_clock = wall_clock
         self._records: dict[str, LeaseRecord] = {}
         self._sequence = 0
-        # In order, so that a simulated world is the same with each run; no value is used.
+        # The inner dict is an ordered set, which keeps simulations deterministic.
         self._watches: dict[str, dict[asyncio.Future[None], None]] = {}
 
     @property
     def identity(self) -> str:
-        """Another one for each object: nobody else can mean this store."""
+        """Unique to this object."""
         return self._identity
 
     async def read(self, name: str) -> LeaseRecord | None:
@@ -65,11 +64,11 @@ class MemoryStore(LeaseStore):
             acquired_at_wall_s=since,
         )
         self._records[record.name] = stored
-        self._tell(record.name)
+        self._notify(record.name)
         return stored
 
     async def changed(self, name: str, version: str) -> LeaseRecord | None:
-        """See `LeaseStore`; told at once."""
+        """See `LeaseStore`. Does not poll."""
         current = self._records.get(name)
         if current is None or current.version != version:
             return current
@@ -85,7 +84,7 @@ class MemoryStore(LeaseStore):
         return self._records.get(name)
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
-        """By the clock given; None without one."""
+        """See `LeaseStore`. None without a `clock`."""
         if self._clock is None:
             return None
         return store_remaining_s(record, self._identity, self._clock())
@@ -95,12 +94,12 @@ class MemoryStore(LeaseStore):
         return self._records.get(name)
 
     def delete(self, name: str) -> None:
-        """Take the record away, as somebody with access to the store might."""
+        """Delete the record, as an operator might."""
         if self._records.pop(name, None) is not None:
-            self._tell(name)
+            self._notify(name)
 
-    def _tell(self, name: str) -> None:
-        # Watches are told in their loops' own turn; one whose loop was closed needs no word.
+    def _notify(self, name: str) -> None:
+        # Each watch is woken on its own loop, unless that loop is closed.
         for watch in self._watches.pop(name, {}):
             with contextlib.suppress(RuntimeError):
                 watch.get_loop().call_soon_threadsafe(_finish, watch)

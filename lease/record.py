@@ -1,7 +1,4 @@
-"""The record that a store keeps for a lease, and how far a record of somebody else is believed.
-
-Decides what is stored and nothing more. Written by `lease.machine`, kept by the stores.
-"""
+"""The record that a store keeps for a lease, and the limits on trusting another holder's."""
 
 from __future__ import annotations
 
@@ -9,25 +6,25 @@ import math
 from dataclasses import dataclass
 
 MAX_TTL_S = 3600.0
-"""The longest ttl there is, for the one who holds and for the one who waits alike (I-12)."""
+"""The maximum ttl, for holders and contenders alike."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeaseRecord:
-    """Who holds a lease. Immutable; what others wrote may be damaged or hostile.
+    """The stored state of a lease. Records from other writers may be damaged or hostile.
 
-    Whoever writes gives the first five fields, the store the others.
+    The writer sets the first five fields, and the store sets the rest.
     """
 
     name: str
     holder: str  # `holder_id`; empty: free
-    token: int | None  # None in a write: the store gives the next one
+    token: int | None  # None in a write: the store assigns the next one
     ttl_s: float
-    write_id: str  # another one for each write, so that a writer knows its own
-    version: str = ""  # differs after each write; the store's, compared for equality only
-    clock: str = ""  # which clock `written_at` is of; empty: it is of none that can be compared
+    write_id: str  # unique per write, so that a writer recognizes its own
+    version: str = ""  # changes with each write; compared only for equality
+    clock: str = ""  # identifies the clock of `written_at`; empty if not comparable
     written_at: float = 0.0
-    acquired_at_wall_s: float | None = None  # seconds since 1970, for people only
+    acquired_at_wall_s: float | None = None  # Unix time, for display only
 
     @property
     def free(self) -> bool:
@@ -41,18 +38,15 @@ class LeaseRecord:
 
 
 def holder_id(owner: str, nonce: str) -> str:
-    """What stands in a record: the owner's name, and what tells its process from all others.
-
-    A restarted process of the same owner is another holder (I-20).
-    """
+    """Return the holder field. The nonce makes a restarted process a different holder."""
     return f"{owner}#{nonce}"
 
 
 def trusted_ttl_s(record: LeaseRecord) -> float:
-    """Seconds for which an unchanged record must be respected.
+    """Return how long an unchanged record must be respected.
 
-    What is no number, not positive or greater than `MAX_TTL_S` counts as `MAX_TTL_S`: damage must
-    neither free a lease (I-13) nor pin it for ever (I-12).
+    An invalid or excessive ttl counts as `MAX_TTL_S`: damage must neither free a lease nor block it
+    forever.
     """
     ttl_s: object = record.ttl_s
     if isinstance(ttl_s, bool) or not isinstance(ttl_s, int | float):
@@ -61,10 +55,9 @@ def trusted_ttl_s(record: LeaseRecord) -> float:
 
 
 def store_remaining_s(record: LeaseRecord, clock: str, now: float) -> float | None:
-    """Seconds until the record expires by the store's own clock, at most 0 when it has.
+    """Return the seconds until the record expires on the store's clock; at most 0 if it has.
 
-    None when that clock cannot tell: the record was stamped by another one, or with an instant
-    that has not come yet.
+    Returns None if the record's timestamp is from another clock or in the future.
     """
     if not clock or record.clock != clock:
         return None

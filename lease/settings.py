@@ -1,4 +1,4 @@
-"""Name, owner and times of a lease. Read by `lease.machine` and `lease.keeper`."""
+"""The name, owner and timings of a lease."""
 
 from __future__ import annotations
 
@@ -9,19 +9,16 @@ from lease.record import MAX_TTL_S
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeaseSettings:
-    """One lease as one process wants it. There is no lease without name, owner and ttl (I-1).
+    """One contender's settings. Raises ValueError, naming the field, for an invalid value."""
 
-    Raises ValueError, naming the field, when a value cannot work.
-    """
-
-    name: str  # what is held; the same for all who contend
-    owner: str  # who holds, for people; a nonce per process is added to it
-    ttl_s: float  # so long after its last renewal a holder that is gone is respected
-    renewal_s: float = 0.0  # between two renewals; 0: a third of ttl_s
-    margin_s: float = 0.0  # acting ends so long before the ttl; 0: a sixth of ttl_s
-    drain_s: float = 0.0  # so long before that it is at risk; 0: margin_s, where there is room
-    acquire_retry_interval_s: float = 5.0  # a store that tells of no change is asked so often
-    acquire_retries: int = 3  # races lost in a row before the answer is "somebody else"
+    name: str  # the same for all contenders
+    owner: str  # shown as the holder; a per-process nonce is appended
+    ttl_s: float  # how long contenders wait after the last renewal
+    renewal_s: float = 0.0  # interval between renewals; 0: a third of ttl_s
+    margin_s: float = 0.0  # the holder stops this long before the ttl; 0: a sixth of ttl_s
+    drain_s: float = 0.0  # the lease is at risk this long before that; 0: margin_s if it fits
+    acquire_retry_interval_s: float = 5.0  # poll interval when the store reports no change
+    acquire_retries: int = 3  # consecutive lost races before an attempt is denied
 
     def __post_init__(self) -> None:
         for field in ("name", "owner"):
@@ -33,7 +30,7 @@ class LeaseSettings:
             )
         if self.ttl_s > MAX_TTL_S:
             raise ValueError(
-                f"ttl_s={self.ttl_s} must be at most {MAX_TTL_S:.0f}: others respect no record "
+                f"ttl_s={self.ttl_s} must be at most {MAX_TTL_S:.0f}: contenders do not wait "
                 "longer than that"
             )
         for field, parts in (("renewal_s", 3), ("margin_s", 6)):
@@ -43,8 +40,8 @@ class LeaseSettings:
         _check_seconds("acquire_retry_interval_s", self.acquire_retry_interval_s)
         if self.margin_s >= self.ttl_s:
             raise ValueError(
-                f"margin_s={self.margin_s} must be less than ttl_s={self.ttl_s}: acting would end "
-                "before it begins"
+                f"margin_s={self.margin_s} must be less than ttl_s={self.ttl_s}: the lease would "
+                "never be valid"
             )
         if self.margin_s < self.ttl_s * CLOCK_RATE_ERROR * 2:
             raise ValueError(
@@ -53,8 +50,9 @@ class LeaseSettings:
             )
         if self.renewal_s * 2 > self.ttl_s - self.margin_s:
             raise ValueError(
-                f"renewal_s={self.renewal_s} must be at most half of ttl_s - margin_s="
-                f"{self.ttl_s - self.margin_s:g}: one renewal that fails must not end the lease"
+                f"renewal_s={self.renewal_s} must be at most half of ttl_s - "
+                f"margin_s={self.ttl_s - self.margin_s:g}: one failed renewal must not end the "
+                "lease"
             )
         spare_s = self.ttl_s - self.margin_s - self.renewal_s
         if self.drain_s == 0:
@@ -72,18 +70,18 @@ class LeaseSettings:
 
     @property
     def valid_s(self) -> float:
-        """Seconds from the sending of a write for which the writer may act."""
+        """How long a holder may act after sending a write."""
         return self.ttl_s - self.margin_s
 
 
 MIN_TTL_S = 0.1
 CLOCK_RATE_ERROR = 0.01
-"""Clocks of two hosts run at rates that differ from the true one by no more than this."""
+"""The assumed maximum drift of a host's clock."""
 
 
 def _check_text(field: str, value: object) -> None:
     if not isinstance(value, str) or not value or not value.isprintable():
-        raise ValueError(f"{field}={value!r} must be a printable text that is not empty")
+        raise ValueError(f"{field}={value!r} must be a non-empty printable string")
     if len(value) > 256:
         raise ValueError(f"{field} has {len(value)} characters, at most 256 are allowed")
 

@@ -1,12 +1,11 @@
-"""A store in an SQLite file, for the processes of one host.
+"""A lease store in an SQLite file, for the processes of one host.
 
-Decides nothing; see `lease.store`. All work is done on one thread of its own, so the event loop
-never waits for the disk; what waits while the thread is busy is done in its next visit to the file,
-all writes of it in one transaction. All who wait for a change share one poller.
+All work runs on a dedicated thread, so the event loop never waits for the disk. Requests that queue
+up are served as a batch, with all writes in one transaction. Watches share one poller.
 
-What a user has to know: the file must lie on a disk of this host (processes on other hosts would
-share neither its locks nor its clock); a process that is stopped in the middle of a commit holds
-the file's lock, and all others wait until it goes on (safe, but nobody renews meanwhile).
+The file must be on a local disk: other hosts share neither its locks nor its clock. A process that
+is paused during a commit holds the file's lock. That is safe, but no lease is renewed until it
+resumes.
 """
 
 from __future__ import annotations
@@ -33,20 +32,19 @@ from lease.store_thread import StoreThread
 T = TypeVar("T")
 R = TypeVar("R", bound="_Request[Any]")
 Written = tuple[object, ...]
-"""Another one after each write of anybody to the file."""
+"""A value that changes whenever any process writes to the file."""
 
 FORMAT = 1
 REQUEST_TIMEOUT_S = 2.0
 LOCK_PROBE_S = 1.0
 BATCH_MAX = 100
-"""Requests of one visit: for so long others wait for the lock."""
-_OPEN_RETRY_S = 0.005
+"""Requests per batch. It bounds how long other processes wait for the lock."""
 _NAMES_MAX = 500
 _TOKEN_MAX = 2**63 - 1
 
 
-# What SQLite raises at a value that it cannot keep; the transaction goes on after them.
-_OF_ONE_RECORD = (
+# SQLite raises these for a value that it cannot store. The transaction continues.
+_RECORD_ERRORS = (
     sqlite3.DataError,
     sqlite3.IntegrityError,
     sqlite3.InterfaceError,
@@ -81,21 +79,21 @@ _REPLACE = "INSERT OR REPLACE INTO tenure_leases VALUES (?, ?, ?, ?, ?, ?, ?, ?,
 
 @dataclass(eq=False)
 class _Request(Generic[T]):
-    """What the thread is asked for. Who gives up cancels the answer."""
+    """A request to the store's thread. The caller abandons it by cancelling `answer`."""
 
     answer: concurrent.futures.Future[T] = field(
         default_factory=concurrent.futures.Future, init=False
     )
 
     def begin(self) -> bool:
-        """From here on it cannot be given up; False: it was."""
-        # A future that was cancelled must be told so once only.
+        """Make the request uncancellable. Return False if it was already cancelled."""
+        # A cancelled future may be notified only once.
         return not self.answer.cancelled() and (
             self.answer.running() or self.answer.set_running_or_notify_cancel()
         )
 
     def end(self, outcome: T | Exception) -> None:
-        """Answer it, unless it was given up."""
+        """Deliver the outcome, unless the request was cancelled."""
         if not self.begin():
             return
         if isinstance(outcome, Exception):
@@ -116,13 +114,13 @@ class _Write(_Request[LeaseRecord]):
     if_version: str | None
 
     @property
-    def lasting(self) -> bool:
+    def needs_sync(self) -> bool:
         return self.record.token is None or self.record.free
 
 
 @dataclass(eq=False)
 class _Poll(_Request[tuple[Written, dict[str, str | None]]]):
-    """Versions by name: of `names` when anybody wrote after `seen`, otherwise of `fresh`."""
+    """Read the versions of `names` if the file changed since `seen`, otherwise of `fresh`."""
 
     seen: Written | None
     fresh: frozenset[str]
@@ -131,23 +129,23 @@ class _Poll(_Request[tuple[Written, dict[str, str | None]]]):
 
 @dataclass(eq=False)
 class _Waiter:
-    """Who waits in `changed`; told None, or why it cannot be known."""
+    """A caller of `changed`. `woken` gets None after a change, or the poll's error."""
 
     name: str
     version: str
-    told: asyncio.Future[Exception | None]
+    woken: asyncio.Future[Exception | None]
     fresh: bool = True
 
-    def tell(self, error: Exception | None) -> None:
-        if not self.told.done():
-            self.told.set_result(error)
+    def wake(self, error: Exception | None) -> None:
+        if not self.woken.done():
+            self.woken.set_result(error)
 
 
 class SqliteStore(LeaseStore):
-    """Leases in the file `path`, which is created when it is missing; its folder must exist.
+    """Leases in the file `path`, which is created if missing. Its directory must exist.
 
-    Raises ValueError for a place where no such file can be (`lease.sqlite_file`). A request
-    that takes longer than `request_timeout_s` is unknown. Used on one event loop.
+    Raises ValueError for an unusable path (see `lease.sqlite_file`). The outcome of a request that
+    exceeds `request_timeout_s` is unknown. Use it on one event loop.
     """
 
     poll_interval_s: ClassVar[float] = 0.02
@@ -164,7 +162,7 @@ class SqliteStore(LeaseStore):
         self._requests: deque[_Request[Any]] = deque()
         self._waiters: set[_Waiter] = set()
         self._poller: asyncio.Task[None] | None = None
-        # Touched by the executor's thread only.
+        # Used only by the executor's thread.
         self._file = SqliteFile(
             self.path,
             lambda file: _prepare(file),
@@ -174,7 +172,7 @@ class SqliteStore(LeaseStore):
 
     @property
     def identity(self) -> str:
-        """Its URL."""
+        """The store's URL."""
         return f"sqlite://{self.path}"
 
     async def read(self, name: str) -> LeaseRecord | None:
@@ -182,27 +180,28 @@ class SqliteStore(LeaseStore):
         return await self._ask(_Read(name))
 
     async def look(self, name: str) -> LeaseRecord | None:
-        """See `LeaseStore`: a file that somebody has locked can be read. The lock is tried once per
-        `LOCK_PROBE_S`, whatever many leases are looked at."""
+        """See `LeaseStore`. A locked file can be read, so this also probes the write lock, at most
+        once per `LOCK_PROBE_S`.
+        """
         return await self._ask(_Read(name, only_looks=True))
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
-        """See `LeaseStore`. What gives or takes a lease is on the disk when this returns; a
-        renewal may be lost with the power, together with its holder."""
+        """See `LeaseStore`. Acquisitions and releases are synced to disk. A power failure may lose
+        a renewal, but it also ends the holder.
+        """
         return await self._ask(_Write(record, if_version))
 
     async def changed(self, name: str, version: str) -> None:
-        """See `LeaseStore`. Each 20 ms it is asked whether anybody has written at all; only then
-        the records are read, all that are waited for at once."""
+        """See `LeaseStore`. Polls for any write to the file, then reads the watched records."""
         self._check_open()
-        name.encode()  # what SQLite cannot be asked for would fail the look of all
+        name.encode()  # a name that SQLite rejects would fail the shared poll
         waiter = _Waiter(name, version, asyncio.get_running_loop().create_future())
         self._waiters.add(waiter)
         if self._poller is None:
             self._poller = asyncio.create_task(self._poll())
             self._poller.add_done_callback(self._poller_ended)
         try:
-            error = await waiter.told
+            error = await waiter.woken
         finally:
             self._waiters.discard(waiter)
             if not self._waiters:
@@ -211,22 +210,21 @@ class SqliteStore(LeaseStore):
             raise error
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
-        """By the boot clock, when the record was written since this boot, in our time namespace."""
+        """See `LeaseStore`. Known if the record was written in this boot and time namespace."""
         return store_remaining_s(record, self._clock_identity, boot_time_s())
 
     async def close(self) -> None:
-        """Close the file; what is under way ends first, or at its timeout. Further requests are
-        unknown."""
+        """Close the file once pending requests finish or time out. Later requests fail."""
         if self._closed:
             return
         self._closed = True
         self._end_poller()
         for waiter in self._waiters:
-            waiter.tell(self._was_closed())
+            waiter.wake(self._was_closed())
         loop = asyncio.get_running_loop()
         disconnected = loop.run_in_executor(self._executor, self._file.close)
         self._executor.shutdown(wait=False)
-        # It is waited for, but never given up: it may come late, and is the last one.
+        # Never cancel this job: it must close the file even if it runs late.
         await asyncio.wait([disconnected], timeout=self._timeout_s)
 
     def _check_open(self) -> None:
@@ -239,9 +237,9 @@ class SqliteStore(LeaseStore):
     async def _ask(self, request: _Request[T]) -> T:
         self._check_open()
         self._requests.append(request)
-        # A job for each, though one may serve many: those that find nothing left cost little, and
-        # nobody has to know whether the thread is about to end.
-        self._executor.submit(self._visit)
+        # Submit one job per request, although a job may serve many. Empty jobs are cheap, and this
+        # avoids a race with a job that is about to finish.
+        self._executor.submit(self._serve_batch)
         try:
             async with asyncio.timeout(self._timeout_s):
                 return await asyncio.wrap_future(request.answer)
@@ -251,7 +249,7 @@ class SqliteStore(LeaseStore):
                 "disk is slow, or another process holds its lock"
             ) from None
 
-    # -- those who wait for a change
+    # -- watches
 
     async def _poll(self) -> None:
         seen: Written | None = None
@@ -264,7 +262,7 @@ class SqliteStore(LeaseStore):
             for waiter in waiters:
                 waiter.fresh = False
                 if versions.get(waiter.name, waiter.version) != waiter.version:
-                    waiter.tell(None)
+                    waiter.wake(None)
             await asyncio.sleep(self.poll_interval_s)
 
     def _end_poller(self) -> None:
@@ -273,20 +271,20 @@ class SqliteStore(LeaseStore):
             poller.cancel()
 
     def _poller_ended(self, poller: asyncio.Task[None]) -> None:
-        """Whatever ended it, nobody waits for ever."""
+        """Fail the waiters if the poller has ended unexpectedly."""
         error = None if poller.cancelled() else poller.exception()
         if not isinstance(error, Exception):
             error = LeaseUnavailableError(f"the watch of the lease store {self.path} was cancelled")
         if poller is not self._poller:
-            return  # it was ended because nobody waited
+            return  # it was stopped because it had no waiters
         self._poller = None
         for waiter in self._waiters:
-            waiter.tell(_for_one_more(error))
+            waiter.wake(_copy_error(error))
 
     # -- on the thread
 
-    def _visit(self) -> None:
-        """Serve what waits. Reads come first, for they need no lock that another may have."""
+    def _serve_batch(self) -> None:
+        """Serve one batch. Reads go first, because they need no lock."""
         batch = self._next_batch()
         reads = [request for request in batch if isinstance(request, _Read)]
         polls = [request for request in batch if isinstance(request, _Poll)]
@@ -297,7 +295,7 @@ class SqliteStore(LeaseStore):
         self._serve(writes, self._write)
 
     def _next_batch(self) -> list[_Request[Any]]:
-        """A read of what this batch writes is left to the next one, and so is what follows it."""
+        """Take queued requests up to the first read of a lease that this batch writes."""
         batch: list[_Request[Any]] = []
         written: set[str] = set()
         while self._requests and len(batch) < BATCH_MAX:
@@ -313,17 +311,17 @@ class SqliteStore(LeaseStore):
     def _serve(
         self, requests: Sequence[R], work: Callable[[sqlite3.Connection, Sequence[R]], None]
     ) -> None:
-        """Do all that were not given up; when the file fails, all are unknown."""
-        open_ones = [request for request in requests if not request.answer.cancelled()]
-        if not open_ones:
+        """Serve the requests that are not cancelled. If the file fails, they all fail."""
+        pending = [request for request in requests if not request.answer.cancelled()]
+        if not pending:
             return
         try:
-            with self._at_the_file() as connection:
-                work(connection, open_ones)
-        except Exception as error:  # noqa: BLE001 - told to those who asked
-            for request in open_ones:
+            with self._connected() as connection:
+                work(connection, pending)
+        except Exception as error:  # noqa: BLE001  # passed on to the callers
+            for request in pending:
                 if not request.answer.done():
-                    request.end(_for_one_more(error))
+                    request.end(_copy_error(error))
 
     def _find(self, connection: sqlite3.Connection, requests: Sequence[_Read]) -> None:
         for request in requests:
@@ -342,24 +340,24 @@ class SqliteStore(LeaseStore):
 
     def _poll_for(self, connection: sqlite3.Connection, requests: Sequence[_Poll]) -> None:
         for request in requests:
-            # Before the records: what is written in between is seen by the next look.
+            # Read before the records, so that the next poll sees a write in between.
             (version,) = connection.execute("PRAGMA data_version").fetchone()
             written: Written = (self._file.inode, version, connection.total_changes)
             names = request.fresh if written == request.seen else request.names
             request.end((written, _versions(connection, names)))
 
     def _write(self, connection: sqlite3.Connection, requests: Sequence[_Write]) -> None:
-        """All in one transaction; nobody hears of anything before it is committed."""
-        lasting = any(request.lasting for request in requests)
-        # Not inside the transaction: there SQLite refuses it.
-        connection.execute(f"PRAGMA synchronous = {'FULL' if lasting else 'NORMAL'}")
+        """Write in one transaction, and deliver the outcomes only after the commit."""
+        needs_sync = any(request.needs_sync for request in requests)
+        # SQLite refuses this inside a transaction.
+        connection.execute(f"PRAGMA synchronous = {'FULL' if needs_sync else 'NORMAL'}")
         with self._file.writing():
             connection.execute("BEGIN IMMEDIATE")
             self._had_lock_at = time.monotonic()
             outcomes = [
-                (request, self._written(connection, request))
+                (request, self._write_one(connection, request))
                 for request in requests
-                if request.begin()  # not what was given up while the lock was waited for
+                if request.begin()  # skip those cancelled while waiting for the lock
             ]
             if any(isinstance(outcome, LeaseRecord) for _, outcome in outcomes):
                 connection.execute("COMMIT")
@@ -370,8 +368,10 @@ class SqliteStore(LeaseStore):
         for request, outcome in outcomes:
             request.end(outcome)
 
-    def _written(self, connection: sqlite3.Connection, request: _Write) -> LeaseRecord | Exception:
-        """What is stored, or why not; what is wrong with one record alone fails no other."""
+    def _write_one(
+        self, connection: sqlite3.Connection, request: _Write
+    ) -> LeaseRecord | Exception:
+        """Return the stored record or the error. One bad record does not fail the others."""
         record = request.record
         try:
             current = _select(connection, record.name)
@@ -379,7 +379,7 @@ class SqliteStore(LeaseStore):
                 return WriteConflict(current)
             stored = self._stamped(record, current, _next_in_sequence(connection))
             connection.execute(_REPLACE, _row(stored))
-        except _OF_ONE_RECORD as error:
+        except _RECORD_ERRORS as error:
             if not connection.in_transaction:
                 raise
             return self._failed(error)
@@ -405,23 +405,23 @@ class SqliteStore(LeaseStore):
         )
 
     @contextlib.contextmanager
-    def _at_the_file(self) -> Iterator[sqlite3.Connection]:
-        """The connection to the file that bears the name now. Errors of SQLite close it."""
+    def _connected(self) -> Iterator[sqlite3.Connection]:
+        """Yield a connection to the file now at `path`. Any error closes it."""
         try:
             yield self._file.connection()
         except (sqlite3.Error, OSError) as error:
             self._file.close()
             raise self._failed(error) from error
         except BaseException:
-            self._file.close()  # a transaction that is left open would keep everybody out
+            self._file.close()  # an open transaction would block all other processes
             raise
 
     def _failed(self, error: Exception) -> LeaseUnavailableError:
         return LeaseUnavailableError(f"the lease store {self.path} failed: {error}")
 
 
-def _for_one_more(error: Exception) -> Exception:
-    """What is raised in several places gathers their tracebacks: one for each."""
+def _copy_error(error: Exception) -> Exception:
+    """Copy an error for one caller, because a shared one would accumulate tracebacks."""
     if not isinstance(error, LeaseUnavailableError):
         return error
     copy = LeaseUnavailableError(str(error))
@@ -434,7 +434,7 @@ def _text(raw: bytes) -> str:
 
 
 def _prepare(connection: sqlite3.Connection) -> None:
-    # A text that is none is a damaged field, and no reason to fail.
+    # Invalid UTF-8 is a damaged field, not a failure.
     connection.text_factory = _text
     write_ahead(connection)
     found = connection.execute(
@@ -447,7 +447,7 @@ def _prepare(connection: sqlite3.Connection) -> None:
     stored = connection.execute("SELECT format FROM tenure_lease_sequence").fetchone()
     if stored is not None and stored[0] != FORMAT:
         raise sqlite3.NotSupportedError(
-            f"its format is {stored[0]}, this version of the program knows {FORMAT}"
+            f"the file has format {stored[0]}, but this release supports format {FORMAT}"
         )
 
 
@@ -467,7 +467,7 @@ def _next_in_sequence(connection: sqlite3.Connection) -> int:
         ).fetchone()[0]
         last = max(0, used or 0)
     if not 0 <= last < _TOKEN_MAX:
-        raise sqlite3.DataError(f"its sequence stands at {last}, no greater token can be given")
+        raise sqlite3.DataError(f"the token sequence is out of range at {last}")
     last = max(last, time.time_ns() // 1_000_000)
     connection.execute(
         "INSERT OR REPLACE INTO tenure_lease_sequence VALUES (1, ?, ?)", (FORMAT, last + 1)
@@ -480,7 +480,7 @@ def _select(connection: sqlite3.Connection, name: str) -> LeaseRecord | None:
     if row is None:
         return None
     _, holder, token, ttl_s, write_id, version, clock, written_at, since = row
-    # SQLite keeps what it is given, whatever the column says: others may have given anything.
+    # SQLite does not enforce column types, so each value may be anything.
     return LeaseRecord(
         name=name,
         holder=holder if isinstance(holder, str) else f"damaged {holder!r}",

@@ -36,8 +36,8 @@ IDLE_CHECK_S = 0.2
 _DATABASE_IN_USE = (0x40000002, 510)
 _INDEX_IN_USE = (128, 1)
 
-# By name, as the kernel's table of mounts tells them. All of FUSE is among them: whether such a
-# file system is a network's (sshfs, virtiofs, glusterfs) cannot be told from outside.
+# Names as in the kernel's mount table. All of FUSE is included, because local and networked FUSE
+# file systems (sshfs, virtiofs, glusterfs) cannot be told apart.
 NETWORK_FILE_SYSTEMS = frozenset(
     [
         *("9p", "afs", "beegfs", "ceph", "cifs", "coda", "davfs", "fuse", "gfs", "gfs2", "gpfs"),
@@ -48,16 +48,15 @@ NETWORK_FILE_SYSTEMS = frozenset(
 
 
 def checked_place(path: str | os.PathLike[str], what: str) -> Path:
-    """The whole path of a file to be. `what` names the store in errors.
+    """Return the absolute path of a store's file. `what` names the store in errors.
 
-    Raises ValueError when its folder does not exist or lies on a network file system, when it
-    cannot be written, and for what is there and is no database of SQLite's. One that is locked, or
-    not there yet, may be a good one.
+    Raises ValueError if the directory is missing or on a network file system, or if the file is not
+    writable or not an SQLite database. A locked or missing file is accepted.
     """
     place = Path(path).absolute()
     try:
         return _checked(place, what)
-    except OSError as error:  # of a folder that may not be looked into, or a name that is too long
+    except OSError as error:  # an inaccessible directory, or a name that is too long
         raise ValueError(f"the {what} {place} cannot be used: {error}") from error
 
 
@@ -70,33 +69,33 @@ def _checked(place: Path, what: str) -> Path:
     kind = file_system_of(place)
     if kind is not None and kind.partition(".")[0] in NETWORK_FILE_SYSTEMS:
         raise ValueError(
-            f"the {what} {place} lies on a {kind} file system, where SQLite's locks do not hold "
-            "between hosts: use a disk of this host, or a store that is a server"
+            f"the {what} {place} is on a {kind} file system, where SQLite's locks do not work "
+            "between hosts: use a local disk or a server-based store"
         )
-    why = _why_unfit(place)
+    why = _why_unusable(place)
     if why is not None:
         raise ValueError(f"the {what} {place} cannot be used: {why}")
     return place
 
 
-def _why_unfit(place: Path) -> str | None:
-    # Beside the file SQLite creates others.
+def _why_unusable(place: Path) -> str | None:
+    # SQLite creates further files in the same directory.
     for each, access in ((place.parent, os.W_OK | os.X_OK), (place, os.R_OK | os.W_OK)):
         if os.access(each, os.F_OK) and not os.access(each, access):
-            return f"this process may not write {each}; give its user the right to, or another file"
+            return f"this process may not write {each}; grant the permission or use another file"
     if place.is_dir():
         return f"it is a folder; name a file in it, such as {place / 'tenure.db'}"
     if place.exists() and not place.is_file():
-        return "it is no file; name one, or one that is to be created"
+        return "it is not a regular file; use another path"
     if place.exists() and not _may_be_database(place):
-        return "it is no database of SQLite's; name another file, or move that one away"
+        return "it is not an SQLite database; use another file, or move this one away"
     return None
 
 
 def _may_be_database(file: Path) -> bool:
-    # Not by reading it: to close a file gives up all locks that the process has on it, also
-    # those of SQLite, which others that are open rely on.
-    # `immutable` keeps SQLite from creating a log, which only `SqliteFile` may do.
+    # Do not open the file directly: closing it would drop all of the process's POSIX locks on it,
+    # including SQLite's. `immutable` keeps SQLite from creating a log, which only `SqliteFile` may
+    # do.
     uri = f"file:{urllib.parse.quote(os.fsencode(file))}?mode=ro&immutable=1"
     try:
         with contextlib.closing(sqlite3.connect(uri, timeout=0, uri=True)) as it:
@@ -277,15 +276,16 @@ def _check_idle(reference: weakref.ref[SqliteFile], closed: threading.Event) -> 
 
 
 def write_ahead(connection: sqlite3.Connection) -> None:
-    """Turn on the write-ahead log. Raises `sqlite3.Error` where it cannot be."""
+    """Enable the write-ahead log. Raises `sqlite3.Error` if that fails."""
     (mode,) = connection.execute("PRAGMA journal_mode = WAL").fetchone()
     if mode != "wal":
-        raise sqlite3.NotSupportedError(f"its journal is {mode!r} and cannot be a write-ahead log")
+        raise sqlite3.NotSupportedError(
+            f"cannot enable the write-ahead log: journal mode is {mode!r}"
+        )
 
 
 def file_system_of(file: Path) -> str | None:
-    """Name of the file system that `file` lies or would lie on; None where the kernel does not
-    tell."""
+    """Return the type of the file system that holds or would hold `file`, or None if unknown."""
     if sys.platform != "linux":
         return None
     try:
@@ -297,7 +297,7 @@ def file_system_of(file: Path) -> str | None:
     for line in mounts.splitlines():
         before, _, after = line.partition(" - ")
         point = Path(_unescaped(before.split(" ")[4]))
-        # Of mounts on one place the last one is what is seen.
+        # The last mount on a mount point hides the earlier ones.
         if path.is_relative_to(point) and len(point.parts) >= best:
             best, kind = len(point.parts), after.split(" ")[0]
     return kind
@@ -310,7 +310,7 @@ def _unescaped(field: str) -> str:
 
 
 def inode_of(path: Path) -> tuple[int, int] | None:
-    """Which file bears the name now; None when none does."""
+    """Return the device and inode of the file now at `path`, if any."""
     try:
         found = path.stat()
     except FileNotFoundError:

@@ -1,6 +1,6 @@
-"""The contract of a lease store: a record per name, replaced only by who knows the present one.
+"""The interface of a lease store: one record per name, replaced by compare-and-swap.
 
-A store decides nothing about who may hold; `lease.machine` does. Called by `lease.keeper`.
+A store does not decide who holds a lease; `lease.machine` does.
 """
 
 from __future__ import annotations
@@ -13,42 +13,40 @@ from lease.record import LeaseRecord
 
 
 class LeaseStore(ABC):
-    """What a backend implements; reads and writes of one name must be linearizable.
+    """The base class of stores. Reads and writes of one name must be linearizable.
 
-    Every method may raise `LeaseUnavailableError`; it means "unknown", never "no". A method that
-    is cancelled counts as unknown too. All are called on the event loop and must not block it.
+    Every method may raise `LeaseUnavailableError`, which means "unknown", never "no". Cancellation
+    also counts as unknown. Methods run on the event loop and must not block it.
     """
 
     poll_interval_s: ClassVar[float] = 1.0
 
     @property
     def identity(self) -> str:
-        """What must be equal on two members for them to mean the same store."""
+        """A string without credentials that is equal on all members that use the same store."""
         return type(self).__qualname__
 
     @abstractmethod
     async def read(self, name: str) -> LeaseRecord | None:
-        """The record as it is now, never an older one; None when there is none.
+        """Return the current record, never a stale one, or None if there is none.
 
-        Damaged fields are no reason to raise nor to answer None: the machine knows what to
-        believe of a record, and a damaged one is not free (I-13).
+        For damaged fields, neither raise nor return None: return a record that is not free.
         """
 
     async def look(self, name: str) -> LeaseRecord | None:
-        """As `read`, for those who only watch; that it answers is told to others as "this member
-        could have the lease". A store that can be read while it takes no write must not answer
-        this one then: it overrides it. This one reads."""
+        """Like `read`, for standbys. Success tells other members that this one could acquire the
+        lease, so a store that stays readable while it rejects writes must override this and fail.
+        """
         return await self.read(name)
 
     @abstractmethod
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
-        """Replace the record of that version, None: create it where there is none.
+        """Replace the record with version `if_version`, or create one if that is None.
 
-        Returns what is stored. A record with `token=None` is given a token greater than every
-        token that this store ever gave for this name, whatever happened since to record, store
-        or clock (I-18); any other is stored as it is, so it keeps its token while it is renewed.
-        No version ever returns. Raises `WriteConflict` with the present record when it is
-        another one; then nothing was written.
+        Returns the stored record, with a version that was never used before. `token=None` is
+        replaced by a token greater than all earlier ones for this name, whatever has happened to
+        the record, the store or the clock. Any other token is stored unchanged. If the version does
+        not match, writes nothing and raises `WriteConflict` with the current record.
         """
 
     async def changed(self, name: str, version: str) -> LeaseRecord | None:
@@ -64,13 +62,14 @@ class LeaseStore(ABC):
             await asyncio.sleep(self.poll_interval_s)
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
-        """Seconds until a record just read expires by the clock of the store; negative: it has.
+        """Return the seconds until a record just read expires on the store's clock; negative if it
+        has.
 
-        None, as here, when the store has no clock that all its users share: then a record is old
-        only for those who watched it unchanged.
+        The default, None, is for stores without a clock that all clients share. Contenders then
+        learn a record's age by watching it.
         """
         return None
 
     async def close(self) -> None:
-        """Give back what the store holds. It is not used afterwards."""
+        """Release the store's resources. It is not used afterwards."""
         return

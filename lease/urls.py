@@ -1,4 +1,4 @@
-"""From a lease store's URL to the store."""
+"""Create a lease store from its URL."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _KUBERNETES_PARAMETERS = ("ca_file", "context", "kubeconfig", "server", "token_f
 
 @dataclass(frozen=True, slots=True, repr=False)
 class EtcdPlace:
-    """What an `etcd:` URL says, as stores in etcd take it. Not shown: it has the password."""
+    """A parsed `etcd:` URL. It has no repr, because it contains the password."""
 
     endpoints: tuple[str, ...]
     prefix: str
@@ -44,17 +44,16 @@ class EtcdPlace:
 
 
 def from_url(url: str) -> LeaseStore:
-    """The store that `url` names; nothing is opened yet.
+    """Return the store for `url`, without connecting. Raises ValueError if `url` is invalid.
 
-    `memory:` is another, empty store with each call: hand the object on to share it.
+    `memory:` creates a new, empty store each time: pass the object around to share it.
     `postgresql://` and `postgres://` are libpq connection URIs, with the extra parameter `schema=`.
     `sqlite:///x` and `sqlite:////x` are the same absolute file, `sqlite:x` is relative to the
     working directory.
     `etcd://[user[:password]@]host:port[,host:port…][/prefix]` takes `prefix=`, `known_as=`,
     `password_file=`, and for TLS `ca_file=`, `cert_file=` with `key_file=`, or `tls=true` for the
-    system's authorities. `kubernetes://namespace` is for a pod; outside it takes `server=`,
-    `token_file=` and `ca_file=`, or `kubeconfig=` and `context=`.
-    Raises ValueError when there is no such store, or it cannot work.
+    system's CAs. `kubernetes://namespace` works in a pod; elsewhere it needs `server=`,
+    `token_file=` and `ca_file=`, or `kubeconfig=` and optionally `context=`.
     """
     try:
         return _store_of(url)
@@ -66,13 +65,13 @@ def from_url(url: str) -> LeaseStore:
 def _store_of(url: str) -> LeaseStore:
     scheme, colon, rest = url.partition(":")
     if not colon:
-        raise ValueError(f"{shown(url)} is no URL of a lease store: there are {_KNOWN}")
+        raise ValueError(f"{shown(url)} is not a lease store URL: expected {_KNOWN}")
     check_separators(url)
     match store_kind(scheme):
         case "memory":
             if rest:
                 raise ValueError(
-                    f"{shown(url)}: memory: has no name; hand the store itself on to share it"
+                    f"{shown(url)}: memory: takes no name; pass the store object to share it"
                 )
             return MemoryStore(wall_clock=time.time)
         case "sqlite":
@@ -83,7 +82,7 @@ def _store_of(url: str) -> LeaseStore:
             return _etcd(etcd_place(url))
         case "kubernetes":
             return _kubernetes(url, rest)
-    raise ValueError(f"{scheme!r} is no lease store that is known: there are {_KNOWN}")
+    raise ValueError(f"unknown lease store {scheme!r}: expected {_KNOWN}")
 
 
 def store_kind(scheme: str) -> str:
@@ -92,7 +91,7 @@ def store_kind(scheme: str) -> str:
 
 
 def sqlite_path(url: str) -> str:
-    """The file that a `sqlite:` URL names. Raises ValueError when it names none."""
+    """Return the path in an `sqlite:` URL. Raises ValueError if there is none."""
     rest = url.partition(":")[2]
     if "?" in rest or "#" in rest:
         raise ValueError(f"{shown(url)}: sqlite takes a file and no parameters")
@@ -110,7 +109,7 @@ def sqlite_path(url: str) -> str:
 
 
 def etcd_place(url: str) -> EtcdPlace:
-    """What an `etcd:` URL says; see `from_url`. Raises ValueError when it cannot be meant."""
+    """Parse an `etcd:` URL (see `from_url`). Raises ValueError if it is invalid."""
     what = shown(url)
     authority, parameters = _parts(what, url.partition(":")[2], _ETCD_PARAMETERS)
     credentials, at, hosts = authority.rpartition("@")
@@ -121,15 +120,15 @@ def etcd_place(url: str) -> EtcdPlace:
         parameters["prefix"] = path
     if any(sign in credentials for sign in "@,/"):
         raise ValueError(
-            f"{what}: user and password stand once, before all endpoints, and with %40, %2C and "
-            "%2F for @ , / in them"
+            f"{what}: write user and password once, before all endpoints, and encode @ , / in "
+            "them as %40, %2C and %2F"
         )
     user, colon, password = credentials.partition(":")
     given: str | SecretFile | None = unquote(password) if colon else None
     file = parameters.get("password_file")
     if file is not None:
         if given is not None:
-            raise ValueError(f"{what}: give the password or a password_file, not both")
+            raise ValueError(f"{what}: pass the password or a password_file, not both")
         given = _secret_file(what, "password_file", file)
     if bool(at and user) is not (given is not None):
         raise ValueError(
@@ -143,7 +142,7 @@ def etcd_place(url: str) -> EtcdPlace:
         name, _, port = host.rpartition(":")
         if not name or not port.isdecimal() or not 1 <= int(port) <= 65535:
             raise ValueError(
-                f"{what}: {host!r} is no host:port; write etcd://10.0.0.1:2379,10.0.0.2:2379"
+                f"{what}: {host!r} is not host:port; write etcd://10.0.0.1:2379,10.0.0.2:2379"
             )
         endpoints.append(f"{scheme}://{host}")
     return EtcdPlace(
@@ -184,14 +183,14 @@ def _tls(what: str, parameters: dict[str, str]) -> TlsFiles | None:
     if tls not in ("", "true", "false"):
         raise ValueError(f"{what}: tls={tls!r} must be true or false")
     if (certificate is None) is not (key is None):
-        raise ValueError(f"{what}: cert_file and key_file go together: give both or neither")
+        raise ValueError(f"{what}: cert_file and key_file go together: pass both or neither")
     if ca is None and certificate is None and tls != "true":
         return None
     if tls == "false":
         raise ValueError(f"{what}: tls=false and files for TLS contradict each other: drop one")
     try:
         return TlsFiles(ca, certificate, key)
-    except OSError as error:  # also of ssl
+    except OSError as error:  # includes ssl.SSLError
         raise ValueError(f"{what}: the files for TLS cannot be used: {error}") from error
 
 
@@ -200,7 +199,7 @@ def _kubernetes(url: str, rest: str) -> LeaseStore:
     namespace, parameters = _parts(what, rest, _KUBERNETES_PARAMETERS)
     if not namespace and "kubeconfig" not in parameters:
         raise ValueError(f"{what} names no namespace: write kubernetes://my-namespace")
-    from lease.kubernetes import KubernetesStore  # most processes need no client of Kubernetes
+    from lease.kubernetes import KubernetesStore  # most processes need no HTTP client
 
     try:
         return KubernetesStore(
@@ -216,20 +215,20 @@ def _kubernetes(url: str, rest: str) -> LeaseStore:
 
 
 def _parts(what: str, rest: str, known: Collection[str]) -> tuple[str, dict[str, str]]:
-    """What stands behind `//`, and the parameters."""
+    """Return the part after `//` and the parameters."""
     place, _, query = rest.partition("?")
     if not place.startswith("//") or "#" in rest:
-        raise ValueError(f"{what} is no URL of a lease store: there are {_KNOWN}")
+        raise ValueError(f"{what} is not a lease store URL: expected {_KNOWN}")
     parameters: dict[str, str] = {}
     for name, value in parse_qsl(query, keep_blank_values=True):
         if name not in known:
-            # What is no name may be a part of a password.
-            named = repr(name) if name.isidentifier() and "@" not in rest else "something there"
-            raise ValueError(f"{what}: {named} is no parameter: there are {', '.join(known)}")
+            # Anything but an identifier may be part of a password.
+            named = f" {name!r}" if name.isidentifier() and "@" not in rest else ""
+            raise ValueError(f"{what}: unknown parameter{named}: expected {', '.join(known)}")
         if name in parameters:
             raise ValueError(f"{what}: {name} is given twice: keep one")
         if not value:
-            raise ValueError(f"{what}: {name} is empty: give a value, or leave it out")
+            raise ValueError(f"{what}: {name} is empty: set a value or omit it")
         parameters[name] = value
     return place[2:].rstrip("/"), parameters
 
@@ -244,5 +243,5 @@ def _secret_file(what: str, name: str, file: str) -> SecretFile:
 
 
 def shown(url: str) -> str:
-    """The URL for messages and logs: quoted, never with a password, wherever it was put."""
+    """Return the URL quoted and redacted, for messages and logs."""
     return repr(redact_url(url))

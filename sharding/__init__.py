@@ -1,7 +1,6 @@
-"""Entities spread over the nodes of a cluster: one actor per id, each in one place.
+"""Cluster sharding: one actor per entity id, spread over the members.
 
-`sharding.coordinator` decides which node hosts which shard, `sharding.region` what one node does
-about it, `sharding.allocation` who gets a shard. All are pure; `node.control.core` owns the
-machines and `node.entities.region` carries out what they order. An id belongs to a shard for ever
-(`shard_of`), a shard to one node at a time.
+An id always maps to the same shard (`shard_of`), and a shard lives on one node at a time, its
+*home*. `sharding.coordinator` assigns shards, and `sharding.region` hosts and routes them on each
+node. Both are pure state machines, owned by `node.control.core`.
 """

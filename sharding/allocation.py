@@ -1,9 +1,9 @@
-"""Who gets a shard, and which shards move to spread them evenly. Pure functions.
+"""Pure functions that choose a node for a shard and plan rebalancing.
 
-`least-shard` gives each shard to whoever has fewest, and evens out in small rounds. `rendezvous`
-gives it to the node with the highest hash of (node, shard): a node that joins takes about its share
-and nothing else moves (Thaler and Ravishankar, "Using name-based mappings to increase hit rates",
-1998). Called by `sharding.coordinator` only, and always with nodes that may host.
+`least-shard` picks the node with the fewest shards and rebalances in small rounds. `rendezvous`
+picks the node with the highest hash of (node, shard), so a joiner takes about its share and nothing
+else moves (Thaler and Ravishankar, "Using name-based mappings to increase hit rates", 1998).
+Callers pass only nodes that may host shards.
 """
 
 from __future__ import annotations
@@ -15,14 +15,14 @@ from gossip.membership import NodeId
 
 
 def least_shard(counts: Mapping[NodeId, int]) -> NodeId | None:
-    """Who has fewest shards; None when there is nobody."""
+    """Return the node with the fewest shards, if any."""
     return min(counts, key=lambda node: (counts[node], node), default=None)
 
 
 def rendezvous(nodes: Collection[NodeId], type_name: str, shard: int) -> NodeId | None:
-    """Who has the highest hash for this shard; None when there is nobody.
+    """Return the node with the highest hash for this shard, if any.
 
-    The hash is of the address: a node that comes back under it gets the same shards.
+    The hash covers the address, so a node that restarts there gets the same shards.
     """
     return max(nodes, key=lambda node: (_weight(node, type_name, shard), node), default=None)
 
@@ -33,15 +33,14 @@ def _weight(node: NodeId, type_name: str, shard: int) -> bytes:
 
 
 def round_limit(shard_count: int, *, relative: float, absolute: int) -> int:
-    """How many shards one round moves at most: a share of all, and never more than `absolute`."""
+    """Return the most shards that one round may move: a fraction of all, up to `absolute`."""
     return max(1, min(int(relative * shard_count), absolute))
 
 
 def evening_moves(shards: Mapping[NodeId, Collection[int]], limit: int) -> dict[int, NodeId]:
-    """The next round towards an even spread: shard → whom it should leave for, `limit` at most.
+    """Plan up to `limit` moves towards an even spread, as shard → destination.
 
-    shards: all that each node has which may host. Whoever has most gives to whoever has fewest, as
-    long as that one has two less: then nobody has more than one above another.
+    The fullest node passes a shard to the emptiest until they differ by at most one.
     """
     left = {node: sorted(owned) for node, owned in shards.items()}
     moves: dict[int, NodeId] = {}
@@ -50,7 +49,7 @@ def evening_moves(shards: Mapping[NodeId, Collection[int]], limit: int) -> dict[
         emptiest = min(left, key=lambda node: (len(left[node]), node))
         if len(left[fullest]) - len(left[emptiest]) < 2:
             break
-        # The fullest never got one in this round: it has been above the others all the time.
+        # The fullest node cannot have received a shard in this round.
         shard = left[fullest].pop()
         left[emptiest].insert(0, shard)
         moves[shard] = emptiest
@@ -60,7 +59,7 @@ def evening_moves(shards: Mapping[NodeId, Collection[int]], limit: int) -> dict[
 def rendezvous_moves(
     shards: Mapping[NodeId, Collection[int]], type_name: str, limit: int
 ) -> dict[int, NodeId]:
-    """The next round towards where the hash says: shard → whom it should leave for."""
+    """Plan up to `limit` moves to the nodes that the hash selects, as shard → destination."""
     moves: dict[int, NodeId] = {}
     for node, owned in sorted(shards.items()):
         for shard in sorted(owned):

@@ -1,19 +1,16 @@
-"""Which node hosts which shard of one type: the coordinator, of which the cluster has one.
+"""The state machine that assigns the shards of one entity type to nodes.
 
-Decides: the term under which it speaks, what the regions have told it, which shards are allocated
-to whom and moved where, and when it must not allocate. Does not decide where the coordinator is: it
-is a singleton, so the protection level and the lease are the singleton's (`Lead` and `Resign` come
-from there through `node.control.core`), nor what a region does with its entities. Called by
-`node.control.core`.
+The coordinator is a cluster singleton, with a singleton's protection level and lease.
+`node.control.core` sends `Lead` and `Resign` when it moves.
 
-A *term* is (number, node); its number is greater than that of every term any region has accepted,
-and than the fencing token of its lease. Under a new term all members are asked what they have, the
-silent ones again and again: until each has reported, or is gone and can be running nothing any
-more, no shard is allocated that nobody claims, while those that are known go on. At level none
-silence ends the wait after `hand_over_timeout_s`, with a warning: two may then run one entity.
+A *term* is (number, node). The number exceeds every term that a region has accepted, and the
+lease's fencing token. In a new term, all members are asked repeatedly for the shards they host.
+Unclaimed shards are not allocated until each member has reported or provably runs nothing; known
+shards keep working. At level none the wait ends after `hand_over_timeout_s` with a warning, and an
+entity may then run twice.
 
-Before each allocation `may_act` is asked (`check_alive` of the lease, contact with the others). A
-coordinator that may not act says nothing at all; when it may again it begins a new term, for it
+`may_act` (the lease's `check_alive`, and contact) is checked before each allocation. Without
+authority the coordinator sends nothing. When authority returns it begins a new term, because it
 cannot know what happened meanwhile.
 """
 
@@ -66,30 +63,30 @@ from sharding.settings import ShardingSettings, mapping
 
 DOWNED_CAUSES = (Cause.DOWNED, Cause.ORDERED)
 FORMER_MAX = 1024
-REFUSALS_AT_ONCE = 2  # in one time of office
+REFUSALS_AT_ONCE = 2  # immediate new terms per hosting period
 
 
 class Phase(enum.Enum):
-    """What a coordinator is at."""
+    """The coordinator's state on this node."""
 
-    IDLE = "idle"  # it is not here
-    SUSPENDED = "suspended"  # it is here and may not act
-    REBUILDING = "rebuilding"  # not all have reported under its term
+    IDLE = "idle"  # hosted elsewhere
+    SUSPENDED = "suspended"  # hosted here, without authority
+    REBUILDING = "rebuilding"  # waiting for reports
     LEADING = "leading"
 
 
 class Shard(enum.Enum):
-    """Where a shard is in its life; one without any state is allocated to nobody."""
+    """The state of an allocated shard."""
 
-    STARTING = "starting"  # its node has been told and has not confirmed
+    STARTING = "starting"  # the home has not confirmed yet
     RUNNING = "running"
-    BEGINNING = "hand-off begins"  # the regions are told to hold what is for it
-    STOPPING = "stopping"  # its node is told to stop its entities
+    BEGINNING = "hand-off begins"  # the regions start buffering its messages
+    STOPPING = "stopping"  # the home is stopping its entities
 
 
 @dataclass(slots=True)
 class _Region:
-    """What a member has reported under the present term."""
+    """What a member has reported in the current term."""
 
     hosts: bool
     is_region: bool
@@ -98,25 +95,22 @@ class _Region:
 
 
 @dataclass(slots=True)
-class _Held:
-    """A shard that somebody has. `losers` claim it too and have to stop first."""
+class _Allocation:
+    """An allocated shard. `losers` also claim it and must stop first."""
 
     state: Shard
     node: NodeId
     term: Term
-    order: int = 0  # number of the latest order about it
+    order: int = 0  # number of the latest command about it
     sent_at: float = -math.inf
-    silent: set[NodeId] = field(default_factory=set)  # regions that have not begun to hold
+    silent: set[NodeId] = field(default_factory=set)  # regions that are not buffering yet
     begun_at: float = 0.0
     losers: set[NodeId] = field(default_factory=set)
-    to: NodeId | None = None  # whom it is meant for, once it has stopped
+    to: NodeId | None = None  # the planned home after it has stopped
 
 
 class CoordinatorMachine:
-    """The coordinator of one type on one node; idle until `Lead`.
-
-    may_act: asked before each allocation.
-    """
+    """The coordinator of one type on one node. It is idle until `Lead`."""
 
     def __init__(
         self,
@@ -133,29 +127,29 @@ class CoordinatorMachine:
         self._settings = settings
         self._may_act = may_act
         self._view: MembershipView | None = None
-        self._number = 0  # the greatest that is known of
-        self._waiting: dict[NodeId, float] = {}  # who has not reported → since when
-        self._asked: set[NodeId] = set()  # what they report now is news, whatever they have said
+        self._number = 0  # the highest known term number
+        self._waiting: dict[NodeId, float] = {}  # members yet to report → since when
+        self._asked: set[NodeId] = set()  # members asked for a fresh report
         self._regions: dict[NodeId, _Region] = {}
-        self._shards: dict[int, _Held] = {}
-        self._wanted: dict[int, NodeId | None] = {}  # to be allocated → to whom, if it may
-        self._lost: dict[NodeId, float] = {}  # gone without proof, or silent → waited for until
+        self._shards: dict[int, _Allocation] = {}
+        self._wanted: dict[int, NodeId | None] = {}  # unallocated shard → preferred home
+        self._lost: dict[NodeId, float] = {}  # gone without proof, or silent → end of the wait
         self._unproven: set[NodeId] = set()
         self._resend_at = math.inf
         self._rebalance_at = math.inf
         self._repeat_at = math.inf
         self._poll_at = math.inf
         self._begins_end_at = math.inf
-        self._term_at = math.inf  # a new term begins then
+        self._term_at = math.inf  # when a new term begins
         self._refusals = 0
         self._step = 1
         self._announce: set[int] = set()
         self._out: list[object] = []
 
-    # the machine's door
+    # inputs
 
     def handle(self, event: object, now: float) -> list[object]:
-        """Take one fact; facts of other types change nothing."""
+        """Process one event and return the effects. Unknown events are only counted."""
         match event:
             case MembershipView():
                 self._on_view(event, now)
@@ -163,15 +157,15 @@ class CoordinatorMachine:
                 self._lost = {node: until for node, until in self._lost.items() if until > now}
                 self._number = max(self._number, event.floor)
                 self._refusals = 0
-                self._begin_term(now, "it is here now")
+                self._begin_term(now, "the coordinator started here")
             case Resign():
                 self._resign()
             case PeerMessage():
-                if self._is_able(now):
+                if self._has_authority(now):
                     self._on_message(event.sender, event.message, now)
             case RebalanceRequested():
-                if self._is_able(now):
-                    self._rebalance(now, by_order=True)
+                if self._has_authority(now):
+                    self._rebalance(now, requested=True)
             case RegionRequested():
                 self._on_request(event, now)
             case _:
@@ -179,13 +173,13 @@ class CoordinatorMachine:
         return self._finish(now)
 
     def tick(self, now: float) -> list[object]:
-        """Send again what was not answered, end waits, rebalance."""
-        if self.phase is not Phase.IDLE and self._is_able(now):
+        """Resend unanswered commands, end expired waits and rebalance."""
+        if self.phase is not Phase.IDLE and self._has_authority(now):
             if now >= self._term_at:
                 self._begin_term(now, "a later term is known")
             self._end_waits(now)
             if now >= self._resend_at:
-                self._send_again(now)
+                self._resend(now)
             if now >= self._rebalance_at:
                 self._rebalance_at = now + self._settings.rebalance_interval_s
                 self._rebalance(now)
@@ -195,7 +189,7 @@ class CoordinatorMachine:
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due."""
+        """When `tick` is next due."""
         if self.phase is Phase.IDLE:
             return math.inf
         if self.phase is Phase.SUSPENDED:
@@ -211,24 +205,24 @@ class CoordinatorMachine:
         )
 
     def _on_request(self, event: RegionRequested, now: float) -> None:
-        """The type was started here again, maybe otherwise; those of a proxy do not count."""
+        """Apply new settings after the type was started again. A proxy's settings are ignored."""
         before = self._settings
         if not event.settings.hosts:
             return
         self._settings = event.settings
         differs = before.agreement != event.settings.agreement
         if differs and self.phase in (Phase.REBUILDING, Phase.LEADING):
-            self._begin_term(now, "what all that host must have alike is another here")
+            self._begin_term(now, "the shared settings changed here")
 
     # terms
 
-    def _is_able(self, now: float) -> bool:
-        """Whether it may act now; a new term begins when it may again."""
+    def _has_authority(self, now: float) -> bool:
+        """Return whether the coordinator has authority. Regaining it begins a new term."""
         if self.phase is Phase.IDLE:
             return False
         if self._may_act():
             if self.phase is Phase.SUSPENDED:
-                self._begin_term(now, "it may act again")
+                self._begin_term(now, "authority was regained")
             return True
         if self.phase is not Phase.SUSPENDED:
             self.phase = Phase.SUSPENDED
@@ -250,9 +244,9 @@ class CoordinatorMachine:
         self._out.append(Publish(TermBegan(self.type_name, self._number, why)))
         for member in self._members():
             self._waiting[member.id] = now
-            self._lost.pop(member.id, None)  # its silence begins anew
+            self._lost.pop(member.id, None)  # restart its timeout
         self._resend_at = now
-        self._send_again(now)
+        self._resend(now)
         self._check_complete(now)
 
     def _resign(self) -> None:
@@ -260,7 +254,7 @@ class CoordinatorMachine:
         self.phase = Phase.IDLE
 
     def _forget(self) -> None:
-        """All that was said under a term; a passive coordinator keeps nothing that could act."""
+        """Discard the term's state and unsent commands."""
         self._waiting.clear()
         self._asked.clear()
         self._regions.clear()
@@ -273,8 +267,7 @@ class CoordinatorMachine:
         self._begins_end_at = self._term_at = self._repeat_at = math.inf
 
     def _members(self) -> list[Member]:
-        """Who may have shards: every member that is not down. Whether its record shows the type
-        does not matter, for it may be on its way."""
+        """Return all members that are not down, even those whose record lacks the type so far."""
         view = self._view
         if view is None:
             return []
@@ -285,23 +278,24 @@ class CoordinatorMachine:
             return
         self.phase = Phase.LEADING
         self._rebalance_at = now + self._settings.rebalance_interval_s
-        self._say_homes(now)
+        self._broadcast_homes(now)
         if self._settings.eager:
             self._want(range(self._settings.shard_count))
         self._allocate_wanted(now)
         self._move_from_leavers(now)
 
-    def _say_homes(self, now: float) -> None:
+    def _broadcast_homes(self, now: float) -> None:
         self._repeat_at = now + self._settings.homes_interval_s
         homes = self._homes(self._shards)
         for node in self._listeners():
             self._send(node, HomesAre(self.type_name, self.term, homes, whole=True))
 
     def _repeat_homes(self, now: float) -> None:
-        """What changes is told once, and may have been lost; not while something moves. A report of
-        one that is to have no shards may have overtaken the one that says otherwise."""
-        if all(map(self._is_settled_at_home, self._shards)):
-            self._say_homes(now)
+        """Resend the whole map, because updates may be lost. Wait while shards move. Regions that
+        may not host are asked again, because their reports may have been reordered.
+        """
+        if all(map(self._is_stable, self._shards)):
+            self._broadcast_homes(now)
             for node, region in self._regions.items():
                 if region.is_region and (region.leaving or not region.hosts):
                     self._ask_report(node, now)
@@ -312,23 +306,23 @@ class CoordinatorMachine:
 
     def _on_view(self, view: MembershipView, now: float) -> None:
         before, self._view = self._view, view
-        if self.phase in (Phase.IDLE, Phase.SUSPENDED) or not self._is_able(now):
+        if self.phase in (Phase.IDLE, Phase.SUSPENDED) or not self._has_authority(now):
             self._note_gone(before, now)
             return
         present = {member.id for member in self._members()}
         self._asked &= present
-        known = {*self._regions, *self._waiting, *(held.node for held in self._shards.values())}
+        known = {*self._regions, *self._waiting, *(entry.node for entry in self._shards.values())}
         for node in sorted(known - present):
-            self._gone(node, self._is_settled(node), now)
-        for node in sorted(node for node in self._lost if self._is_settled(node)):
+            self._gone(node, self._has_stopped(node), now)
+        for node in sorted(node for node in self._lost if self._has_stopped(node)):
             self._lose(node, now)
         for node in [node for node in self._lost if node in present - view.unreachable]:
-            del self._lost[node]  # it speaks for itself again
+            del self._lost[node]  # it can report again
         if before is not None:
             back = (before.unreachable - view.unreachable) & present
             if back & (known | self._unproven):
-                # What was said to it is lost, and at level none both sides may have allocated.
-                self._begin_term(now, "a member is back in reach")
+                # Commands to it were lost, and at level none both sides may have allocated.
+                self._begin_term(now, "a member is reachable again")
                 return
         for node in sorted(present - known):
             if self.phase is Phase.REBUILDING and node not in self._unproven:
@@ -340,8 +334,7 @@ class CoordinatorMachine:
         self._allocate_wanted(now)
 
     def _note_gone(self, before: MembershipView | None, now: float) -> None:
-        """Not acting now: whoever goes without proof is waited for all the same, should a term
-        begin soon, for nobody knows then what it had."""
+        """While inactive, remember members that left without proof: a new term waits for them."""
         present = {member.id for member in self._members()}
         former = [m.id for m in before.members if m.status < Status.DOWN] if before else []
         for node in former:
@@ -350,11 +343,11 @@ class CoordinatorMachine:
         self._lost = {
             node: until
             for node, until in self._lost.items()
-            if until > now and not self._is_settled(node)
+            if until > now and not self._has_stopped(node)
         }
 
-    def _is_settled(self, node: NodeId) -> bool:
-        """True when nothing of it acts any more: as for the takeover of a singleton."""
+    def _has_stopped(self, node: NodeId) -> bool:
+        """Return whether `node` provably runs nothing, by the rule for a singleton takeover."""
         view = self._view
         if view is None:
             return False
@@ -362,24 +355,24 @@ class CoordinatorMachine:
         cause = view.gone.get(node) if member is None else member.cause
         if cause is None:
             return False
-        never_had_any = cause is Cause.NEVER_UP  # shards are given to members that are up
+        never_had_any = cause is Cause.NEVER_UP  # only members that are up get shards
         return (
             cause.is_proof or never_had_any or (self._settings.downing and cause in DOWNED_CAUSES)
         )
 
-    def _gone(self, node: NodeId, is_settled: bool, now: float) -> None:
-        if is_settled or node == self.self_id:
+    def _gone(self, node: NodeId, has_stopped: bool, now: float) -> None:
+        if has_stopped or node == self.self_id:
             self._lose(node, now)
             return
-        # Its shards are not allocated anew before nothing of it can be acting.
+        # Its shards are not reallocated while its entities may still run.
         self._waiting.pop(node, None)
         if len(self._lost) < FORMER_MAX:
             self._lost.setdefault(node, now + self._settings.hand_over_timeout_s)
 
     def _note_silent(self, view: MembershipView, present: set[NodeId], now: float) -> None:
-        """Level none: nobody decides about the unreachable, so their silence does."""
+        """At level none nothing downs unreachable hosts, so start a timeout for them."""
         wait_s = self._settings.hand_over_timeout_s
-        owners = {held.node for held in self._shards.values()}
+        owners = {entry.node for entry in self._shards.values()}
         for node in sorted((view.unreachable & present & owners) - self._unproven):
             self._lost.setdefault(node, now + wait_s)
 
@@ -405,39 +398,40 @@ class CoordinatorMachine:
         self._check_complete(now)
 
     def _end_begins(self, now: float) -> None:
-        """Whoever does not say that it holds what is for a moving shard is not waited for: what it
-        still sends there is passed on."""
+        """Stop waiting for regions that do not confirm buffering. The old home forwards their late
+        messages.
+        """
         self._begins_end_at = math.inf
-        for shard, held in list(self._shards.items()):
-            if held.state is not Shard.BEGINNING:
+        for shard, entry in list(self._shards.items()):
+            if entry.state is not Shard.BEGINNING:
                 continue
-            end_at = held.begun_at + self._settings.begin_timeout_s
+            end_at = entry.begun_at + self._settings.begin_timeout_s
             if now >= end_at:
-                self.counters["sharding: regions did not begin in time"] += len(held.silent)
-                held.silent.clear()
-                self._stop_there(shard, held, now)
+                self.counters["sharding: regions did not begin in time"] += len(entry.silent)
+                entry.silent.clear()
+                self._hand_off(shard, entry, now)
             else:
                 self._begins_end_at = min(self._begins_end_at, end_at)
 
     def _lose(self, node: NodeId, now: float) -> None:
-        """Nothing of it acts any more, or nobody waits for it any longer."""
+        """Free the shards of a node that has stopped or is no longer waited for."""
         self._lost.pop(node, None)
         self._waiting.pop(node, None)
         self._regions.pop(node, None)
-        for shard, held in list(self._shards.items()):
-            held.silent.discard(node)
-            held.losers.discard(node)
-            if held.node == node:
-                self._set_free(shard, held, now)
+        for shard, entry in list(self._shards.items()):
+            entry.silent.discard(node)
+            entry.losers.discard(node)
+            if entry.node == node:
+                self._deallocate(shard, entry, now)
                 continue
-            if held.state is Shard.BEGINNING and not held.silent:
-                self._stop_there(shard, held, now)
-            elif held.state is Shard.RUNNING and not held.losers:
+            if entry.state is Shard.BEGINNING and not entry.silent:
+                self._hand_off(shard, entry, now)
+            elif entry.state is Shard.RUNNING and not entry.losers:
                 self._announce.add(shard)
         self._check_complete(now)
         self._allocate_wanted(now)
 
-    # what regions say
+    # messages from regions
 
     def _on_message(self, sender: NodeId, message: object, now: float) -> None:
         match message:
@@ -447,15 +441,16 @@ class CoordinatorMachine:
                 if message.accepted >= self.term:
                     self._number = max(self._number, message.accepted.number)
                     self._refusals += 1
-                    # Two at level none would outbid each other for as long as both are there.
+                    # At level none, two coordinators would otherwise outbid each other in a hot
+                    # loop.
                     wait_s = 0.0 if self._refusals <= REFUSALS_AT_ONCE else self._settings.retry_s
                     self._term_at = min(self._term_at, now + wait_s)
                     if wait_s == 0.0:
-                        self._begin_term(now, f"{sender.address} has heard of a later term")
+                        self._begin_term(now, f"{sender.address} has accepted a later term")
             case WantHomes():
                 self._on_want(sender, message, now)
             case RebalanceAsk():
-                self._rebalance(now, by_order=True)
+                self._rebalance(now, requested=True)
             case ShardsStarted() if message.term == self.term:
                 self._on_started(sender, message, now)
             case HandOffBegun() if message.term == self.term:
@@ -491,12 +486,12 @@ class CoordinatorMachine:
         self._regions[sender] = _Region(
             report.hosts and not is_refused and not differs,
             report.is_region and not is_refused,
-            report.leaving or differs,  # what it has from another time is moved away
+            report.leaving or differs,  # move away any shards that it still hosts
             why if is_refused else "",
         )
         self._waiting.pop(sender, None)
         self._asked.discard(sender)
-        # A report that comes late or twice must not undo what was decided since.
+        # A late or duplicate report must not undo later decisions.
         if is_first and not is_refused:
             self._merge(sender, report.claims, now)
         if self.phase is Phase.LEADING and self._regions[sender].is_region:
@@ -516,38 +511,38 @@ class CoordinatorMachine:
                 self._claim(shard, sender, claim, now)
 
     def _claim(self, shard: int, sender: NodeId, claim: Claims, now: float) -> None:
-        """Of two claims the one under the higher term wins; the other has to stop first."""
+        """Record a claim. Of two claims the later term wins, and the loser must stop first."""
         state = Shard.STOPPING if claim.stopping else Shard.RUNNING
-        held = self._shards.get(shard)
-        if held is None:
-            self._shards[shard] = _Held(state, sender, claim.term)
-            self._wanted.pop(shard, None)  # it was asked for before its owner had reported
-        elif held.node != sender:
+        entry = self._shards.get(shard)
+        if entry is None:
+            self._shards[shard] = _Allocation(state, sender, claim.term)
+            self._wanted.pop(shard, None)  # requested before its home had reported
+        elif entry.node != sender:
             self.counters["sharding: claimed twice"] += 1
-            # Whoever was given it under this very term has it, whatever another had before.
-            if (claim.term, sender) > (held.term, held.node) and held.term < self.term:
-                losers = held.losers | {held.node}
-                self._shards[shard] = _Held(state, sender, claim.term, losers=losers)
+            # An allocation made in the current term beats every claim.
+            if (claim.term, sender) > (entry.term, entry.node) and entry.term < self.term:
+                losers = entry.losers | {entry.node}
+                self._shards[shard] = _Allocation(state, sender, claim.term, losers=losers)
             else:
-                held.losers.add(sender)
+                entry.losers.add(sender)
         else:
             return
-        held = self._shards[shard]
-        for loser in sorted(held.losers):
-            self._end_there(loser, shard)
-        if held.state is Shard.STOPPING:
-            held.order = self._step
-            self._send(held.node, HandOff(self.type_name, self.term, (shard,), held.order))
+        entry = self._shards[shard]
+        for loser in sorted(entry.losers):
+            self._abort_at(loser, shard)
+        if entry.state is Shard.STOPPING:
+            entry.order = self._step
+            self._send(entry.node, HandOff(self.type_name, self.term, (shard,), entry.order))
         self._arm(now)
 
-    def _end_there(self, loser: NodeId, shard: int) -> None:
+    def _abort_at(self, loser: NodeId, shard: int) -> None:
         order = HandOff(self.type_name, self.term, (shard,), self._step, at_once=True)
         self._send(loser, order)
 
     def _on_want(self, sender: NodeId, message: WantHomes, now: float) -> None:
         region = self._regions.get(sender)
         if region is None or message.term != self.term:
-            # It has to report under this term before anything it is told is of use.
+            # The region must report in this term before it can use a reply.
             self._ask_report(sender, now)
         elif region.refused_why:
             self._send(sender, RegionRefused(self.type_name, self.term, region.refused_why))
@@ -557,7 +552,7 @@ class CoordinatorMachine:
             self._move_from_leavers(now)
         count = self._settings.shard_count
         shards = [shard for shard in message.shards if 0 <= shard < count]
-        known = [shard for shard in shards if self._is_settled_at_home(shard)]
+        known = [shard for shard in shards if self._is_stable(shard)]
         if known and region is not None and message.term == self.term:
             homes = self._homes(known)
             self._send(sender, HomesAre(self.type_name, self.term, homes))
@@ -569,19 +564,19 @@ class CoordinatorMachine:
             if shard not in self._shards and (to is not None or shard not in self._wanted):
                 self._wanted[shard] = to
 
-    def _is_settled_at_home(self, shard: int) -> bool:
-        held = self._shards.get(shard)
-        return held is not None and held.state is Shard.RUNNING and not held.losers
+    def _is_stable(self, shard: int) -> bool:
+        entry = self._shards.get(shard)
+        return entry is not None and entry.state is Shard.RUNNING and not entry.losers
 
     def _on_started(self, sender: NodeId, message: ShardsStarted, now: float) -> None:
         started = []
         for shard in message.shards:
-            held = self._shards.get(shard)
-            is_its = held is not None and held.node == sender and held.order == message.number
-            if is_its and held is not None and held.state is Shard.STARTING:
-                held.state = Shard.RUNNING
+            entry = self._shards.get(shard)
+            is_its = entry is not None and entry.node == sender and entry.order == message.number
+            if is_its and entry is not None and entry.state is Shard.STARTING:
+                entry.state = Shard.RUNNING
                 started.append(shard)
-                if not held.losers:
+                if not entry.losers:
                     self._announce.add(shard)
         if started:
             self._out.append(Publish(ShardsMoved(self.type_name, tuple(started), sender)))
@@ -589,109 +584,112 @@ class CoordinatorMachine:
 
     def _on_begun(self, sender: NodeId, message: HandOffBegun, now: float) -> None:
         for shard in message.shards:
-            held = self._shards.get(shard)
-            if held is not None and held.state is Shard.BEGINNING:
-                held.silent.discard(sender)
-                if not held.silent:
-                    self._stop_there(shard, held, now)
+            entry = self._shards.get(shard)
+            if entry is not None and entry.state is Shard.BEGINNING:
+                entry.silent.discard(sender)
+                if not entry.silent:
+                    self._hand_off(shard, entry, now)
 
     def _on_stopped(self, sender: NodeId, message: ShardsStopped, now: float) -> None:
         self._note_refusal(sender, message, now)
         for shard in message.shards:
-            held = self._shards.get(shard)
-            if held is None or (held.node == sender and message.number < held.order):
+            entry = self._shards.get(shard)
+            if entry is None or (entry.node == sender and message.number < entry.order):
                 continue
-            # A late "stopped" must not undo a new start at the same node; a refusal may.
+            # A late "stopped" must not undo a new start on the same node, but a refusal may.
             ends = Shard.STARTING if message.refused else Shard.STOPPING
-            if held.node == sender and held.state is ends:
-                self._set_free(shard, held, now)
-            elif held.node == sender and held.state is Shard.RUNNING:
-                # It gave it up by itself, or says so late: it stops, or says so again.
-                self._stop_there(shard, held, now)
-            elif sender in held.losers:
-                held.losers.discard(sender)
-                if not held.losers and held.state is Shard.RUNNING:
+            if entry.node == sender and entry.state is ends:
+                self._deallocate(shard, entry, now)
+            elif entry.node == sender and entry.state is Shard.RUNNING:
+                # The region stopped it unasked, or the message is late: make it confirm.
+                self._hand_off(shard, entry, now)
+            elif sender in entry.losers:
+                entry.losers.discard(sender)
+                if not entry.losers and entry.state is Shard.RUNNING:
                     self._announce.add(shard)
         self._allocate_wanted(now)
 
     def _note_refusal(self, sender: NodeId, message: ShardsStopped, now: float) -> None:
-        """Whoever refuses what it was given leaves, or left when it said so: it is given nothing
-        more before it has reported again."""
+        """Treat a region that refuses a shard as leaving until it reports again."""
         region = self._regions.get(sender)
         if region is None or not message.refused:
             return
         for shard in message.shards:
-            held = self._shards.get(shard)
-            is_news = held is not None and held.node == sender and held.order == message.number
-            if is_news and held is not None and held.state is Shard.STARTING:
+            entry = self._shards.get(shard)
+            is_current = (
+                entry is not None and entry.node == sender and entry.order == message.number
+            )
+            if is_current and entry is not None and entry.state is Shard.STARTING:
                 region.leaving = True
                 self._ask_report(sender, now)
                 return
 
-    def _set_free(self, shard: int, held: _Held, now: float) -> None:
-        """Whoever had it has not any more: it is nobody's, unless others claim it too."""
-        if held.losers:
-            last = min(held.losers)
-            losers = held.losers - {last}
-            self._shards[shard] = _Held(Shard.STOPPING, last, held.term, self._step, losers=losers)
+    def _deallocate(self, shard: int, entry: _Allocation, now: float) -> None:
+        """Take the shard from its home. Any other claimant must stop before it is free."""
+        if entry.losers:
+            last = min(entry.losers)
+            losers = entry.losers - {last}
+            self._shards[shard] = _Allocation(
+                Shard.STOPPING, last, entry.term, self._step, losers=losers
+            )
             self._arm(now)
         else:
             del self._shards[shard]
-            self._want((shard,), held.to)
+            self._want((shard,), entry.to)
 
     # allocation and moves
 
-    def _able(self) -> dict[NodeId, int]:
-        """Who may get a shard → how many it has, those that are on their way to it included."""
+    def _eligible(self) -> dict[NodeId, int]:
+        """Return the nodes that may host, with their shard counts, including incoming shards."""
         view = self._view
         if view is None:
             return {}
-        able = {}
+        eligible = {}
         for node, region in self._regions.items():
             member = view.by_id.get(node)
             is_well = member is not None and member.status is Status.UP
             if is_well and region.hosts and not region.leaving and node not in view.unreachable:
-                able[node] = 0
-        for held in self._shards.values():
-            node = held.to or held.node
-            if node in able:
-                able[node] += 1
-        return able
+                eligible[node] = 0
+        for entry in self._shards.values():
+            node = entry.to or entry.node
+            if node in eligible:
+                eligible[node] += 1
+        return eligible
 
     def _allocate_wanted(self, now: float) -> None:
-        """Give shards that nobody has to somebody, as far as that can be done now."""
+        """Allocate as many requested shards as is possible now."""
         if self.phase is not Phase.LEADING or not self._wanted:
             return
-        able = self._able()
+        eligible = self._eligible()
         for shard, to in sorted(self._wanted.items(), key=lambda item: item[0]):
-            node = to if to is not None and to in able else self._chosen(shard, able)
-            # Asked before each: it may have ended in the middle of this very step.
-            if node is None or not self._is_able(now):
+            node = to if to is not None and to in eligible else self._chosen(shard, eligible)
+            # Checked for each shard, because authority may expire during this loop.
+            if node is None or not self._has_authority(now):
                 return
-            assert shard not in self._shards, f"shard {shard} is somebody's"
+            assert shard not in self._shards, f"shard {shard} is already allocated"
             del self._wanted[shard]
-            able[node] += 1
-            self._shards[shard] = _Held(Shard.STARTING, node, self.term, self._step, now)
+            eligible[node] += 1
+            self._shards[shard] = _Allocation(Shard.STARTING, node, self.term, self._step, now)
             self._send(node, HostShards(self.type_name, self.term, (shard,), self._step))
             self._arm(now)
             self.counters["sharding: allocated"] += 1
 
-    def _chosen(self, shard: int, able: dict[NodeId, int]) -> NodeId | None:
+    def _chosen(self, shard: int, eligible: dict[NodeId, int]) -> NodeId | None:
         if self._settings.allocation == "rendezvous":
-            return rendezvous(able.keys(), self.type_name, shard)
-        return least_shard(able)
+            return rendezvous(eligible.keys(), self.type_name, shard)
+        return least_shard(eligible)
 
-    def _rebalance(self, now: float, *, by_order: bool = False) -> None:
+    def _rebalance(self, now: float, *, requested: bool = False) -> None:
         view = self._view
         if self.phase is not Phase.LEADING or view is None or not self._is_quiet(view):
-            if by_order:
+            if requested:
                 self.counters["sharding: rebalance put off"] += 1
             return
         settings = self._settings
-        owned: dict[NodeId, list[int]] = {node: [] for node in self._able()}
-        for shard, held in self._shards.items():
-            if held.node in owned:
-                owned[held.node].append(shard)
+        owned: dict[NodeId, list[int]] = {node: [] for node in self._eligible()}
+        for shard, entry in self._shards.items():
+            if entry.node in owned:
+                owned[entry.node].append(shard)
         limit = round_limit(
             settings.shard_count,
             relative=settings.rebalance_relative_limit,
@@ -705,42 +703,42 @@ class CoordinatorMachine:
             self._begin_move(shard, to, now)
 
     def _is_quiet(self, view: MembershipView) -> bool:
-        """Nothing moves yet, and nobody comes, goes or is unreachable."""
+        """Return whether no shard is moving and membership is stable."""
         if view.unreachable or self._lost or self._wanted:
             return False
         if any(member.status is not Status.UP for member in self._members()):
             return False
-        return all(self._is_settled_at_home(shard) for shard in self._shards)
+        return all(self._is_stable(shard) for shard in self._shards)
 
     def _move_from_leavers(self, now: float) -> None:
         leavers = {node for node, region in self._regions.items() if region.leaving}
-        # Also where nobody else may host: then what is for its shards waits until somebody may.
+        # Even if no other node can host: messages are then buffered until one can.
         if not leavers or self.phase is not Phase.LEADING:
             return
-        for shard, held in list(self._shards.items()):
-            if held.node not in leavers or held.losers:
+        for shard, entry in list(self._shards.items()):
+            if entry.node not in leavers or entry.losers:
                 continue
-            if held.state is Shard.RUNNING:
+            if entry.state is Shard.RUNNING:
                 self._begin_move(shard, None, now)
-            elif held.state is Shard.STARTING:
-                self._stop_there(shard, held, now)  # it takes none any more: it will not confirm
+            elif entry.state is Shard.STARTING:
+                self._hand_off(shard, entry, now)  # a leaving region will not confirm the start
 
     def _begin_move(self, shard: int, to: NodeId | None, now: float) -> None:
-        held = self._shards[shard]
-        held.state, held.to, held.begun_at, held.sent_at = Shard.BEGINNING, to, now, now
+        entry = self._shards[shard]
+        entry.state, entry.to, entry.begun_at, entry.sent_at = Shard.BEGINNING, to, now, now
         unreachable = self._view.unreachable if self._view is not None else frozenset()
-        held.silent = {node for node in self._listeners() if node not in unreachable}
-        for node in sorted(held.silent):
+        entry.silent = {node for node in self._listeners() if node not in unreachable}
+        for node in sorted(entry.silent):
             self._send(node, BeginHandOff(self.type_name, self.term, (shard,)))
         self._arm(now)
         self._begins_end_at = min(self._begins_end_at, now + self._settings.begin_timeout_s)
         self.counters["sharding: moves"] += 1
-        if not held.silent:
-            self._stop_there(shard, held, now)
+        if not entry.silent:
+            self._hand_off(shard, entry, now)
 
-    def _stop_there(self, shard: int, held: _Held, now: float) -> None:
-        held.state, held.sent_at, held.order = Shard.STOPPING, now, self._step
-        self._send(held.node, HandOff(self.type_name, self.term, (shard,), held.order))
+    def _hand_off(self, shard: int, entry: _Allocation, now: float) -> None:
+        entry.state, entry.sent_at, entry.order = Shard.STOPPING, now, self._step
+        self._send(entry.node, HandOff(self.type_name, self.term, (shard,), entry.order))
         self._arm(now)
 
     # sending
@@ -751,7 +749,7 @@ class CoordinatorMachine:
     def _homes(self, shards: Iterable[int]) -> tuple[Homes, ...]:
         at: dict[NodeId, list[int]] = {}
         for shard in shards:
-            if self._is_settled_at_home(shard):
+            if self._is_stable(shard):
                 at.setdefault(self._shards[shard].node, []).append(shard)
         return tuple(Homes(node, tuple(sorted(at[node]))) for node in sorted(at))
 
@@ -759,7 +757,7 @@ class CoordinatorMachine:
         self._out.append(Send(to, message))
 
     def _ask_report(self, node: NodeId, now: float) -> None:
-        """Ask what it has and whether it hosts; again until it says so."""
+        """Request a report, repeatedly until it arrives."""
         self._asked.add(node)
         self._send(node, AskReport(self.type_name, self.term))
         self._arm(now)
@@ -767,28 +765,28 @@ class CoordinatorMachine:
     def _arm(self, now: float) -> None:
         self._resend_at = min(self._resend_at, now + self._settings.retry_s)
 
-    def _send_again(self, now: float) -> None:
-        """Whatever has waited for an answer for `retry_s`; there is nothing that is sent once."""
+    def _resend(self, now: float) -> None:
+        """Resend every command that has been unanswered for `retry_s`."""
         retry_s = self._settings.retry_s
         asked = {*self._waiting, *self._asked}
         for node in sorted(asked):
             self._send(node, AskReport(self.type_name, self.term))
         is_open = bool(asked)
-        for shard, held in self._shards.items():
-            if held.state is not Shard.RUNNING or held.losers:
+        for shard, entry in self._shards.items():
+            if entry.state is not Shard.RUNNING or entry.losers:
                 is_open = True
-            if now < held.sent_at + retry_s:
+            if now < entry.sent_at + retry_s:
                 continue
-            held.sent_at = now
-            if held.state is Shard.STARTING:
-                self._send(held.node, HostShards(self.type_name, self.term, (shard,), held.order))
-            elif held.state is Shard.STOPPING:
-                self._send(held.node, HandOff(self.type_name, self.term, (shard,), held.order))
-            elif held.state is Shard.BEGINNING:
-                for node in sorted(held.silent):
+            entry.sent_at = now
+            if entry.state is Shard.STARTING:
+                self._send(entry.node, HostShards(self.type_name, self.term, (shard,), entry.order))
+            elif entry.state is Shard.STOPPING:
+                self._send(entry.node, HandOff(self.type_name, self.term, (shard,), entry.order))
+            elif entry.state is Shard.BEGINNING:
+                for node in sorted(entry.silent):
                     self._send(node, BeginHandOff(self.type_name, self.term, (shard,)))
-            for node in sorted(held.losers):
-                self._end_there(node, shard)
+            for node in sorted(entry.losers):
+                self._abort_at(node, shard)
         self._resend_at = now + retry_s if is_open else math.inf
 
     def _finish(self, now: float) -> list[object]:
@@ -801,42 +799,42 @@ class CoordinatorMachine:
         effects, self._out = self._out, []
         return _joined(effects)
 
-    # what people see
+    # status
 
     def shards(self) -> dict[int, tuple[str, NodeId]]:
-        """Every shard that somebody has → its state in a word, and who."""
-        return {shard: (held.state.value, held.node) for shard, held in self._shards.items()}
+        """Return the state and the home of every allocated shard."""
+        return {shard: (entry.state.value, entry.node) for shard, entry in self._shards.items()}
 
     def explain(self, now: float) -> str:
-        """In words: what it is at, and what it waits for."""
+        """Describe the state and what the coordinator is waiting for."""
         if self.phase is Phase.IDLE:
             return "the coordinator is not here"
         if self.phase is Phase.SUSPENDED:
-            return "it may not act now, so nothing is allocated; shards that are allocated go on"
+            return "no authority: nothing new is allocated; allocated shards keep running"
         if self.phase is Phase.REBUILDING:
             silent = sorted({*self._waiting, *self._lost})
             names = ", ".join(node.address for node in silent[:8])
             return (
-                f"term {self._number}: {names} have not said what they have, and may be running "
-                "shards: nothing new is allocated until they do, or are proven gone"
+                f"term {self._number}: {names} have not reported and may be running shards: "
+                "nothing new is allocated until they report or are proven gone"
             )
-        moves = sum(held.state is not Shard.RUNNING for held in self._shards.values())
-        words = f"term {self._number}: {len(self._shards)} shards are allocated"
+        moves = sum(entry.state is not Shard.RUNNING for entry in self._shards.values())
+        text = f"term {self._number}: {len(self._shards)} shards are allocated"
         if moves:
-            words += f", {moves} of them on the move"
+            text += f", {moves} of them moving"
         if self._lost:
             names = ", ".join(node.address for node in sorted(self._lost))
-            words += f"; {names} may still run shards"
+            text += f"; {names} may still run shards"
         if self._wanted:
-            words += f"; {len(self._wanted)} wait: no member that may host is up and reachable"
-        return words
+            text += f"; {len(self._wanted)} wait: no eligible member is up and reachable"
+        return text
 
 
 _JOINABLE = (HostShards, BeginHandOff, HandOff)
 
 
 def _joined(effects: list[object]) -> list[object]:
-    """Directives of one step to one node become one message, in the place of their first."""
+    """Merge one step's commands of the same kind to the same node, at the first one's position."""
     joined: dict[tuple[NodeId, object], int] = {}
     result: list[object] = []
     for effect in effects:

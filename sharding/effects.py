@@ -1,6 +1,6 @@
-"""Orders of the machines of sharding; `Send` and `Publish` come from `gossip.effects`.
+"""Effects of the sharding machines, besides `Send` and `Publish` from `gossip.effects`.
 
-Performed by `node.entities.region`, except `Evacuated`, which is for `node.control.core`.
+`node.entities.region` performs them, except `Evacuated`, which `node.control.core` handles.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from gossip.membership import NodeId
 
 @dataclass(frozen=True, slots=True)
 class OpenShards:
-    """Take messages for these shards: their entities are built at their first one."""
+    """Accept messages for these shards. Each entity starts at its first message."""
 
     type_name: str
     shards: tuple[int, ...]
@@ -20,9 +20,9 @@ class OpenShards:
 
 @dataclass(frozen=True, slots=True)
 class CloseShards:
-    """Stop the entities of these shards, who handle what they have; those that have not ended after
-    `force_after_s` are cancelled, with 0.0 at once: another node has them too. Answered by
-    `ShardsClosed`."""
+    """Let these shards' entities drain and stop, and cancel them after `force_after_s` (0 if
+    another node also hosts the shards). Answered by `ShardsClosed`.
+    """
 
     type_name: str
     shards: tuple[int, ...]
@@ -31,8 +31,9 @@ class CloseShards:
 
 @dataclass(frozen=True, slots=True)
 class AbortShards:
-    """These shards are being closed, and another node has them too: their entities end at once. The
-    `ShardsClosed` that is due comes sooner, and no second one."""
+    """Cancel the entities of closing shards now, because another node also hosts them. The pending
+    `ShardsClosed` comes sooner; there is no second one.
+    """
 
     type_name: str
     shards: tuple[int, ...]
@@ -40,8 +41,7 @@ class AbortShards:
 
 @dataclass(frozen=True, slots=True)
 class RouteShards:
-    """Where messages for these shards go; None: they are held here, and `ShardsWanted` tells of
-    them."""
+    """Route these shards' messages to `home`. If None, buffer them and send `ShardsWanted`."""
 
     type_name: str
     shards: tuple[int, ...]
@@ -50,7 +50,7 @@ class RouteShards:
 
 @dataclass(frozen=True, slots=True)
 class DrainRoute:
-    """Tell by `RouteDrained` when all that this node has sent to `home` so far has arrived."""
+    """Reply with `RouteDrained` once everything sent to `home` so far has arrived."""
 
     type_name: str
     number: int
@@ -59,8 +59,9 @@ class DrainRoute:
 
 @dataclass(frozen=True, slots=True)
 class FailAsks:
-    """Asks of this node that wait for a home fail, now and from now on, and tell `why`; empty: they
-    wait again. What was told waits all the same."""
+    """Fail current and future asks that wait for a home, with the reason `why`. An empty reason
+    lets them wait again. Tells stay buffered either way.
+    """
 
     type_name: str
     why: str
@@ -68,6 +69,6 @@ class FailAsks:
 
 @dataclass(frozen=True, slots=True)
 class Evacuated:
-    """After `EvacuateRequested`: no entity of the type runs here, nor ever will. Given once."""
+    """Emitted once after `EvacuateRequested`, when no entity of the type runs here any more."""
 
     type_name: str

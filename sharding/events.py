@@ -1,7 +1,6 @@
-"""Facts that the machines of sharding are told, and facts they publish.
+"""Events that the sharding machines consume or publish, routed by `node.control.core`.
 
-Besides these they take a `gossip.membership.MembershipView` and a `gossip.effects.PeerMessage` with
-a message of `sharding.messages`. Routed by `node.control.core`.
+They also consume `MembershipView`, and `PeerMessage` with a message from `sharding.messages`.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ class RegionRequested:
 
 @dataclass(frozen=True, slots=True)
 class CoordinatorAt:
-    """Where the coordinator of the type is; None: nowhere that is known."""
+    """The host of the type's coordinator, or None if unknown."""
 
     type_name: str
     host: NodeId | None
@@ -30,8 +29,9 @@ class CoordinatorAt:
 
 @dataclass(frozen=True, slots=True)
 class Lead:
-    """The coordinator is here from now on. `floor`: its term has a greater number than this (the
-    fencing token of its lease, the term that the region here has accepted)."""
+    """This node now hosts the coordinator. Its term number must exceed `floor`, which covers the
+    lease's fencing token and the term that the local region has accepted.
+    """
 
     type_name: str
     floor: int
@@ -39,14 +39,14 @@ class Lead:
 
 @dataclass(frozen=True, slots=True)
 class Resign:
-    """The coordinator is not here any more."""
+    """This node no longer hosts the coordinator."""
 
     type_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class ShardsWanted:
-    """Messages wait here for shards whose home is not known."""
+    """Messages are buffered here for shards whose home is unknown."""
 
     type_name: str
     shards: tuple[int, ...]
@@ -62,7 +62,7 @@ class ShardsClosed:
 
 @dataclass(frozen=True, slots=True)
 class RouteDrained:
-    """Answer to `DrainRoute`: all that was sent to that home has arrived, or never will."""
+    """Answer to `DrainRoute`: everything sent to that home has arrived or is lost."""
 
     type_name: str
     number: int
@@ -70,9 +70,9 @@ class RouteDrained:
 
 @dataclass(frozen=True, slots=True)
 class EvacuateRequested:
-    """This node ends in order, or the user stopped the type here: its shards go elsewhere.
+    """Move this node's shards away, for a graceful shutdown or because the user stopped the type.
 
-    at_once: it ends for another reason, and nobody takes a word of it any more.
+    at_once: the shutdown is not graceful and peers ignore this node, so stop them without a move.
     """
 
     type_name: str
@@ -81,14 +81,14 @@ class EvacuateRequested:
 
 @dataclass(frozen=True, slots=True)
 class RebalanceRequested:
-    """An operator wants the shards spread evenly now."""
+    """An operator requested a rebalance."""
 
     type_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class RegionNotAdmitted:
-    """Published, an error: the coordinator does not take this region; `explain` says why."""
+    """Published as an error: the coordinator refused this region for the reason `explain`."""
 
     type_name: str
     explain: str
@@ -96,8 +96,9 @@ class RegionNotAdmitted:
 
 @dataclass(frozen=True, slots=True)
 class ShardsNotProven:
-    """Published, a warning: shards are allocated anew although `silent_peers` did not answer for
-    `waited_s`. Each of them may run their entities."""
+    """Published as a warning: shards are reallocated although `silent_peers`, silent for
+    `waited_s`, may still run their entities.
+    """
 
     type_name: str
     silent_peers: tuple[NodeId, ...]

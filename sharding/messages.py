@@ -1,8 +1,7 @@
-"""Control messages between the coordinator of one type and its regions, as they travel.
+"""Control messages between a type's coordinator and its regions.
 
-Every directive carries the coordinator's term; a region keeps the greatest it has accepted and
-refuses smaller ones. Tags are given in `node.transport.wire`, append-only. Sent and read by
-`sharding.coordinator` and `sharding.region`.
+Every command carries the coordinator's term. A region refuses terms below the highest it has
+accepted. Wire tags are assigned in `node.transport.wire` and are append-only.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from gossip.membership import NOBODY, NodeId
 
 
 class Term(NamedTuple):
-    """One time of office of a coordinator. Of two the greater one is the later."""
+    """One period of a coordinator's leadership. Later terms compare greater."""
 
     number: int
     node: NodeId
@@ -28,7 +27,7 @@ NO_TERM = Term(0, NOBODY)
 
 @dataclass(frozen=True, slots=True)
 class Claims:
-    """Shards that a region has, allocated to it under `term`; `stopping`: their entities end."""
+    """Shards allocated to a region in `term`. `stopping`: their entities are stopping."""
 
     term: Term
     shards: tuple[int, ...]
@@ -45,8 +44,9 @@ class Homes:
 
 @dataclass(frozen=True, slots=True)
 class AskReport:
-    """A new term begins (or is asked about again): what do you have? Answered by `Report` or
-    `TermRefused`, also by a member that knows no such type."""
+    """Request a region's shards for a new term. Answered by `Report` or `TermRefused`, even by a
+    member that has not started the type.
+    """
 
     type_name: str
     term: Term
@@ -54,10 +54,10 @@ class AskReport:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """All that the sender has of the type, said under `term`.
+    """The sender's state for the type, reported in `term`.
 
-    hosts: shards may be allocated to it. is_region: it sends to the type, so it has to be told of
-    moves. leaving: it wants its shards moved away. daemons: it takes ids for numbers of shards.
+    hosts: it accepts shards. is_region: it sends to the type, so it must learn of moves. leaving:
+    its shards should move away. daemons: its entity ids are shard numbers.
     """
 
     type_name: str
@@ -81,8 +81,9 @@ class TermRefused:
 
 @dataclass(frozen=True, slots=True)
 class RegionRefused:
-    """The receiver cannot take part; `why` says what to mend. may_send: it is told of homes all the
-    same, and only hosts nothing."""
+    """The receiver is not admitted, for the reason `why`. may_send: it may not host shards, but
+    still learns their homes.
+    """
 
     type_name: str
     term: Term
@@ -92,18 +93,17 @@ class RegionRefused:
 
 @dataclass(frozen=True, slots=True)
 class WantHomes:
-    """Where are these shards? Also, with none, what a region says that is not known yet: it is
-    asked for its report."""
+    """Request the homes of these shards. A new region announces itself with an empty request."""
 
     type_name: str
-    term: Term  # that the sender has reported under, in its present state
+    term: Term  # in which the sender has reported its current state
     shards: tuple[int, ...] = ()
     leaving: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class HomesAre:
-    """Where shards live. whole: those that are not named live nowhere."""
+    """The homes of shards. whole: unlisted shards have no home."""
 
     type_name: str
     term: Term
@@ -113,8 +113,9 @@ class HomesAre:
 
 @dataclass(frozen=True, slots=True)
 class HostShards:
-    """These are yours from now on. Answered by `ShardsStarted`. number: grows with each decision of
-    a term, and is echoed: of two orders about a shard, or two answers, the later one is known."""
+    """Host these shards. Answered by `ShardsStarted`. `number` grows with each decision in a term
+    and is echoed, which orders the commands and replies about a shard.
+    """
 
     type_name: str
     term: Term
@@ -124,7 +125,7 @@ class HostShards:
 
 @dataclass(frozen=True, slots=True)
 class ShardsStarted:
-    """The sender takes messages for them."""
+    """The sender now accepts messages for these shards."""
 
     type_name: str
     term: Term
@@ -134,8 +135,9 @@ class ShardsStarted:
 
 @dataclass(frozen=True, slots=True)
 class BeginHandOff:
-    """These are about to move: hold what is for them. Answered by `HandOffBegun` once all that the
-    receiver had sent to their home has arrived there."""
+    """Buffer messages for these shards, which are about to move. Answered by `HandOffBegun` once
+    everything that the receiver sent to their home has arrived.
+    """
 
     type_name: str
     term: Term
@@ -144,7 +146,7 @@ class BeginHandOff:
 
 @dataclass(frozen=True, slots=True)
 class HandOffBegun:
-    """Nothing of the sender is on its way to these shards."""
+    """The sender has no messages in flight to these shards."""
 
     type_name: str
     term: Term
@@ -153,9 +155,10 @@ class HandOffBegun:
 
 @dataclass(frozen=True, slots=True)
 class HandOff:
-    """Stop the entities of these shards. Answered by `ShardsStopped`, at once for shards that the
-    receiver does not have. number: as that of `HostShards`. at_once: another has them too, so
-    nothing more is handled."""
+    """Stop these shards' entities. Answered by `ShardsStopped`, immediately for shards that the
+    receiver does not host. number: see `HostShards`. at_once: another node also hosts them, so no
+    further message may be handled.
+    """
 
     type_name: str
     term: Term
@@ -166,8 +169,7 @@ class HandOff:
 
 @dataclass(frozen=True, slots=True)
 class ShardsStopped:
-    """All entities of these shards have terminated at the sender. refused: it was told to host
-    them, and never will."""
+    """The sender has no entities left in these shards. refused: it rejects a `HostShards`."""
 
     type_name: str
     term: Term
@@ -178,7 +180,7 @@ class ShardsStopped:
 
 @dataclass(frozen=True, slots=True)
 class RebalanceAsk:
-    """Spread the shards evenly now: an operator's order, passed on to the coordinator."""
+    """An operator's rebalance request, forwarded to the coordinator."""
 
     type_name: str
 

@@ -1,13 +1,11 @@
-"""What one node does about the shards of one type: its region.
+"""The state machine that hosts and routes the shards of one entity type on one node.
 
-Decides: which term it obeys, which shards it has, where messages for the others go, what is held,
-and when nothing of the type runs here any more. Does not decide who gets a shard
-(`sharding.coordinator`) nor what becomes of one message (`node.entities.region`, whose routes it
-sets). Called by `node.control.core`.
+It sets the routes and buffers that `node.entities.region` uses for individual messages. Three rules
+keep an entity on one node:
 
-The rules that keep an entity in one place: a region starts a shard only by an order under the term
-it has reported to; it gives a shard up only when all its entities have terminated, never because it
-was told that another has it; an order under a smaller term is refused, and its sender told why.
+- A region starts a shard only on a command from the term that it has reported to.
+- It gives up a shard only after all its entities have terminated.
+- It refuses a command from an earlier term and tells the sender the current one.
 """
 
 from __future__ import annotations
@@ -61,7 +59,7 @@ DRAINS_MAX = 4096
 
 @dataclass(slots=True)
 class _Owned:
-    """A shard that this region has."""
+    """A shard that this region hosts."""
 
     term: Term
     stopping: bool = False
@@ -70,7 +68,7 @@ class _Owned:
 
 @dataclass(slots=True)
 class _Drain:
-    """A move that waits until what was sent to the former home has arrived there."""
+    """A move that waits for in-flight messages to reach the old home."""
 
     term: Term
     shards: tuple[int, ...]
@@ -78,7 +76,7 @@ class _Drain:
 
 
 def unhosted_report(message: AskReport) -> Report:
-    """What a member says that knows no such type."""
+    """Return the report of a member that has not started the type."""
     return Report(message.type_name, message.term, 0, hosts=False, is_region=False)
 
 
@@ -96,13 +94,13 @@ class RegionMachine:
         self._settings = settings
         self._owned: dict[int, _Owned] = {}
         self._homes: dict[int, NodeId] = {}
-        self._held: set[int] = set()  # about to move: their home is no news before the move is over
+        self._moving: set[int] = set()  # buffered until their move ends
         self._wanted: set[int] = set()
-        self._orders: dict[int, int] = {}  # shard → number of its latest order under this term
-        self._refused: dict[int, int] = {}  # shard → number of the latest that was not taken
+        self._orders: dict[int, int] = {}  # shard → number of its latest command in this term
+        self._refused: dict[int, int] = {}  # shard → number of its latest refused command
         self._drains: dict[int, _Drain] = {}
         self._drain_number = 0
-        self._others: frozenset[NodeId] = frozenset()  # members that are up and in reach
+        self._others: frozenset[NodeId] = frozenset()  # members that are up and reachable
         self._unreachable: frozenset[NodeId] = frozenset()
         self._leaving = False
         self._evacuated = False
@@ -112,10 +110,10 @@ class RegionMachine:
         self._reported_to = NO_TERM
         self._out: list[object] = []
 
-    # the machine's door
+    # inputs
 
     def handle(self, event: object, now: float) -> list[object]:
-        """Take one fact; facts of other types change nothing."""
+        """Process one event and return the effects. Unknown events are only counted."""
         match event:
             case MembershipView():
                 self._on_view(event, now)
@@ -138,7 +136,7 @@ class RegionMachine:
         return self._finish(now)
 
     def tick(self, now: float) -> list[object]:
-        """Ask again; end the wait of a leaver."""
+        """Repeat requests, and stop the shards of a leaving node that has waited too long."""
         if now >= self._give_up_at:
             self._give_up_at = math.inf
             self.counters["sharding: stopped without a move"] += len(self._running())
@@ -149,17 +147,17 @@ class RegionMachine:
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due."""
+        """When `tick` is next due."""
         return min(self._ask_at, self._give_up_at)
 
     @property
     def needs_contact(self) -> bool:
-        """True while entities run here, or may soon: they act only with contact."""
+        """True while entities run here or soon may. They need contact to run."""
         return bool(self._owned) or (self._hosts and not self._leaving)
 
     @property
     def is_evacuated(self) -> bool:
-        """True once nothing of the type runs here nor ever will."""
+        """True once evacuation has finished."""
         return self._evacuated
 
     @property
@@ -169,17 +167,17 @@ class RegionMachine:
     def _running(self) -> tuple[int, ...]:
         return tuple(sorted(s for s, owned in self._owned.items() if not owned.stopping))
 
-    # requests of the node
+    # local requests
 
     def _on_request(self, event: RegionRequested, now: float) -> None:
-        """Started again: also a proxy that hosts from now on."""
+        """Apply new settings after the type was started again. A proxy may become a host."""
         self._settings = event.settings
-        # Stopped, and a proxy from now on: what is still here goes on leaving.
+        # If the type was stopped and is now a proxy, the remaining shards keep leaving.
         self._leaving = self._leaving and bool(self._owned) and not self._hosts
         if not self._leaving:
             self._give_up_at = math.inf
         self._evacuated = False
-        self._try_anew()
+        self._clear_refusal()
         self._reported_to = NO_TERM
         self._ask_soon(now)
 
@@ -190,20 +188,22 @@ class RegionMachine:
         if event.at_once or not self._others:
             self._close(self._running())
         if not event.at_once:
-            self._ask_soon(now)  # also with nothing here: it must not be given anything
+            self._ask_soon(now)  # even without shards, so that none is allocated here
 
     def _on_wanted(self, shards: tuple[int, ...], now: float) -> None:
         unknown = []
         for shard in shards:
             home = self._homes.get(shard)
-            if shard in self._held or home is None or home in self._unreachable:
+            if shard in self._moving or home is None or home in self._unreachable:
                 unknown.append(shard)
             else:
                 self._route((shard,), home)
-        asked = tuple(shard for shard in unknown if shard not in self._held)
+        asked = tuple(shard for shard in unknown if shard not in self._moving)
         self._wanted.update(unknown)
         if asked and self.coordinator is not None and not self.refused_why:
-            self._tell(WantHomes(self.type_name, self._reported_to, asked, self._leaving))
+            self._send_to_coordinator(
+                WantHomes(self.type_name, self._reported_to, asked, self._leaving)
+            )
         if self._wanted:
             self._ask_at = min(self._ask_at, now + self._settings.retry_s)
 
@@ -215,9 +215,9 @@ class RegionMachine:
         if lost:
             self._route(lost, None)
         if self.coordinator is not None:
-            self._say_stopped(self.coordinator, self.accepted, closed)
+            self._send_stopped(self.coordinator, self.accepted, closed)
 
-    def _say_stopped(self, to: NodeId, term: Term, shards: tuple[int, ...]) -> None:
+    def _send_stopped(self, to: NodeId, term: Term, shards: tuple[int, ...]) -> None:
         numbers: dict[int, list[int]] = {}
         for shard in shards:
             numbers.setdefault(self._orders.get(shard, 0), []).append(shard)
@@ -241,27 +241,27 @@ class RegionMachine:
             self._route(gone, None)
         changed, self._unreachable = self._unreachable ^ view.unreachable, view.unreachable
         for node in sorted(changed):
-            at_it = tuple(s for s, home in self._homes.items() if home == node)
-            at_it = tuple(s for s in at_it if s not in self._held)
-            if at_it:
-                self._route(at_it, node)
+            hosted = tuple(s for s, home in self._homes.items() if home == node)
+            hosted = tuple(s for s in hosted if s not in self._moving)
+            if hosted:
+                self._route(hosted, node)
             if node not in self._unreachable:
-                self._wanted.difference_update(at_it)
+                self._wanted.difference_update(hosted)
         if gone and self._wanted:
             self._ask_soon(now)
         if self._leaving and not self._others and self._running():
-            self._close(self._running())  # there is nobody to move them to
+            self._close(self._running())  # no other node can take them
 
     def _on_coordinator(self, host: NodeId | None, now: float) -> None:
         if host == self.coordinator:
             return
         self.coordinator = host
         if host is not None:
-            self._try_anew()
+            self._clear_refusal()
             self._ask_soon(now)
 
-    def _try_anew(self) -> None:
-        """What refused us before may not do so again."""
+    def _clear_refusal(self) -> None:
+        """Forget a refusal, which may no longer apply."""
         if self.refused_why:
             self._out.append(FailAsks(self.type_name, ""))
         self.refused_why = self.hosts_not_why = ""
@@ -270,24 +270,26 @@ class RegionMachine:
 
     def _ask_soon(self, now: float) -> None:
         self._wait_s = HELLO_S
-        self._ask(now, is_news=True)
+        self._ask(now, force=True)
 
-    def _ask(self, now: float, *, is_news: bool = False) -> None:
-        """Say that we are here, and ask for what is wanted; again until there is nothing to ask."""
+    def _ask(self, now: float, *, force: bool = False) -> None:
+        """Announce this region and request missing homes, repeatedly until nothing is missing."""
         self._ask_at = math.inf
         if self.coordinator is None or self.refused_why:
             return
         is_known = self._reported_to.node == self.coordinator
         is_over = not self._wanted and not (self._leaving and self._owned)
-        if is_known and is_over and not is_news:
+        if is_known and is_over and not force:
             return
-        # Also what is about to move: the news of its new home may have been lost.
+        # Includes moving shards, because the announcement of their new home may have been lost.
         shards = tuple(sorted(self._wanted))
-        self._tell(WantHomes(self.type_name, self._reported_to, shards, self._leaving))
+        self._send_to_coordinator(
+            WantHomes(self.type_name, self._reported_to, shards, self._leaving)
+        )
         self._ask_at = now + self._wait_s
         self._wait_s = min(2 * self._wait_s, HELLO_MAX_S)
 
-    # directives
+    # commands from the coordinator
 
     def _on_message(self, sender: NodeId, message: object, now: float) -> None:
         term = getattr(message, "term", None)
@@ -305,7 +307,7 @@ class RegionMachine:
             self._accept(term, now)
             return
         if term != self.accepted:
-            # What we have is not known under this term: an order would be given without it.
+            # The coordinator has no report from this region in that term.
             self.counters["sharding: orders before the report refused"] += 1
             return
         match message:
@@ -323,16 +325,16 @@ class RegionMachine:
                 self.counters["sharding: not for a region"] += 1
 
     def _accept(self, term: Term, now: float) -> None:
-        """Report under this term; a new one ends what was begun under older ones."""
+        """Report in this term. A new term cancels moves begun in earlier ones."""
         if term > self.accepted:
             self.accepted = term
             self._drains.clear()
             self._orders.clear()
             self._refused.clear()
-            for shard in self._held:
-                self._homes.pop(shard, None)  # it may have moved: the last home is none to send to
-            self._wanted |= self._held
-            self._held.clear()
+            for shard in self._moving:
+                self._homes.pop(shard, None)  # it may have moved
+            self._wanted |= self._moving
+            self._moving.clear()
         self._reported_to = term
         claims: dict[tuple[Term, bool], list[int]] = {}
         for shard, owned in sorted(self._owned.items()):
@@ -376,13 +378,13 @@ class RegionMachine:
             named.update(shards)
             if homes.node == self.self_id:
                 absent = tuple(s for s in shards if s not in self._owned)
-                # Their stop was not heard of: said again, they are given to somebody.
-                self._say_stopped(message.term.node, message.term, absent)
+                # The coordinator missed their stop. Repeat it, so that they are reallocated.
+                self._send_stopped(message.term.node, message.term, absent)
                 shards = tuple(s for s in shards if s in self._owned)
             else:
                 self._displaced(shards, message.term)
             self._homes.update(dict.fromkeys(shards, homes.node))
-            self._held.difference_update(shards)
+            self._moving.difference_update(shards)
             if homes.node not in self._unreachable:
                 self._wanted.difference_update(shards)
             if shards:
@@ -395,7 +397,7 @@ class RegionMachine:
                 self._route(nowhere, None)
 
     def _displaced(self, shards: tuple[int, ...], term: Term) -> None:
-        """Another has what we have: ours is an orphan, and stops."""
+        """Stop shards that a later term has allocated to another node."""
         orphans = tuple(s for s in shards if s in self._owned and self._owned[s].term < term)
         if orphans:
             self.counters["sharding: orphans stopped"] += len(orphans)
@@ -410,8 +412,7 @@ class RegionMachine:
             and (is_out or message.number <= self._refused.get(shard, -1))
         )
         if refused:
-            # For good: the coordinator gives them to another one, who may have them by the time
-            # the same order comes again.
+            # The refusal is final: another node may host them when a duplicate command arrives.
             self._refused.update(dict.fromkeys(refused, message.number))
             self.counters["sharding: orders refused while leaving"] += 1
             answer = ShardsStopped(
@@ -424,10 +425,10 @@ class RegionMachine:
 
     def _open(self, sender: NodeId, message: HostShards, shards: tuple[int, ...]) -> None:
         opened, started = [], []
-        for shard in self._in_time(shards, message.number):
+        for shard in self._not_superseded(shards, message.number):
             owned = self._owned.get(shard)
             if owned is not None and owned.stopping:
-                continue  # when it has stopped the coordinator hears of it, and gives it anew
+                continue  # the coordinator reallocates it once it has stopped
             if owned is None:
                 self._owned[shard] = _Owned(message.term)
                 opened.append(shard)
@@ -435,10 +436,10 @@ class RegionMachine:
                 owned.term = message.term
             started.append(shard)
             self._homes[shard] = self.self_id
-            self._held.discard(shard)
+            self._moving.discard(shard)
             self._wanted.discard(shard)
         if opened:
-            self.hosts_not_why = ""  # it is alike again
+            self.hosts_not_why = ""  # the settings match again
             self._out.append(OpenShards(self.type_name, tuple(opened)))
             self._route(tuple(opened), self.self_id)
         if started:
@@ -446,20 +447,20 @@ class RegionMachine:
             confirmed = ShardsStarted(self.type_name, message.term, shards, message.number)
             self._out.append(Send(sender, confirmed))
 
-    def _in_time(self, shards: tuple[int, ...], number: int) -> tuple[int, ...]:
-        """Those about which no later order has come: a link that is dialled anew may overtake."""
+    def _not_superseded(self, shards: tuple[int, ...], number: int) -> tuple[int, ...]:
+        """Drop shards that have had a later command. A reconnect can reorder messages."""
         known = tuple(filter(self._is_shard, shards))
-        in_time = tuple(s for s in known if number >= self._orders.get(s, 0))
-        self._orders.update(dict.fromkeys(in_time, number))
-        self.counters["sharding: late orders"] += len(known) - len(in_time)
-        return in_time
+        current = tuple(s for s in known if number >= self._orders.get(s, 0))
+        self._orders.update(dict.fromkeys(current, number))
+        self.counters["sharding: late orders"] += len(known) - len(current)
+        return current
 
     def _on_begin(self, sender: NodeId, message: BeginHandOff) -> None:
-        """Hold what is for these shards; what is on its way to their home has to arrive first."""
+        """Buffer messages for these shards, and confirm once in-flight ones have arrived."""
         shards = tuple(filter(self._is_shard, message.shards))
-        elsewhere = tuple(s for s in shards if s not in self._owned and s not in self._held)
+        elsewhere = tuple(s for s in shards if s not in self._owned and s not in self._moving)
         homes = {self._homes[s] for s in elsewhere if s in self._homes}
-        self._held.update(elsewhere)
+        self._moving.update(elsewhere)
         if elsewhere:
             self._route(elsewhere, None)
         waiting = {s for drain in self._drains.values() for s in drain.shards}
@@ -486,10 +487,10 @@ class RegionMachine:
         self._out.append(Send(drain.term.node, begun))
 
     def _on_hand_off(self, sender: NodeId, message: HandOff) -> None:
-        """Stop their entities. Said again it changes nothing."""
-        shards = self._in_time(message.shards, message.number)
+        """Stop the shards' entities. Idempotent."""
+        shards = self._not_superseded(message.shards, message.number)
         absent = tuple(shard for shard in shards if shard not in self._owned)
-        self._say_stopped(sender, message.term, absent)
+        self._send_stopped(sender, message.term, absent)
         self._close(tuple(s for s in shards if s in self._owned), at_once=message.at_once)
 
     def _close(self, shards: tuple[int, ...], *, at_once: bool = False) -> None:
@@ -516,13 +517,12 @@ class RegionMachine:
     def _is_shard(self, shard: int) -> bool:
         return 0 <= shard < self._settings.shard_count
 
-    def _tell(self, message: object) -> None:
+    def _send_to_coordinator(self, message: object) -> None:
         assert self.coordinator is not None
         self._out.append(Send(self.coordinator, message))
 
     def _route(self, shards: tuple[int, ...], home: NodeId | None) -> None:
-        """What is for a home out of reach waits: it would be lost on the way, and the home may not
-        act on it."""
+        """Set a route. Messages for an unreachable home are buffered, or they would be lost."""
         if home in self._unreachable:
             home = None
         self._out.append(RouteShards(self.type_name, shards, home))
@@ -535,18 +535,18 @@ class RegionMachine:
         effects, self._out = self._out, []
         return effects
 
-    # what people see
+    # status
 
     def owned(self) -> dict[int, bool]:
-        """The shards that are here → whether they are stopping."""
+        """Return the shards hosted here, and whether each is stopping."""
         return {shard: owned.stopping for shard, owned in sorted(self._owned.items())}
 
     def homes(self) -> dict[int, NodeId]:
-        """Where shards live, as far as this node knows."""
+        """Return the known homes of shards."""
         return dict(sorted(self._homes.items()))
 
     def explain(self) -> str:
-        """In words: what it waits for."""
+        """Describe the state and what the region is waiting for."""
         if self.refused_why:
             return f"not admitted: {self.refused_why}"
         if self._evacuated:
@@ -554,10 +554,10 @@ class RegionMachine:
         if self._leaving:
             return f"leaving: {len(self._owned)} shards are still here"
         if self.coordinator is None:
-            return "no coordinator is known: known shards go on, new ones wait"
+            return "no coordinator is known: known shards keep running, new ones wait"
         if self._reported_to.node != self.coordinator:
-            return f"waits for the coordinator at {self.coordinator.address} to ask what is here"
+            return f"waiting for the coordinator at {self.coordinator.address} to request a report"
         if self._wanted:
             return f"asked {self.coordinator.address} where {len(self._wanted)} shards live"
-        words = f"{len(self._owned)} shards here, {len(self._homes)} known"
-        return f"{words}; hosts nothing: {self.hosts_not_why}" if self.hosts_not_why else words
+        text = f"{len(self._owned)} shards here, {len(self._homes)} known"
+        return f"{text}; hosts nothing: {self.hosts_not_why}" if self.hosts_not_why else text

@@ -1,6 +1,6 @@
-# What a member needs in a namespace where it keeps leases: the least there is.
-# A Lease is created once and replaced from then on; none is ever deleted. `watch` tells at once
-# that one was released; without it members ask once a second.
+# The minimum permissions for a member that keeps leases in a namespace.
+# Lease objects are created and updated, never deleted. `watch` reports a release immediately;
+# without it, members poll once a second.
 #
 #   kubectl apply --namespace my-namespace --filename lease-rbac.yaml
 #

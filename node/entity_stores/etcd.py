@@ -1,16 +1,12 @@
-"""Remembered entities in etcd (version 3), for processes on different hosts.
+"""Remembered entities in etcd v3, for processes on different hosts. Use on one event loop.
 
-Decides nothing; see `node.entity_stores.store`. It asks through `lease.etcd_client`, as leases do;
-used on one event loop.
+Each entity is one key without a value: `PREFIX/entities/LENGTH:TYPE/SHARD/ID`. Nothing is escaped:
+the length delimits the type name, and the id is the rest. Keys have no etcd lease, because they
+must outlive all members.
 
-One key per entity, without a value: `PREFIX/entities/LENGTH:TYPE/SHARD/ID`. Nothing of the type's
-name or the id is escaped: the length tells where the name ends, and the id is all that follows.
-Keys have no lease of etcd's: they are for the time when no member lives.
-
-A shard is read in pages, all of one revision, so what is read was there at one instant. etcd limits
-the operations of a transaction: an update of more than `OPERATIONS_MAX` ids is done in several, one
-after the other, and is atomic per part only. What is to be added comes first, so that of an update
-that was cut short rather too much is remembered than too little.
+A shard is read in pages at a single revision, which gives a consistent snapshot. An update of more
+than `OPERATIONS_MAX` ids is split into consecutive transactions. Additions go first, so an
+interrupted update remembers too many entities rather than too few.
 """
 
 from __future__ import annotations
@@ -37,19 +33,18 @@ OPERATIONS_MAX = 128
 """etcd's default `--max-txn-ops`. A store halves its transactions until a server with a lower
 limit, or a lower `--max-request-bytes`, accepts them."""
 PAGE_KEYS = 1_000
-"""Of the longest keys these are 3.2 MB, below what the client reads of one answer."""
+"""With the longest keys a page has 3.2 MB, which is below the client's limit on a reply."""
 PREFIX_BYTES_MAX = 256
 LOAD_ATTEMPTS = 3
 _OUT_OF_RANGE = 11
 
 
 class EtcdEntityStore(EntityStore):
-    """Sets in the etcd behind `endpoints` (`http://host:port` or `https://host:port`).
+    """Entity ids in the etcd at `endpoints` (`http://host:port` or `https://host:port`).
 
-    See `lease.etcd_client` for the arguments. An update of more than `OPERATIONS_MAX` ids is
-    atomic per part only. `IDS_MAX` is kept to the unit where a shard has one update at a time; of
-    several at once each may exceed it by what the others add. Raises ValueError when the arguments
-    cannot work.
+    See `lease.etcd_client` for the arguments. `IDS_MAX` is exact if a shard has one update at a
+    time; concurrent updates may exceed it by what the others add. Raises ValueError for invalid
+    arguments.
     """
 
     def __init__(
@@ -77,48 +72,47 @@ class EtcdEntityStore(EntityStore):
         )
         self._prefix = prefix
         self._operations_max = OPERATIONS_MAX
-        self._room: dict[tuple[str, int], int] = {}  # so many fit in at least, if only we add
+        self._capacity: dict[tuple[str, int], int] = {}  # minimum free capacity, if only we add
 
     @property
     def identity(self) -> str:
-        """Its endpoints, in whatever order they were given, and the prefix."""
+        """The sorted endpoints and the prefix."""
         return f"etcd://{self._client.hosts}/{self._prefix}"
 
     async def load(self, type_name: str, shard: int) -> frozenset[str]:
-        """See `EntityStore`. A request for each `PAGE_KEYS` ids."""
+        """See `EntityStore`. Makes one request per `PAGE_KEYS` ids."""
         check_shard(type_name, shard)
         for _ in range(LOAD_ATTEMPTS):
             try:
                 found = await self._load(self._start(type_name, shard))
             except RefusedError:
-                continue  # between two pages etcd has forgotten the revision of the first
+                continue  # etcd compacted the first page's revision between two pages
             except (KeyError, TypeError, ValueError) as error:
                 raise self._unavailable(
-                    f"what it holds of shard {shard} of {type_name!r} are no ids ({error}): "
-                    "somebody else wrote there"
+                    f"shard {shard} of {type_name!r} has an invalid id ({error}): another program "
+                    "wrote under the prefix"
                 ) from error
-            self._room[type_name, shard] = IDS_MAX - len(found)
+            self._capacity[type_name, shard] = IDS_MAX - len(found)
             return found
         raise self._unavailable(f"it was compacted during each of {LOAD_ATTEMPTS} reads")
 
     async def update(
         self, type_name: str, shard: int, *, add: Iterable[str] = (), remove: Iterable[str] = ()
     ) -> None:
-        """See `EntityStore`; atomic per transaction. Durable on a majority of etcd's members when
-        this returns."""
+        """See `EntityStore`. Atomic per transaction, and durable on an etcd quorum."""
         added, removed = checked_update(type_name, shard, add, remove)
-        await self._make_room(type_name, shard, added, removed)
+        await self._check_capacity(type_name, shard, added, removed)
         start = self._start(type_name, shard)
-        orders: list[dict[str, Any]] = [
+        operations: list[dict[str, Any]] = [
             {"request_put": {"key": encoded(start + raw_of(each))}} for each in sorted(added)
         ]
-        orders += [
+        operations += [
             {"request_delete_range": {"key": encoded(start + raw_of(each))}}
             for each in sorted(removed)
         ]
         done = 0
-        while done < len(orders):
-            part = orders[done : done + self._operations_max]
+        while done < len(operations):
+            part = operations[done : done + self._operations_max]
             try:
                 await self._client.call("kv/txn", {"success": part}, splittable=len(part) > 1)
                 done += len(part)
@@ -126,17 +120,17 @@ class EtcdEntityStore(EntityStore):
                 self._operations_max = min(self._operations_max, len(part) // 2)
 
     async def close(self) -> None:
-        """Close the connections. Further requests are unknown."""
+        """Close the connections. Later requests fail."""
         await self._client.close()
 
     def _start(self, type_name: str, shard: int) -> bytes:
-        """What all keys of the shard begin with, and no others do."""
+        """Return the key prefix that is unique to the shard."""
         return raw_of(f"{self._prefix}/entities/{len(type_name)}:{type_name}/{shard}/")
 
     async def _load(self, start: bytes) -> frozenset[str]:
         body = {
             "key": encoded(start),
-            "range_end": encoded(start[:-1] + b"0"),  # the sign after the slash
+            "range_end": encoded(start[:-1] + b"0"),  # the character after the slash
             "limit": str(PAGE_KEYS),
             "keys_only": True,
         }
@@ -150,23 +144,23 @@ class EtcdEntityStore(EntityStore):
             if not answer.get("more"):
                 return frozenset(found)
             body["key"] = encoded(keys[-1] + b"\0")
-            # Of the first page only: the header of a later one has the revision of then.
+            # Keep the first page's revision: later headers carry the current one.
             body.setdefault("revision", str(answer["header"]["revision"]))
 
-    async def _make_room(
+    async def _check_capacity(
         self, type_name: str, shard: int, added: frozenset[str], removed: frozenset[str]
     ) -> None:
-        """Only where the shard may be full it is read: a transaction of etcd's cannot count."""
+        """Check `IDS_MAX`. A transaction cannot count, so read the shard if it may be full."""
         place = (type_name, shard)
-        if len(added) > self._room.get(place, 0):
+        if len(added) > self._capacity.get(place, 0):
             present = await self.load(type_name, shard)
             if len((present | added) - removed) > IDS_MAX:
                 raise full(type_name, shard, self.identity)
-        # Not below nothing: what was added may have been there, or is made up for by the removed.
-        self._room[place] = max(0, self._room.get(place, 0) - len(added))
+        # Clamp at 0: added ids may have existed, or be offset by removals.
+        self._capacity[place] = max(0, self._capacity.get(place, 0) - len(added))
 
     def _was_closed(self) -> EntityStoreUnavailableError:
-        return EntityStoreUnavailableError(f"the entity store {self.identity} was closed here")
+        return EntityStoreUnavailableError(f"the entity store {self.identity} was closed")
 
     def _unavailable(self, why: str, _: float | None = None) -> EntityStoreUnavailableError:
         return EntityStoreUnavailableError(f"the entity store {self.identity} failed: {why}")

@@ -1,9 +1,8 @@
 """Remembered entities in an SQLite file, for the processes of one host.
 
-Decides nothing; see `node.entity_stores.store`. All work is done on one thread of its own, so the
-event loop never waits for the disk. The file must lie on a disk of this host, and may be that of
-leases: the tables are others. A process that is stopped in the middle of a commit holds the file's
-lock, and all others wait, until their timeout, until it goes on.
+All work runs on a dedicated thread, so the event loop never waits for the disk. The file must be on
+a local disk and may be shared with leases. A process that is paused during a commit holds the
+file's lock, and requests of the others time out until it resumes.
 """
 
 from __future__ import annotations
@@ -32,10 +31,9 @@ T = TypeVar("T")
 
 FORMAT = 1
 REQUEST_TIMEOUT_S = 5.0
-"""A whole shard is read or written in one request: 100,000 ids took half a second."""
-_OPEN_RETRY_S = 0.005
+"""Allows for reading or writing a shard of `IDS_MAX` ids in one request."""
 
-# Ids are bytes: SQLite's TEXT takes no lone surrogates, and its tools end a text at the first NUL.
+# Ids are bytes: SQLite's TEXT rejects lone surrogates, and its tools truncate text at a NUL.
 _SCHEMA = """
 CREATE TABLE IF NOT EXISTS tenure_entities (
     type BLOB NOT NULL,
@@ -55,7 +53,7 @@ CREATE TABLE IF NOT EXISTS tenure_entities_format (
 );
 """
 _SELECT = "SELECT id FROM tenure_entities WHERE type = ? AND shard = ?"
-# To count a large shard takes longer than to add to it: the number is kept beside it.
+# Counting a large shard is slower than adding to it, so the count is stored.
 _CHANGE_COUNT = """
 INSERT INTO tenure_entities_counts VALUES (?, ?, ?)
 ON CONFLICT (type, shard) DO UPDATE SET ids = ids + excluded.ids
@@ -72,10 +70,10 @@ _DELETE = "DELETE FROM tenure_entities WHERE type = ? AND shard = ? AND id = ?"
 
 
 class SqliteEntityStore(EntityStore):
-    """Sets in the file `path`, which is created when it is missing; its folder must exist.
+    """Entity ids in the file `path`, which is created if missing. Its directory must exist.
 
-    Raises ValueError for a place where no such file can be (`lease.sqlite_file`). A request
-    that takes longer than `request_timeout_s` is unknown.
+    Raises ValueError for an unusable path (see `lease.sqlite_file`). The outcome of a request that
+    exceeds `request_timeout_s` is unknown.
     """
 
     def __init__(
@@ -85,7 +83,7 @@ class SqliteEntityStore(EntityStore):
         self._timeout_s = request_timeout_s
         self._closed = False
         self._executor = StoreThread("tenure-entities-sqlite")
-        # Touched by the executor's thread only.
+        # Used only by the executor's thread.
         self._file = SqliteFile(
             self.path, self._prepare, timeout_s=request_timeout_s, executor=self._executor
         )
@@ -94,28 +92,27 @@ class SqliteEntityStore(EntityStore):
 
     @property
     def identity(self) -> str:
-        """Its URL."""
+        """The store's URL."""
         return f"sqlite://{self.path}"
 
     async def load(self, type_name: str, shard: int) -> frozenset[str]:
-        """See `EntityStore`. A file that somebody has locked can be read."""
+        """See `EntityStore`. Works while another process holds the write lock."""
         check_shard(type_name, shard)
         return await self._run(lambda: self._load(raw_of(type_name), shard))
 
     async def update(
         self, type_name: str, shard: int, *, add: Iterable[str] = (), remove: Iterable[str] = ()
     ) -> None:
-        """See `EntityStore`. One transaction, on the disk when this returns."""
+        """See `EntityStore`. One transaction, synced to disk."""
         added, removed = checked_update(type_name, shard, add, remove)
         await self._run(lambda: self._update(type_name, shard, added, removed))
 
     async def losses(self) -> int:
         """See `EntityStore`: how often the file or its log was deleted, replaced or emptied."""
-        return await self._run(self._look)
+        return await self._run(self._count_losses)
 
     async def close(self) -> None:
-        """Close the file; what is under way ends first, or at its timeout. Further requests are
-        unknown."""
+        """Close the file once pending requests finish or time out. Later requests fail."""
         if self._closed:
             return
         with contextlib.suppress(EntityStoreUnavailableError):
@@ -141,33 +138,33 @@ class SqliteEntityStore(EntityStore):
     # -- on the thread
 
     def _load(self, type_raw: bytes, shard: int) -> frozenset[str]:
-        with self._at_the_file() as connection:
+        with self._connected() as connection:
             return frozenset(_id(row[0]) for row in connection.execute(_SELECT, (type_raw, shard)))
 
     def _update(
         self, type_name: str, shard: int, added: frozenset[str], removed: frozenset[str]
     ) -> None:
         place = (raw_of(type_name), shard)
-        with self._at_the_file() as connection, self._file.writing(), _transaction(connection):
+        with self._connected() as connection, self._file.writing(), _transaction(connection):
             before = connection.total_changes
             connection.executemany(_INSERT, ((*place, raw_of(each)) for each in added))
-            came = connection.total_changes - before
+            inserted = connection.total_changes - before
             connection.executemany(_DELETE, ((*place, raw_of(each)) for each in removed))
-            went = connection.total_changes - before - came
-            if came != went:
-                connection.execute(_CHANGE_COUNT, (*place, came - went))
-            if came and not _fits(connection, place):
+            deleted = connection.total_changes - before - inserted
+            if inserted != deleted:
+                connection.execute(_CHANGE_COUNT, (*place, inserted - deleted))
+            if inserted and not _fits(connection, place):
                 raise full(type_name, shard, self.identity)
             connection.execute("COMMIT")
             if self._file.was_replaced:
                 raise sqlite3.OperationalError("the file was replaced while it was written")
 
     @contextlib.contextmanager
-    def _at_the_file(self) -> Iterator[sqlite3.Connection]:
-        """The connection to the file that bears the name now. Errors of SQLite close it."""
+    def _connected(self) -> Iterator[sqlite3.Connection]:
+        """Yield a connection to the file now at `path`. An SQLite error closes it."""
         try:
             connection = self._file.connection()
-            self._was_lost(self._file.inode)
+            self._note_file(self._file.inode)
             self._stored_in = self._file.inode
             yield connection
         except (sqlite3.Error, OSError) as error:
@@ -176,30 +173,30 @@ class SqliteEntityStore(EntityStore):
                 f"the entity store {self.path} failed: {error}"
             ) from error
 
-    def _look(self) -> int:
+    def _count_losses(self) -> int:
         try:
             self._file.close_if_replaced()
-            self._was_lost(inode_of(self.path))
+            self._note_file(inode_of(self.path))
         except OSError as error:
             raise EntityStoreUnavailableError(
                 f"the entity store {self.path} failed: {error}"
             ) from error
         return self._losses + self._file.lost_logs
 
-    def _was_lost(self, now: tuple[int, int] | None) -> None:
-        """Count it once when the file is not the one that was open last."""
+    def _note_file(self, now: tuple[int, int] | None) -> None:
+        """Count one loss if the file is not the one that was open last."""
         if self._stored_in is not None and now != self._stored_in:
             self._stored_in = None
             self._losses += 1
 
     def _prepare(self, connection: sqlite3.Connection) -> None:
         if _prepare(connection):
-            self._was_lost(None)
+            self._note_file(None)
 
 
 @contextlib.contextmanager
 def _transaction(connection: sqlite3.Connection) -> Iterator[None]:
-    """What is not committed inside is undone."""
+    """Roll back unless the block commits."""
     connection.execute("BEGIN IMMEDIATE")
     try:
         yield
@@ -209,9 +206,9 @@ def _transaction(connection: sqlite3.Connection) -> Iterator[None]:
 
 
 def _prepare(connection: sqlite3.Connection) -> bool:
-    """Make and check the tables. True when there were none."""
+    """Create and check the tables. Return True if any was missing."""
     write_ahead(connection)
-    connection.execute("PRAGMA synchronous = FULL")  # what is confirmed survives the power
+    connection.execute("PRAGMA synchronous = FULL")  # commits must survive a power failure
     found = connection.execute(
         "SELECT count(*) FROM sqlite_master WHERE name IN"
         " ('tenure_entities', 'tenure_entities_counts', 'tenure_entities_format')"
@@ -224,14 +221,15 @@ def _prepare(connection: sqlite3.Connection) -> bool:
     stored = connection.execute("SELECT format FROM tenure_entities_format").fetchone()
     if stored is not None and stored[0] != FORMAT:
         raise sqlite3.NotSupportedError(
-            f"its format is {stored[0]}, this version of the program knows {FORMAT}"
+            f"the file has format {stored[0]}, but this release supports format {FORMAT}"
         )
     return bool(found != (3,))
 
 
 def _fits(connection: sqlite3.Connection, place: tuple[bytes, int]) -> bool:
-    """The shard has no more ids than it may. Where they seem too many they are counted: somebody
-    else may have deleted some."""
+    """Return whether the shard is within `IDS_MAX`. An excess is recounted, because another program
+    may have deleted rows.
+    """
     row = connection.execute(_COUNTED, place).fetchone()
     if row is not None and row[0] > IDS_MAX:
         connection.execute(_COUNT_AGAIN, place)
@@ -240,10 +238,10 @@ def _fits(connection: sqlite3.Connection, place: tuple[bytes, int]) -> bool:
 
 
 def _id(stored: object) -> str:
-    """SQLite keeps what it is given, whatever the column says: others may have given anything."""
+    """Decode an id. SQLite does not enforce column types, so the value may be anything."""
     try:
         if isinstance(stored, bytes):
             return text_of(stored)
     except UnicodeDecodeError:
         pass
-    raise sqlite3.DataError(f"it holds {stored!r:.80}, which is no id: somebody else wrote it")
+    raise sqlite3.DataError(f"invalid entity id {stored!r:.80}: another program wrote it")

@@ -1,13 +1,9 @@
-"""The ids of the entities that live in a shard, kept so that they start again wherever it goes.
+"""The `EntityStore` interface and its in-memory implementation.
 
-Decides what can be remembered (which ids, how many) and which store a URL means. Does not decide
-which entities are remembered, nor when they are started again. Here are the contract and the store
-for tests; the others are in `node.entity_stores.sqlite`, `_postgresql` and `_etcd`.
-
-A store remembers sets, not history: it does not know which home of a shard wrote last. An update
-that ended as unknown may be carried out late, also after one that came later. What that costs is
-bounded by what is remembered: an entity is started that nobody needs, or one is started only when
-it gets its next message.
+An entity store keeps the ids of a shard's entities, so that they restart wherever the shard moves.
+It keeps sets, not history, and does not know which host of a shard wrote last. An update with an
+unknown outcome may be applied late, even after a newer one. At worst, an entity is then started
+needlessly, or only at its next message.
 """
 
 from __future__ import annotations
@@ -20,12 +16,12 @@ from node.errors import EntityStoreFullError, EntityStoreUnavailableError
 from node.settings.model import refused_store
 
 ID_CHARACTERS_MAX = 256
-"""Of an entity's id, and of the name of a type."""
+"""The maximum length of an entity id or a type name."""
 IDS_MAX = 100_000
-"""So many are remembered of one shard."""
+"""The maximum number of remembered entities per shard."""
 SHARD_MAX = 2**31 - 1
 SETTING = "remember_entities"
-"""The key that errors about a URL name, unless told another one."""
+"""The setting that URL errors name by default."""
 
 _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
@@ -34,50 +30,50 @@ _KNOWN = (
 
 
 class EntityStore(ABC):
-    """What a backend implements: sets of ids, one for each type and shard.
+    """A set of entity ids for each type and shard.
 
-    Every method may raise `EntityStoreUnavailableError`, within a bounded time; it means "unknown",
-    and the same call can be repeated. A method that is cancelled counts as unknown too, and so does
-    whatever else one raises: it is logged with its traceback. All are called on the event loop and
-    do not block it. Raises ValueError for what no store can keep.
+    Every method may raise `EntityStoreUnavailableError`, within a bounded time. The outcome is then
+    unknown, and the call is safe to repeat. Cancellation and other exceptions (which are logged)
+    also count as unknown. Methods run on the event loop and must not block it. Invalid arguments
+    raise ValueError.
     """
 
     @property
     @abstractmethod
     def identity(self) -> str:
-        """A URL without a password; equal on two members when they mean the same store."""
+        """A URL without credentials that is equal on all members that use the same store."""
 
     @abstractmethod
     async def load(self, type_name: str, shard: int) -> frozenset[str]:
-        """All ids of that shard, as they were at one instant since the call."""
+        """Return a consistent snapshot of the shard's ids, taken during the call."""
 
     @abstractmethod
     async def update(
         self, type_name: str, shard: int, *, add: Iterable[str] = (), remove: Iterable[str] = ()
     ) -> None:
-        """Add and remove in one atomic step that is durable when this returns.
+        """Add and remove ids in one atomic step that is durable when this returns.
 
-        Adding what is there and removing what is not are fine. Raises `EntityStoreFullError` when
-        the shard would have more than `IDS_MAX` ids; then nothing was done.
+        Adding a present id or removing an absent one has no effect. Raises `EntityStoreFullError`
+        and changes nothing if the shard would exceed `IDS_MAX` ids.
         """
 
     async def losses(self) -> int:
-        """How often all that was stored was lost since this object was made, as far as can be told.
+        """Return how often this object has detected that all stored data was lost.
 
-        Each time it has grown, those who use the store write again what lives. It is asked every
-        few seconds. For a store that never loses anything without failing: 0.
+        Regions poll this every few seconds and store their live entities again when it grows. A
+        store that cannot lose data silently returns 0.
         """
         return 0
 
     @abstractmethod
     async def close(self) -> None:
-        """Give back what the store holds. It is not used afterwards."""
+        """Release the store's resources. It is not used afterwards."""
 
 
 class MemoryEntityStore(EntityStore):
-    """Sets inside one process, for tests: hand the same object to all who share it.
+    """An in-process store for tests. Pass the same object to all members that share it.
 
-    It outlives every `close`. While `is_down` is set every request is unknown, and nothing is done.
+    It stays usable after `close`. While `is_down` is set, every request fails without effect.
     """
 
     def __init__(self, identity: str | None = None) -> None:
@@ -113,7 +109,7 @@ class MemoryEntityStore(EntityStore):
             self._shards.pop((type_name, shard), None)
 
     async def close(self) -> None:
-        """See `EntityStore`; others may go on with it."""
+        """Do nothing: other members may still use the store."""
 
     def _check_up(self) -> None:
         if self.is_down:
@@ -121,20 +117,20 @@ class MemoryEntityStore(EntityStore):
 
 
 def check_shard(type_name: str, shard: int) -> None:
-    """Raises ValueError when no store can keep ids of such a shard."""
+    """Raise ValueError if the type name or the shard number is invalid."""
     if not 1 <= len(type_name) <= ID_CHARACTERS_MAX:
         raise ValueError(
-            f"the type name {type_name[:80]!r} has {len(type_name)} characters: give it 1 to "
+            f"the type name {type_name[:80]!r} has {len(type_name)} characters: expected 1 to "
             f"{ID_CHARACTERS_MAX}"
         )
     if not 0 <= shard <= SHARD_MAX:
-        raise ValueError(f"shard {shard} must lie between 0 and {SHARD_MAX}")
+        raise ValueError(f"shard {shard} must be between 0 and {SHARD_MAX}")
 
 
 def checked_update(
     type_name: str, shard: int, add: Iterable[str], remove: Iterable[str]
 ) -> tuple[frozenset[str], frozenset[str]]:
-    """What is to be added, and removed. Raises ValueError when no store can do that."""
+    """Return the ids to add and to remove. Raises ValueError for an invalid update."""
     check_shard(type_name, shard)
     if isinstance(add, str) or isinstance(remove, str):
         raise ValueError("add and remove take collections of ids, not one: write add=[entity_id]")
@@ -142,17 +138,17 @@ def checked_update(
     for entity_id in added | removed:
         if not 1 <= len(entity_id) <= ID_CHARACTERS_MAX:
             raise ValueError(
-                f"the entity id {entity_id[:80]!r} has {len(entity_id)} characters: give it 1 to "
+                f"the entity id {entity_id[:80]!r} has {len(entity_id)} characters: expected 1 to "
                 f"{ID_CHARACTERS_MAX}"
             )
     both = added & removed
     if both:
-        raise ValueError(f"{min(both)!r} is both added and removed: decide which")
+        raise ValueError(f"{min(both)!r} is both added and removed")
     return added, removed
 
 
 def full(type_name: str, shard: int, identity: str) -> EntityStoreFullError:
-    """The error of an update that would remember too many."""
+    """Return the error for an update that would exceed `IDS_MAX`."""
     return EntityStoreFullError(
         f"shard {shard} of {type_name!r} would have more than {IDS_MAX} remembered entities in "
         f"{identity}: spread them over more shards, or remember fewer"
@@ -160,19 +156,19 @@ def full(type_name: str, shard: int, identity: str) -> EntityStoreFullError:
 
 
 def raw_of(text: str) -> bytes:
-    """As stores keep an id: UTF-8, and lone surrogates too."""
+    """Encode an id as UTF-8, allowing lone surrogates."""
     return text.encode("utf-8", "surrogatepass")
 
 
 def text_of(raw: bytes) -> str:
-    """What `raw_of` made. Raises ValueError for what it cannot have made."""
+    """Reverse `raw_of`. Raises ValueError for invalid bytes."""
     return raw.decode("utf-8", "surrogatepass")
 
 
 def entity_store_of(url: str, *, key: str = SETTING) -> EntityStore:
-    """The store that `url` names; nothing is opened yet.
+    """Return the store for `url`, without connecting.
 
-    `memory:` is another, empty store with each call. `sqlite:`, `postgresql:` and `etcd:` URLs are
+    `memory:` creates a new, empty store each time. `sqlite:`, `postgresql:` and `etcd:` URLs are
     the same as for leases (`lease.urls`), and both may share a file, schema or prefix. Raises
     `SettingsError`, naming `key`, if the URL is invalid.
     """
@@ -188,12 +184,12 @@ def _store_of(url: str) -> EntityStore:
 
     scheme, colon, rest = url.partition(":")
     if not colon or (scheme == "etcd" and not rest.startswith("//")):
-        raise ValueError(f"it is no URL of an entity store: there are {_KNOWN}")
+        raise ValueError(f"not an entity store URL: expected {_KNOWN}")
     check_separators(url)
     match store_kind(scheme):
         case "memory":
             if rest:
-                raise ValueError("memory: has no name; hand the store itself on to share it")
+                raise ValueError("memory: takes no name; pass the store object to share it")
             return MemoryEntityStore()
         case "sqlite":
             from node.entity_stores.sqlite import SqliteEntityStore
@@ -215,4 +211,4 @@ def _store_of(url: str) -> EntityStore:
                 ssl_context=place.ssl_context,
                 known_as=place.known_as,
             )
-    raise ValueError(f"{scheme!r} is no entity store that is known: there are {_KNOWN}")
+    raise ValueError(f"unknown entity store {scheme!r}: expected {_KNOWN}")

@@ -1,12 +1,11 @@
-"""The lease that decides which side of a split lives, as the downing machine's shell.
+"""The driver for the `lease-majority` lease, which decides which side of a partition survives.
 
-Decides nothing: it carries the question to the lease store and the answers back. Without a store
-(no `--lease`) the answer is always "unknown", with the mend in words. Made by
-`node.system.actor_system`, called by `node.control.driver`.
+It passes the downing machine's requests to the lease store and feeds the results back. Without a
+store (no `--lease`) the result is always "unknown".
 
-The lease lasts as long as a view must be stable before it is decided on: whoever held it and
-crashed holds it no more when the others ask. A grant is passed on only after the store's list of
-downed members (`node.leases.downed_list`) has shown that this member was not downed earlier.
+The ttl equals the time for which a view must be stable before a decision, so a crashed holder's
+lease has expired when the others ask. A grant is passed on only after the store's list of downed
+members (`node.leases.downed_list`) has shown that this member was not downed earlier.
 """
 
 from __future__ import annotations
@@ -43,9 +42,9 @@ LIST_RETRY_S = 0.5
 
 
 class LeaseArbiter:
-    """Asks the lease in the system's store, if it has one. `feed` takes the answers.
+    """Acquires the downing lease and passes the results to `feed`.
 
-    ttl_s: of the lease. The store is opened when something first becomes unreachable.
+    The store is opened when a member first becomes unreachable.
     """
 
     def __init__(
@@ -66,22 +65,22 @@ class LeaseArbiter:
         self._ttl_s = ttl_s
         self._loop = loop
         self._environment = environment
-        self._attempt = 0  # the question that is open, 0 for none
+        self._attempt = 0  # the pending request, or 0
         self._keeper: LeaseKeeper | None = None
-        self._is_silent = False  # the store, and the log says so
+        self._is_store_down = False  # the store's failure has been logged
         self._tasks: set[asyncio.Task[None]] = set()
         self._check: asyncio.Task[None] | None = None  # reads the list after an acquisition
         self._is_checked = False  # since the lease was last acquired
         self._valid_until = -math.inf
 
     def watch(self, effect: WatchArbiter) -> None:
-        """Look who holds it, before it is asked."""
+        """Start or stop watching the lease ahead of a request."""
         keeper = self._open()
         if keeper is not None:
             keeper.watch(effect.wanted)
 
     def ask(self, effect: AskArbiter) -> None:
-        """Acquire it for this side; answered by an event."""
+        """Acquire the lease for this side. The reply is an event."""
         self._attempt = effect.attempt
         keeper = self._open()
         if keeper is None:
@@ -91,7 +90,7 @@ class LeaseArbiter:
             keeper.want()
 
     def release(self, effect: ReleaseArbiter) -> None:
-        """Give it back."""
+        """Release the lease."""
         self._attempt = 0
         self._forget_check()
         if self._keeper is not None:
@@ -106,12 +105,12 @@ class LeaseArbiter:
         self._spawn(update())
 
     async def close(self) -> None:
-        """Release it."""
+        """Release the lease and stop."""
         for task in self._tasks:
             task.cancel()
         keeper, self._keeper = self._keeper, None
         if keeper is not None:
-            with contextlib.suppress(Exception):  # its ttl ends it as well
+            with contextlib.suppress(Exception):  # otherwise it expires
                 async with asyncio.timeout(CLOSE_TIMEOUT_S):
                     await keeper.release()
             await keeper.close()
@@ -134,10 +133,10 @@ class LeaseArbiter:
                         self._leases.store(), self._cluster_name, self._self_id, sorted(add)
                     )
             except Exception as error:  # noqa: BLE001 - a custom store may raise anything
-                self._say(answers=False, why=f"{type(error).__name__}: {error}")
+                self._log_health(answers=False, why=f"{type(error).__name__}: {error}")
                 await asyncio.sleep(LIST_RETRY_S)
             else:
-                self._say(answers=True, why="")
+                self._log_health(answers=True, why="")
                 return is_listed
 
     def _acquired(self, valid_until: float) -> None:
@@ -164,7 +163,7 @@ class LeaseArbiter:
 
     def _open(self) -> LeaseKeeper | None:
         if self._keeper is None and self._leases is not None:
-            from lease import LeaseKeeper, LeaseSettings  # only a split needs it
+            from lease import LeaseKeeper, LeaseSettings  # only a partition needs it
 
             environment = self._environment
             self._keeper = LeaseKeeper(
@@ -178,7 +177,7 @@ class LeaseArbiter:
                 loop=self._loop,
                 clock=environment.clock,
                 wall_clock=environment.wall_clock,
-                told=self._told,
+                told=self._on_event,
             )
         return self._keeper
 
@@ -187,39 +186,39 @@ class LeaseArbiter:
             self._attempt = 0
             self.feed(answer)
 
-    def _told(self, fact: object) -> None:
-        from lease import events as told
+    def _on_event(self, event: object) -> None:
+        from lease import events
 
         attempt = self._attempt
-        match fact:
-            case told.LeaseGranted() if attempt:
-                self._acquired(fact.valid_until)
-            case told.StoreAnswers():
-                self._say(answers=fact.answers, why=fact.why)
-            case told.LeaseRenewed():
-                self._valid_until = fact.valid_until
+        match event:
+            case events.LeaseGranted() if attempt:
+                self._acquired(event.valid_until)
+            case events.StoreAnswers():
+                self._log_health(answers=event.answers, why=event.why)
+            case events.LeaseRenewed():
+                self._valid_until = event.valid_until
                 if self._is_checked:
-                    self.feed(ArbiterExtended(fact.valid_until))
-            case told.LeaseDenied() if attempt:
+                    self.feed(ArbiterExtended(event.valid_until))
+            case events.LeaseDenied() if attempt:
                 assert self._keeper is not None
                 self._keeper.unwant()
-                self._answer(ArbiterDenied(attempt, f"held by {fact.holder}"))
-            case told.LeaseUnknown() if attempt:
-                self._answer(ArbiterUnknown(attempt, fact.why))
-            case told.LeaseAwaited() if attempt:
-                why = f"{fact.holder} holds it, perhaps not any more"
+                self._answer(ArbiterDenied(attempt, f"held by {event.holder}"))
+            case events.LeaseUnknown() if attempt:
+                self._answer(ArbiterUnknown(attempt, event.why))
+            case events.LeaseAwaited() if attempt:
+                why = f"{event.holder} holds it, or did until recently"
                 self._answer(ArbiterUnknown(attempt, why))
-            case told.LeaseLost():
-                logger.warning("the lease of downing was lost", extra={"why": fact.why})
+            case events.LeaseLost():
+                logger.warning("lost the downing lease", extra={"why": event.why})
                 self._forget_check()
                 self.feed(ArbiterExtended(-math.inf))
-                self._answer(ArbiterUnknown(attempt, f"the lease was lost: {fact.why}"))
+                self._answer(ArbiterUnknown(attempt, f"the lease was lost: {event.why}"))
 
-    def _say(self, *, answers: bool, why: str) -> None:
-        if answers == self._is_silent:
-            self._is_silent = not answers
+    def _log_health(self, *, answers: bool, why: str) -> None:
+        if answers == self._is_store_down:
+            self._is_store_down = not answers
             if answers:
-                logger.info("the lease store that decides splits answers again")
+                logger.info("the downing lease store has recovered")
             else:
                 extra = {"error": why}
-                logger.warning("the lease store that decides splits does not answer", extra=extra)
+                logger.warning("the downing lease store is unavailable", extra=extra)

@@ -1,14 +1,12 @@
-"""The crash guard: the leases of a process that has certainly ended are given back for it.
+"""The crash guard: release the leases of a process that has certainly exited.
 
-A crash costs what is left of a lease's ttl because nobody else knows that the holder acts no more.
-Whoever waited for the process does: it was reaped, and nobody of its process group is left. Decides
-which records may be freed (those whose holder is that very process, unchanged since they were
-read: compare-and-swap on the version) and for how long it is looked again (a ttl: a write that the
-dead had sent may land late). Does not decide that a process has ended: `node.cli.supervisor` does,
-which calls `give_back`. In the member `Report` says which leases there are, before any is asked
-for.
+After a crash, contenders normally wait for the rest of the ttl, because they cannot know that the
+holder has stopped. Its supervisor (`node.cli.supervisor`) does know, once the process is reaped and
+its process group is empty. A member reports each lease before acquiring it. The guard frees only
+records held by that very process, with a compare-and-swap, and keeps checking for one ttl because a
+write of the dead process may land late.
 
-What the process had already sent to others is not undone by this: fence it.
+Requests that the process had already sent to other services are not undone: use fencing tokens.
 """
 
 from __future__ import annotations
@@ -36,7 +34,7 @@ LINE_BYTES_MAX = 16_384
 
 @dataclass(frozen=True, slots=True)
 class Reported:
-    """A lease that a member may come to hold; `holder` is what stands in its record then."""
+    """A lease that a member may acquire, and the `holder` that it would write."""
 
     url: str = field(repr=False)  # may contain a password
     name: str
@@ -45,9 +43,9 @@ class Reported:
 
 
 class Report:
-    """The member's end of the pipe to its supervisor, by descriptor, which no child inherits.
+    """The member's end of the pipe to its supervisor. Child processes do not inherit it.
 
-    The constructor raises `SettingsError` for a descriptor that is no such end.
+    Raises `SettingsError` if `descriptor` is not a writable pipe.
     """
 
     def __init__(self, descriptor: int) -> None:
@@ -58,36 +56,36 @@ class Report:
             is_pipe = False
         if not is_pipe:
             raise SettingsError(
-                f"--guard-fd={descriptor} is no pipe to a supervisor: leave it out; --processes "
-                "gives it to the members"
+                f"--guard-fd={descriptor} is not a pipe to a supervisor: omit it; --processes "
+                "passes it to the members"
             )
         os.set_inheritable(descriptor, False)
         self._descriptor = descriptor
 
     def watch(self, loop: asyncio.AbstractEventLoop) -> None:
-        """Say so, once, when the supervisor is gone. This member serves all the same."""
+        """Log an error if the supervisor exits. The member keeps running."""
 
         def gone() -> None:
             loop.remove_reader(self._descriptor)
             logger.error(
-                "the supervisor of this member is gone: the crash guard is off, so after a crash "
-                "its leases are left to their ttl, and nobody starts it again"
+                "the supervisor has exited and the crash guard is off: after a crash, this "
+                "member is not restarted and its leases must expire"
             )
 
-        # Nothing is ever to read at this end: it wakes only when the other one is closed.
+        # The write end becomes readable only when the other end is closed.
         loop.add_reader(self._descriptor, gone)
 
     def add(self, url: str, lease: Lease) -> None:
-        """Tell of a lease in the store that `url` names. To be called before it is asked for."""
+        """Report a lease in the store at `url`. Call this before acquiring it."""
         settings = lease.settings
-        told = Reported(url, settings.name, lease.holder, settings.ttl_s)
-        line = json.dumps(asdict(told)).encode() + b"\n"
-        with contextlib.suppress(OSError):  # the supervisor is gone: nobody guards any more
+        reported = Reported(url, settings.name, lease.holder, settings.ttl_s)
+        line = json.dumps(asdict(reported)).encode() + b"\n"
+        with contextlib.suppress(OSError):  # the supervisor has exited
             os.write(self._descriptor, line)
 
 
 def parse(line: bytes) -> Reported | None:
-    """What a line of `Report` says; None for one that is none."""
+    """Parse a line written by `Report`. Return None if it is malformed."""
     try:
         return Reported(**json.loads(line))
     except (ValueError, TypeError):
@@ -95,8 +93,7 @@ def parse(line: bytes) -> Reported | None:
 
 
 class Guard:
-    """Gives leases back. Keeps the stores that it opened until `close`. `looks`: how often a record
-    was looked at, in vain or not."""
+    """Releases leases. Stores stay open until `close`. `looks` counts checks of a record."""
 
     def __init__(self) -> None:
         self.looks = 0
@@ -104,15 +101,15 @@ class Guard:
         self._tries = 0
 
     async def give_back(self, lease: Reported) -> None:
-        """Free its record if it is still that of the dead process; look again for a ttl."""
+        """Free the record whenever the dead process holds it during the next ttl."""
         loop = asyncio.get_running_loop()
         until = loop.time() + lease.ttl_s
         while True:
             try:
                 await self._free(lease)
-            except Exception as error:  # noqa: BLE001 - of any store; its ttl frees it as well
+            except Exception as error:  # noqa: BLE001  # any store error; the lease will expire
                 logger.warning(
-                    "the lease of a process that ended could not be given back",
+                    "cannot release the lease of an exited process",
                     extra={"lease": lease.name, "error": f"{type(error).__name__}: {error}"},
                 )
             self.looks += 1
@@ -131,9 +128,9 @@ class Guard:
         try:
             await store.write(_freed(record, self._tries), if_version=record.version)
         except WriteConflict:
-            return  # the next look tells whose it is
+            return  # the next check shows the holder
         logger.info(
-            "gave the lease of a process that ended back",
+            "released the lease of an exited process",
             extra={"lease": lease.name, "holder": lease.holder, "token": record.token},
         )
 

@@ -1,8 +1,7 @@
-"""The leases of one system: whose stores they are in, and what becomes of them in the end.
+"""The leases of one actor system, created by `system.lease(…)` or for singletons.
 
-Decides which store a name means, that one process opens each store once, and that what is still
-held when the system has ended is released. Does not decide when a lease is wanted.
-Made by `node.system.actor_system`; reached as `system.lease(…)`.
+The registry opens each store once, reports the state of the leases, and releases those that are
+still held at shutdown.
 """
 
 from __future__ import annotations
@@ -31,8 +30,7 @@ CLOSE_TIMEOUT_S = 2.0
 
 
 class Leases:
-    """`owner` is what stands in the records for people; `report` tells a supervisor of each lease,
-    before it is asked for."""
+    """`owner` returns the name shown in records. `report` announces leases to the crash guard."""
 
     def __init__(
         self,
@@ -47,21 +45,21 @@ class Leases:
         self._owner = owner
         self._stores: dict[str, LeaseStore] = {}
         self._leases: list[Lease] = []
-        self._past: Counter[str] = Counter()  # of those that were closed
-        self._said_silent: set[str] = set()  # the stores of which the log says so
+        self._past: Counter[str] = Counter()  # counters of closed leases
+        self._logged_down: set[str] = set()  # stores whose failure has been logged
         self.releases_at_close = True
-        """False: something may act yet, so what is held is left to its ttl."""
+        """False if user code may still be running: held leases are then left to expire."""
 
     def store(self, url: str | None = None) -> LeaseStore:
-        """The store that `url` names, or the system's (`Settings.lease`); opened once.
+        """Return the store at `url`, or the system's (`Settings.lease`).
 
-        Raises `SettingsError` when there is none, or it cannot work.
+        Raises `SettingsError` if there is none or the URL is invalid.
         """
         chosen = url or self._settings.lease
         if chosen is None:
             raise SettingsError(
                 "there is no lease store: start the members with --lease URL (lease=… in code), "
-                "or give this lease a store of its own"
+                "or pass a store for this lease"
             )
         found = self._stores.get(chosen)
         if found is None:
@@ -73,7 +71,7 @@ class Leases:
         return found
 
     def settings_of(self, name: str, ttl_s: float | None = None) -> LeaseSettings:
-        """Name, owner and times of a lease of this system. Raises `SettingsError`."""
+        """Return the settings for a lease of this system. Raises `SettingsError`."""
         from lease import LeaseSettings
 
         settings = self._settings
@@ -121,27 +119,27 @@ class Leases:
         return lease
 
     def adopt(self, lease: Lease) -> None:
-        """Show, release and close one that was made elsewhere as if it had been made here."""
+        """Report, release and close a lease that was created elsewhere."""
         if lease not in self._leases:
             self._add(lease)
 
     def _add(self, lease: Lease) -> None:
         self._leases.append(lease)
-        lease.follow(self._told)
+        lease.follow(self._on_event)
 
-    def _told(self, fact: object) -> None:
-        """Log once that a store does not answer, and once that it does again to all leases here."""
+    def _on_event(self, event: object) -> None:
+        """Log once when a store fails, and once when it has recovered for all leases."""
         from lease.events import StoreAnswers
 
-        if not isinstance(fact, StoreAnswers):
+        if not isinstance(event, StoreAnswers):
             return
         silent = {*self.silent_stores()}
-        for store in sorted(silent - self._said_silent):
-            extra = {"store": store, "lease": fact.name, "error": fact.why}
-            logger.warning("a lease store does not answer", extra=extra)
-        for store in sorted(self._said_silent - silent):
-            logger.info("a lease store answers again", extra={"store": store})
-        self._said_silent = silent
+        for store in sorted(silent - self._logged_down):
+            extra = {"store": store, "lease": event.name, "error": event.why}
+            logger.warning("a lease store is unavailable", extra=extra)
+        for store in sorted(self._logged_down - silent):
+            logger.info("a lease store has recovered", extra={"store": store})
+        self._logged_down = silent
 
     def _forget_closed(self) -> None:
         for lease in [lease for lease in self._leases if lease.closed]:
@@ -149,16 +147,15 @@ class Leases:
             self._past.update(lease.counts)
 
     async def close(self) -> None:
-        """Release what is held, within `CLOSE_TIMEOUT_S`; close the stores that were opened here.
-        Nothing acts any more."""
+        """Release held leases within `CLOSE_TIMEOUT_S` and close the stores opened here."""
         try:
             async with asyncio.timeout(CLOSE_TIMEOUT_S):
                 if self.releases_at_close:
                     await asyncio.gather(*(lease.release() for lease in self._leases))
-        except Exception as error:  # noqa: BLE001 - of any store; the ttl ends it as well
+        except Exception as error:  # noqa: BLE001  # any store error; the lease will expire
             held = [lease.settings.name for lease in self._leases if lease.check_alive()]
             logger.warning(
-                "a lease could not be released; its ttl ends it",
+                "cannot release a lease; it is left to expire",
                 extra={"leases": held, "error": f"{type(error).__name__}: {error}"},
             )
         for lease in self._leases:
@@ -166,10 +163,10 @@ class Leases:
         for store in self._stores.values():
             await store.close()
 
-    # -- for people
+    # -- status
 
     def state(self) -> list[dict[str, Any]]:
-        """What `/leases` shows."""
+        """Return the rows of `/leases`."""
         self._forget_closed()
         rows = []
         for lease in self._leases:
@@ -195,7 +192,7 @@ class Leases:
         return sorted(rows, key=lambda row: str(row["name"]))
 
     def silent_stores(self) -> tuple[str, ...]:
-        """The stores that do not answer this node now, as far as a lease here has asked."""
+        """Return the stores that are unavailable to at least one lease of this node."""
         self._forget_closed()
         silent = {
             redact_text(lease.store.identity)
@@ -205,7 +202,7 @@ class Leases:
         return tuple(sorted(silent))
 
     def counters(self) -> Counter[str]:
-        """What happened to all of them, by name."""
+        """Return the counters summed over all leases."""
         self._forget_closed()
         counts = Counter(self._past)
         for lease in self._leases:
@@ -213,7 +210,7 @@ class Leases:
         return Counter({f"lease: {name}": count for name, count in counts.items()})
 
     def by_name(self) -> dict[str, list[Lease]]:
-        """Those that are not closed; of one name there may be several holders."""
+        """Return the open leases by name. A name may have several contenders."""
         self._forget_closed()
         found: dict[str, list[Lease]] = {}
         for lease in self._leases:

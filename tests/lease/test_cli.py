@@ -108,10 +108,10 @@ def test_a_command_is_killed_when_the_lease_is_lost(shell: Shell, tmp_path: Path
     code, out, _ = shell.run("release", "demo", "--token", str(found["token"]))
     if code == 1:  # it was renewed at this very moment
         code, out, _ = shell.run("release", "demo", "--token", str(found["token"]))
-    assert (code, out.strip()) == (0, f"demo is free; {found['owner']} had it")
+    assert (code, out.strip()) == (0, f"demo is free; its holder was {found['owner']}")
     assert holder.wait(timeout=30) == 1
     assert holder.stderr is not None
-    assert "demo was lost: somebody else released it" in holder.stderr.read()
+    assert "demo was lost: another process released it" in holder.stderr.read()
     size = beats.stat().st_size
     until = time.monotonic() + 0.3
     while time.monotonic() < until:
@@ -121,12 +121,12 @@ def test_a_command_is_killed_when_the_lease_is_lost(shell: Shell, tmp_path: Path
 
 def test_only_the_lease_that_is_named_is_released(shell: Shell) -> None:
     assert shell.run("acquire", "other", "--", "true")[0] == 0
-    assert shell.run("release", "demo", "--token", "5")[:2] == (0, "demo is free already\n")
+    assert shell.run("release", "demo", "--token", "5")[:2] == (0, "demo is already free\n")
     holder = shell.start("acquire", "demo")
     line(holder)
     code, _, err = shell.run("release", "demo", "--token", "5")
     assert code == 1
-    assert "not 5: nothing was done" in err
+    assert "not 5: nothing was changed" in err
     assert shell.show()["held"] is True
 
 
@@ -160,12 +160,12 @@ def test_changes_are_watched(shell: Shell) -> None:
     ("words", "says"),
     [
         (["acquire", "demo", "--ttl-s", "0"], "ttl_s=0.0 must be greater than 0"),
-        (["acquire", ""], "name='' must be a printable text"),
+        (["acquire", ""], "name='' must be a non-empty printable string"),
         (["release", "demo"], "--token"),
         (["show", "demo", "--", "ls"], "only `acquire` takes a command"),
-        (["acquire", "demo", "--owner", ""], "owner='' must be a printable text"),
-        (["acquire", "demo", "--wait-s", "nan"], "'nan' is no number of seconds"),
-        (["acquire", "demo", "--wait-s", "-3"], "'-3' is no number of seconds"),
+        (["acquire", "demo", "--owner", ""], "owner='' must be a non-empty printable string"),
+        (["acquire", "demo", "--wait-s", "nan"], "'nan' is not a non-negative number"),
+        (["acquire", "demo", "--wait-s", "-3"], "'-3' is not a non-negative number"),
         (["acquire", "demo", "--ttl-s", "0.01"], "ttl_s=0.01 must be at least 0.1"),
     ],
 )
@@ -186,7 +186,7 @@ def test_a_store_that_does_not_answer_is_exit_code69(tmp_path: Path) -> None:
         capture_output=True, text=True, timeout=60, env=dict(os.environ),
     )  # fmt: skip
     assert done.returncode == 69
-    assert done.stderr.startswith("tenure: nobody can tell: the lease store ")
+    assert done.stderr.startswith("tenure: lease state unknown: the lease store ")
 
 
 BEATS = "trap '' TERM; while true; do date +%s.%N >> {file}; sleep 0.02; done"

@@ -111,7 +111,7 @@ async def test_closed_it_is_unavailable(etcd: EtcdCluster) -> None:
     store = from_url(etcd.store_url)
     await store.read("demo")
     await store.close()
-    with pytest.raises(LeaseUnavailableError, match="closed here"):
+    with pytest.raises(LeaseUnavailableError, match="closed"):
         await store.read("demo")
 
 
@@ -203,7 +203,7 @@ async def test_user_and_password(etcd: EtcdCluster) -> None:
     good = from_url(f"etcd://root:secret@{place}")
     assert isinstance(good, EtcdStore)
     try:
-        with pytest.raises(LeaseUnavailableError, match="name one, as in etcd://user:password@"):
+        with pytest.raises(LeaseUnavailableError, match="a login, as in etcd://user:password@"):
             await store.read("demo")
         bad = from_url(f"etcd://root:wrong@{place}")
         with pytest.raises(LeaseUnavailableError, match="user 'root' is refused"):

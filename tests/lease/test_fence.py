@@ -30,7 +30,7 @@ def test_it_goes_on_from_what_was_stored() -> None:
 @pytest.mark.parametrize("token", ["10", 9.5, True, b"9"])
 def test_what_is_no_number_is_refused(token: Any) -> None:
     """Texts compare letter by letter: "10" would be older than "9"."""
-    with pytest.raises(TypeError, match="is no whole number"):
+    with pytest.raises(TypeError, match="is not an integer"):
         Fence().check("printer", token)
 
 

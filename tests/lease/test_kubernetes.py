@@ -313,7 +313,7 @@ async def test_a_version_that_is_no_number_makes_no_token(fake: FakeApiServer) -
     opaque = {"metadata": {"name": "demo", "uid": "u", "resourceVersion": "x9"},
               "spec": {"holderIdentity": "o#n", "leaseDurationSeconds": 15}}  # fmt: skip
     fake.faults.append(lambda request: web.json_response(opaque, status=201))
-    with pytest.raises(LeaseUnavailableError, match="no token that grows"):
+    with pytest.raises(LeaseUnavailableError, match="cannot be a fencing token"):
         await store.write(wish(), if_version=None)
     await store.close()
 
@@ -356,7 +356,7 @@ async def test_closed_it_is_unavailable(fake: FakeApiServer) -> None:
     store = from_url(fake.store_url)
     await store.read("demo")
     await store.close()
-    with pytest.raises(LeaseUnavailableError, match="closed here"):
+    with pytest.raises(LeaseUnavailableError, match="closed"):
         await store.read("demo")
 
 

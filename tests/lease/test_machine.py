@@ -350,8 +350,8 @@ def test_a_write_of_ours_of_unknown_age_is_worth_nothing() -> None:
     ("current", "why"),
     [
         (record("9"), "other has taken it"),
-        (record("9", holder="", token=7), "somebody else released it"),
-        (record("9", holder=""), "somebody else has taken it, and released it since"),
+        (record("9", holder="", token=7), "another process released it"),
+        (record("9", holder=""), "another holder has taken it and released it since"),
         (None, "its record was deleted"),
         (record("9", holder="me#n1", token=9), "its record has token 9, ours is 7"),
     ],
@@ -371,7 +371,7 @@ def test_a_process_that_slept_has_lost_it_before_it_looks_at_anything() -> None:
     assert desk.written("8", 40.0) == [
         LeaseLost(
             NAME,
-            "no renewal was confirmed for 40.0 s: this process stood still",
+            "no renewal was confirmed for 40.0 s: this process was paused",
             late_s=40.0 - VALID_S,
         )
     ]

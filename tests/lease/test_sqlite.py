@@ -212,7 +212,7 @@ async def test_a_spent_sequence_gives_no_smaller_token(store: SqliteStore) -> No
     first = await store.write(wish("1"), if_version=None)
     with by_hand(store) as connection:
         connection.execute("UPDATE tenure_lease_sequence SET last = ?", (2**63 - 1,))
-    with pytest.raises(LeaseUnavailableError, match="no greater token"):
+    with pytest.raises(LeaseUnavailableError, match="sequence is out of range"):
         await store.write(wish("2"), if_version=first.version)
     assert await store.read(NAME) == first
 
@@ -236,7 +236,7 @@ async def test_a_format_of_tomorrow_is_refused(store: SqliteStore) -> None:
     with by_hand(store) as connection:
         connection.execute("UPDATE tenure_lease_sequence SET format = 2")
     other = SqliteStore(store.path)
-    with pytest.raises(LeaseUnavailableError, match="its format is 2"):
+    with pytest.raises(LeaseUnavailableError, match="has format 2"):
         await other.read(NAME)
     await other.close()
 
@@ -344,7 +344,7 @@ def test_network_file_systems_are_refused(
     kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sqlite_file, "file_system_of", lambda file: kind)
-    with pytest.raises(ValueError, match=rf"lies on a {kind} file system"):
+    with pytest.raises(ValueError, match=rf"is on a {kind} file system"):
         SqliteStore(tmp_path / "leases.db")
 
 
@@ -354,23 +354,23 @@ def test_what_can_be_no_file_of_a_store_is_refused(
     """What is there is left as it is, and what to do is said."""
     with pytest.raises(ValueError, match=r"it is a folder; name a file in it, such as /"):
         SqliteStore(tmp_path)
-    with pytest.raises(ValueError, match="it is no file; name one"):
+    with pytest.raises(ValueError, match="it is not a regular file"):
         SqliteStore("/dev/null")
     with pytest.raises(ValueError, match=r"cannot be used: .*too long"):
         SqliteStore(tmp_path / ("x" * 300))
     odd = tmp_path / "50% ?#.db"
     odd.write_bytes(b"no database")
-    with pytest.raises(ValueError, match="it is no database of SQLite's; name another file"):
+    with pytest.raises(ValueError, match="it is not an SQLite database; use another file"):
         SqliteStore(odd)
     assert odd.read_bytes() == b"no database"
     locked_out = [tmp_path]
     monkeypatch.setattr(
         os, "access", lambda path, how: how == os.F_OK or Path(path) not in locked_out
     )
-    with pytest.raises(ValueError, match=f"this process may not write {tmp_path}; give its user"):
+    with pytest.raises(ValueError, match=f"this process may not write {tmp_path}; grant the permission"):
         SqliteStore(tmp_path / "leases.db")
     locked_out[:] = [odd]
-    with pytest.raises(ValueError, match=r"this process may not write .*50% .*; give its user"):
+    with pytest.raises(ValueError, match=r"this process may not write .*50% .*; grant the permission"):
         SqliteStore(odd)
 
 

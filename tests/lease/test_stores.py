@@ -117,8 +117,8 @@ def test_each_memory_store_is_another_one() -> None:
 @pytest.mark.parametrize(
     ("url", "says"),
     [
-        ("redis://localhost", "'redis' is no lease store that is known: there are memory:"),
-        ("/var/lib/leases.db", "is no URL of a lease store: there are memory:"),
+        ("redis://localhost", "unknown lease store 'redis': expected memory:"),
+        ("/var/lib/leases.db", "is not a lease store URL: expected memory:"),
         ("memory:shared", "hand the store itself on"),
         ("sqlite://leases.db", "write sqlite:///leases.db for the absolute file"),
         ("sqlite:", "names no file"),

@@ -17,12 +17,12 @@ from node.entity_stores.store import entity_store_of
 @pytest.mark.parametrize(
     ("url", "says"),
     [
-        ("etcd://", "is no host:port"),
-        ("etcd:10.0.0.1:2379", "is no URL of a lease store"),
-        ("etcd://10.0.0.1", "'10.0.0.1' is no host:port"),
-        ("etcd://10.0.0.1:2379,10.0.0.2", "'10.0.0.2' is no host:port"),
+        ("etcd://", "is not host:port"),
+        ("etcd:10.0.0.1:2379", "is not a lease store URL"),
+        ("etcd://10.0.0.1", "'10.0.0.1' is not host:port"),
+        ("etcd://10.0.0.1:2379,10.0.0.2", "'10.0.0.2' is not host:port"),
         ("etcd://u@h:1", "user and password go together"),
-        ("etcd://h:1?color=red", "'color' is no parameter: there are ca_file"),
+        ("etcd://h:1?color=red", "unknown parameter 'color': expected ca_file"),
         ("etcd://h:1?prefix=a&prefix=b", "prefix is given twice"),
         ("etcd://h:1?prefix=", "prefix is empty"),
         ("etcd://h:1?tls=maybe", "must be true or false"),
@@ -32,9 +32,9 @@ from node.entity_stores.store import entity_store_of
         ("etcd://u:p@h:1?password_file=/x", "not both"),
         ("etcd://u@h:1?password_file=/no/such", "cannot be read"),
         ("kubernetes://", "names no namespace"),
-        ("kubernetes://Nope", "is no name of a Kubernetes namespace"),
-        ("kubernetes://ns", "this is no pod of a Kubernetes cluster"),
-        ("kubernetes://ns?server=https://h:1&token_file=/x&ca_file=/y", "is no file"),
+        ("kubernetes://Nope", "is not a valid Kubernetes namespace"),
+        ("kubernetes://ns", "not running in a Kubernetes pod"),
+        ("kubernetes://ns?server=https://h:1&token_file=/x&ca_file=/y", "is not a readable file"),
     ],
 )
 def test_what_cannot_work_is_refused_with_the_mend(

@@ -157,7 +157,7 @@ def test_a_crashed_host_does_not_cost_the_ttl(
     assert int(after) > int(before)
     assert three.until_up() == successor, "who crashed is started again, and joins"
     assert three.end() == 0
-    assert "gave the lease of a process that ended back" in three.log.read_text()
+    assert "released the lease of an exited process" in three.log.read_text()
 
 
 @pytest.mark.slow
@@ -226,7 +226,7 @@ def test_members_whose_supervisor_was_killed_serve_on_and_say_so(
         two.process.kill()
         two.process.wait(timeout=WAIT_S)
         until = time.monotonic() + WAIT_S
-        words = "the supervisor of this member is gone: the crash guard is off"
+        words = "the crash guard is off"
         while two.log.read_text().count(words) < 2 and time.monotonic() < until:
             time.sleep(0.02)
         assert [two.ask(member, "/health/ready")["ready"] for member in range(2)] == [True, True]

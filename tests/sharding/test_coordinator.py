@@ -589,7 +589,7 @@ def test_one_that_may_not_act_says_nothing_and_hears_nothing() -> None:
     ):
         assert effects == []
     assert office.phase() is Phase.SUSPENDED
-    assert "may not act" in office.machine.explain(office.now)
+    assert "no authority" in office.machine.explain(office.now)
 
 
 def test_a_view_is_no_permission_either() -> None:

@@ -244,7 +244,7 @@ class TestEtcdEntityStore(EntityStoreContract):
         store = self.new_store()
         await store.update(KIND, SHARD, add=["a"])
         await store.close()
-        with pytest.raises(EntityStoreUnavailableError, match="was closed here"):
+        with pytest.raises(EntityStoreUnavailableError, match="was closed"):
             await store.load(KIND, SHARD)
 
     async def test_it_survives_a_restart_of_the_server(self) -> None:
@@ -311,7 +311,7 @@ class TestEtcdEntityStore(EntityStoreContract):
         store = self.new_store()
         key = store._start(KIND, SHARD) + b"\xff"
         await store._client.call("kv/put", {"key": base64.b64encode(key).decode()})
-        with pytest.raises(EntityStoreUnavailableError, match="somebody else wrote there"):
+        with pytest.raises(EntityStoreUnavailableError, match="another program wrote under"):
             await store.load(KIND, SHARD)
         await store.close()
 
@@ -455,13 +455,13 @@ async def test_hands_in_the_file_are_named(tmp_path: Path) -> None:
     await store.update(KIND, SHARD, add=["a"])
     with contextlib.closing(sqlite3.connect(file)) as hand, hand:
         hand.execute("INSERT INTO tenure_entities SELECT type, shard, x'ff' FROM tenure_entities")
-    with pytest.raises(EntityStoreUnavailableError, match="which is no id"):
+    with pytest.raises(EntityStoreUnavailableError, match="invalid entity id"):
         await store.load(KIND, SHARD)
     await store.close()
     with contextlib.closing(sqlite3.connect(file)) as hand, hand:
         hand.execute("UPDATE tenure_entities_format SET format = 2")
     store = SqliteEntityStore(file)
-    with pytest.raises(EntityStoreUnavailableError, match="its format is 2"):
+    with pytest.raises(EntityStoreUnavailableError, match="has format 2"):
         await store.update(KIND, SHARD, add=["b"])
     await store.close()
     store = SqliteEntityStore(tmp_path / "x.db")
@@ -600,22 +600,22 @@ def test_a_url_of_etcd_has_its_prefix_as_path_or_parameter(url: str, identity: s
 @pytest.mark.parametrize(
     ("url", "says"),
     [
-        ("redis://h", "'redis' is no entity store that is known: there are memory:"),
-        ("kubernetes://ns", "'kubernetes' is no entity store that is known"),
-        ("/var/lib/x.db", "it is no URL of an entity store: there are memory:"),
-        ("memory:shared", "hand the store itself on"),
+        ("redis://h", "unknown entity store 'redis': expected memory:"),
+        ("kubernetes://ns", "unknown entity store 'kubernetes'"),
+        ("/var/lib/x.db", "not an entity store URL: expected memory:"),
+        ("memory:shared", "pass the store object"),
         ("sqlite://x.db", "write sqlite:///x.db for the absolute file"),
         ("sqlite:", "names no file"),
         ("sqlite:////no/such/folder/x.db", "there is no folder /no/such/folder"),
-        ("etcd:h:1", "it is no URL of an entity store"),
-        ("etcd://h", "'h' is no host:port"),
-        ("etcd://h/x", "'h' is no host:port"),
+        ("etcd:h:1", "not an entity store URL"),
+        ("etcd://h", "'h' is not host:port"),
+        ("etcd://h/x", "'h' is not host:port"),
         ("etcd://h:1/x?prefix=y", "the prefix is given twice"),
-        ("etcd://h:1/x?color=red", "'color' is no parameter"),
+        ("etcd://h:1/x?color=red", "unknown parameter 'color'"),
         (f"etcd://h:1/{'x' * 257}", "must have 1 to 256 bytes"),
-        ("etcd://u:SECRET@h", "is no host:port"),
-        ("etcd://u:SE/CRET@h:1", "user and password stand once"),
-        ("etcd://u:SECRET@h:1/x?y", "is no parameter"),
+        ("etcd://u:SECRET@h", "is not host:port"),
+        ("etcd://u:SE/CRET@h:1", "write user and password once"),
+        ("etcd://u:SECRET@h:1/x?y", "unknown parameter"),
     ],
 )
 def test_a_url_that_cannot_work_is_refused(url: str, says: str) -> None:
@@ -631,7 +631,7 @@ def test_a_url_that_cannot_work_is_refused(url: str, says: str) -> None:
 def test_a_path_that_cannot_work_is_refused_with_key_value_and_mend(tmp_path: Path) -> None:
     file = tmp_path / "x.db"
     file.write_bytes(b"no database")
-    for path, says in ((tmp_path, "it is a folder; name a file"), (file, "name another file")):
+    for path, says in ((tmp_path, "it is a folder; name a file"), (file, "use another file")):
         with pytest.raises(SettingsError, match=says) as refused:
             entity_store_of(f"sqlite://{path}", key="remember")
         assert str(refused.value).startswith(f"remember='sqlite://{path}': the entity store ")
@@ -645,5 +645,5 @@ def test_network_file_systems_are_refused(
     kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sqlite_file, "file_system_of", lambda file: kind)
-    with pytest.raises(SettingsError, match=rf"lies on a {kind} file system"):
+    with pytest.raises(SettingsError, match=rf"is on a {kind} file system"):
         entity_store_of(f"sqlite://{tmp_path}/x.db")

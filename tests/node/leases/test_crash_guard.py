@@ -98,7 +98,7 @@ async def test_a_store_that_does_not_answer_is_survived(
 ) -> None:
     guard = Guard()
     await guard.give_back(Reported(f"sqlite://{tmp_path}/no/such/leases.db", "x", "dead#1", 0.1))
-    assert "could not be given back" in caplog.text
+    assert "cannot release the lease" in caplog.text
     await guard.close()
 
 
@@ -141,14 +141,14 @@ def test_a_member_says_once_that_its_supervisor_is_gone(
     os.close(writes)
     (record,) = caplog.records
     assert record.levelname == "ERROR"
-    assert "the supervisor of this member is gone: the crash guard is off" in record.message
+    assert "the supervisor has exited and the crash guard is off" in record.message
 
 
 def test_what_is_no_pipe_to_write_to_is_no_guard(tmp_path: Path) -> None:
     reads, writes = os.pipe()
     with (tmp_path / "file").open("wb") as file:
         for wrong in (reads, file.fileno()):
-            with pytest.raises(SettingsError, match=f"--guard-fd={wrong} is no pipe"):
+            with pytest.raises(SettingsError, match=f"--guard-fd={wrong} is not a pipe"):
                 Report(wrong)
     os.close(reads)
     os.close(writes)

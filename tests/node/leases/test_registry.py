@@ -47,7 +47,7 @@ async def test_without_a_store_there_is_no_lease() -> None:
         ({"acquire_retry_interval_s": -1}, "acquire_retry_interval_s"),
         (
             {"lease": "etcd://ops:secret@nowhere"},
-            r"^lease='etcd://…@nowhere': 'nowhere' is no host:port",
+            r"^lease='etcd://…@nowhere': 'nowhere' is not host:port",
         ),
         ({"lease": "kubernetes://jobs?server=https://x:1"}, "go together"),
     ],
@@ -215,7 +215,7 @@ async def test_a_store_that_falls_silent_is_logged_once_and_so_is_its_return(
         assert lines() == []
         store.answers = False
         await until(lambda: all(lease.store_answers is False for lease in leases))
-        silent = ("WARNING", "a lease store does not answer")
+        silent = ("WARNING", "a lease store is unavailable")
         assert lines() == [silent]
         (record,) = caplog.records
         assert record.__dict__["store"] == "moody"
@@ -224,7 +224,7 @@ async def test_a_store_that_falls_silent_is_logged_once_and_so_is_its_return(
         for lease in leases:
             lease.want()
         await until(lambda: all(lease.store_answers for lease in leases))
-        assert lines() == [silent, ("INFO", "a lease store answers again")]
+        assert lines() == [silent, ("INFO", "a lease store has recovered")]
 
 
 async def test_a_store_that_never_answered_is_logged_too(
@@ -235,4 +235,4 @@ async def test_a_store_that_never_answered_is_logged_too(
     async with ActorSystem() as system:
         with pytest.raises(LeaseUnavailableError):
             await system.lease("jobs", store=store).acquire()
-        assert [line.message for line in caplog.records] == ["a lease store does not answer"]
+        assert [line.message for line in caplog.records] == ["a lease store is unavailable"]
