@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection
-from dataclasses import dataclass
+from collections.abc import Callable, Collection
+from dataclasses import dataclass, fields
+from typing import TypeVar
 from urllib.parse import parse_qsl, unquote
 
 from lease.credentials import SecretFile, TlsFiles
@@ -14,6 +15,8 @@ from lease.redaction import redact_error, redact_url
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
 from lease.url_typos import check_separators
+
+T = TypeVar("T")
 
 _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
@@ -41,6 +44,10 @@ class EtcdPlace:
     password: str | SecretFile | None
     ssl_context: TlsFiles | None
     known_as: str | None = None
+
+    def open(self, store_class: Callable[..., T]) -> T:
+        """Create a lease or entity store. The fields are named like its arguments."""
+        return store_class(**{field.name: getattr(self, field.name) for field in fields(self)})
 
 
 def from_url(url: str) -> LeaseStore:
@@ -79,7 +86,9 @@ def _store_of(url: str) -> LeaseStore:
         case "postgresql":
             return _postgresql(url)
         case "etcd":
-            return _etcd(etcd_place(url))
+            from lease.etcd import EtcdStore  # most processes need no HTTP client
+
+            return etcd_place(url).open(EtcdStore)
         case "kubernetes":
             return _kubernetes(url, rest)
     raise ValueError(f"unknown lease store {scheme!r}: expected {_KNOWN}")
@@ -162,19 +171,6 @@ def _postgresql(url: str) -> LeaseStore:
         return PostgresqlStore(url)
     except ValueError as error:
         raise ValueError(f"{shown(url)}: {error}") from None
-
-
-def _etcd(place: EtcdPlace) -> LeaseStore:
-    from lease.etcd import EtcdStore  # most processes need no HTTP client
-
-    return EtcdStore(
-        place.endpoints,
-        prefix=place.prefix,
-        user=place.user,
-        password=place.password,
-        ssl_context=place.ssl_context,
-        known_as=place.known_as,
-    )
 
 
 def _tls(what: str, parameters: dict[str, str]) -> TlsFiles | None:

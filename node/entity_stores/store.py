@@ -13,20 +13,12 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable
 
 from node.errors import EntityStoreFullError, EntityStoreUnavailableError
-from node.settings.model import refused_store
 
 ID_CHARACTERS_MAX = 256
 """The maximum length of an entity id or a type name."""
 IDS_MAX = 100_000
 """The maximum number of remembered entities per shard."""
 SHARD_MAX = 2**31 - 1
-SETTING = "remember_entities"
-"""The setting that URL errors name by default."""
-
-_KNOWN = (
-    "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
-    "postgresql://host/database, etcd://host:port[,host:port…]/prefix"
-)
 
 
 class EntityStore(ABC):
@@ -165,50 +157,8 @@ def text_of(raw: bytes) -> str:
     return raw.decode("utf-8", "surrogatepass")
 
 
-def entity_store_of(url: str, *, key: str = SETTING) -> EntityStore:
-    """Return the store for `url`, without connecting.
+def entity_store_of(url: str, *, key: str = "remember_entities") -> EntityStore:
+    """See `node.entity_stores.urls`."""
+    from node.entity_stores import urls
 
-    `memory:` creates a new, empty store each time. `sqlite:`, `postgresql:` and `etcd:` URLs are
-    the same as for leases (`lease.urls`), and both may share a file, schema or prefix. Raises
-    `SettingsError`, naming `key`, if the URL is invalid.
-    """
-    try:
-        return _store_of(url)
-    except ValueError as error:
-        raise refused_store(url, error, key) from error
-
-
-def _store_of(url: str) -> EntityStore:
-    from lease.url_typos import check_separators
-    from lease.urls import etcd_place, sqlite_path, store_kind
-
-    scheme, colon, rest = url.partition(":")
-    if not colon or (scheme == "etcd" and not rest.startswith("//")):
-        raise ValueError(f"not an entity store URL: expected {_KNOWN}")
-    check_separators(url)
-    match store_kind(scheme):
-        case "memory":
-            if rest:
-                raise ValueError("memory: takes no name; pass the store object to share it")
-            return MemoryEntityStore()
-        case "sqlite":
-            from node.entity_stores.sqlite import SqliteEntityStore
-
-            return SqliteEntityStore(sqlite_path(url))
-        case "postgresql":
-            from node.entity_stores.postgresql import PostgresqlEntityStore
-
-            return PostgresqlEntityStore(url)
-        case "etcd":
-            from node.entity_stores.etcd import EtcdEntityStore  # most nodes need no HTTP client
-
-            place = etcd_place(url)
-            return EtcdEntityStore(
-                place.endpoints,
-                prefix=place.prefix,
-                user=place.user,
-                password=place.password,
-                ssl_context=place.ssl_context,
-                known_as=place.known_as,
-            )
-    raise ValueError(f"unknown entity store {scheme!r}: expected {_KNOWN}")
+    return urls.entity_store_of(url, key=key)

@@ -18,7 +18,7 @@ from bench.harness.processes import Line
 from examples.counter import Add, Counter
 from lease import from_url
 from node import ActorSystem
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.transport.keys import KeyDirectory
 from sharding.settings import shard_of
 from tests.compat.record import DATA, ENTITIES, PORTS, etcd_call

@@ -12,7 +12,7 @@ from bench.harness.ports import free_ports
 from gossip.agreement import Agreement
 from lease import from_url
 from node import Actor, ActorSystem, Ask, message, on
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.leases.store_names import same_store
 
 

@@ -12,7 +12,7 @@ from aiohttp import web
 from lease import LeaseUnavailableError
 from lease.etcd import EtcdStore
 from lease.etcd_client import text
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from tests.lease import http_stores
 from tests.lease.http_stores import record

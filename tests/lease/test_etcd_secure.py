@@ -15,7 +15,7 @@ from lease.conformance import LeaseStoreContract
 from lease.etcd import EtcdStore
 from lease.etcd_client import encoded, text
 from lease.http_pool import HttpPool
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from tests.lease import http_stores
 from tests.lease.http_stores import PATIENCE_S, record, renew, until
 from tests.lease.races import small_or_whole

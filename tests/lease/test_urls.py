@@ -11,7 +11,7 @@ from lease import from_url
 from lease.etcd import EtcdStore
 from lease.urls import shown
 from node import Settings, SettingsError
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import pytest
 from lease import from_url
 from lease.conformance import LeaseStoreContract
 from node.entity_stores import postgresql as remembered_postgresql
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from tests.lease.races import small_or_whole
 from tests.node.entity_stores.test_stores import KIND, ODD_IDS, SHARD, EntityStoreContract

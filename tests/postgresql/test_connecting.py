@@ -12,7 +12,7 @@ from bench.harness.ports import free_port
 from lease import LeaseUnavailableError, from_url, postgresql_tables
 from lease.host_clock import boot_time_s
 from node.entity_stores import postgresql as remembered_postgresql
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from tests.docs.pages import page
 from tests.postgresql.requests import acquire, renew, until
 from tests.support.servers.postgresql import PASSWORD

@@ -10,7 +10,7 @@ import pytest
 
 from lease import from_url
 from lease.postgresql_dsn import parse_dsn
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.errors import SettingsError
 from node.settings.model import Settings
 
@@ -120,7 +120,7 @@ def test_missing_asyncpg_names_the_extra(monkeypatch):
 
 
 def test_asyncpg_is_imported_only_for_a_postgresql_store():
-    code = "import sys, lease.postgresql, node.entity_stores.store\n"
+    code = "import sys, lease.postgresql, node.entity_stores.urls\n"
     code += "assert 'asyncpg' not in sys.modules"
     subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
 

@@ -12,7 +12,7 @@ from bench.harness.relays import Relays
 from lease import LeaseUnavailableError, WriteConflict
 from lease.conformance import Contender
 from lease.settings import LeaseSettings
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from tests.postgresql.requests import PATIENCE_S, acquire, eventually, renew, until
 from tests.support.servers.postgresql import Postgresql

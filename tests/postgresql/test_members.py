@@ -15,7 +15,7 @@ from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, Members
 from examples.carts import AddItem, Cart
 from node import ActorSystem
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.system.history import boottime_s
 from tests.conftest import loop_name
 from tests.postgresql.requests import PATIENCE_S

@@ -29,7 +29,8 @@ from node.entity_stores import sqlite as remembered_sqlite
 from node.entity_stores import store as remembered
 from node.entity_stores.etcd import EtcdEntityStore
 from node.entity_stores.sqlite import SqliteEntityStore
-from node.entity_stores.store import EntityStore, MemoryEntityStore, entity_store_of
+from node.entity_stores.store import EntityStore, MemoryEntityStore
+from node.entity_stores.urls import entity_store_of
 from node.errors import (
     EntityStoreFullError,
     EntityStoreUnavailableError,
