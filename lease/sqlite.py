@@ -18,14 +18,16 @@ import os
 import sqlite3
 import time
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, ClassVar, Generic, TypeVar
 
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.host_clock import boot_time_s, clock_identity
 from lease.record import LeaseRecord, store_remaining_s
-from lease.sqlite_file import SqliteFile, checked_place, write_ahead
+from lease.sqlite_file import SqliteFile, checked_place
+from lease.sqlite_tables import FORMAT as FORMAT
+from lease.sqlite_tables import prepare, select, versions_of, write
 from lease.store import LeaseStore
 from lease.store_thread import StoreThread
 
@@ -34,14 +36,10 @@ R = TypeVar("R", bound="_Request[Any]")
 Written = tuple[object, ...]
 """A value that changes whenever any process writes to the file."""
 
-FORMAT = 1
 REQUEST_TIMEOUT_S = 2.0
 LOCK_PROBE_S = 1.0
 BATCH_MAX = 100
 """Requests per batch. It bounds how long other processes wait for the lock."""
-_NAMES_MAX = 500
-_TOKEN_MAX = 2**63 - 1
-
 
 # SQLite raises these for a value that it cannot store. The transaction continues.
 _RECORD_ERRORS = (
@@ -51,30 +49,6 @@ _RECORD_ERRORS = (
     sqlite3.ProgrammingError,
     OverflowError,
 )
-
-_SCHEMA = """
-CREATE TABLE IF NOT EXISTS tenure_leases (
-    name TEXT PRIMARY KEY NOT NULL,
-    holder TEXT NOT NULL,
-    token INTEGER NOT NULL,
-    ttl_s REAL NOT NULL,
-    write_id TEXT NOT NULL,
-    version INTEGER NOT NULL,
-    clock TEXT NOT NULL,
-    written_at REAL NOT NULL,
-    acquired_at_wall_s REAL
-);
-CREATE TABLE IF NOT EXISTS tenure_lease_sequence (
-    one INTEGER PRIMARY KEY CHECK (one = 1),
-    format INTEGER NOT NULL,
-    last INTEGER NOT NULL
-);
-"""
-_SELECT = """
-SELECT name, holder, token, ttl_s, write_id, version, clock, written_at, acquired_at_wall_s
-FROM tenure_leases WHERE name = ?
-"""
-_REPLACE = "INSERT OR REPLACE INTO tenure_leases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"
 
 
 @dataclass(eq=False)
@@ -165,7 +139,7 @@ class SqliteStore(LeaseStore):
         # Used only by the executor's thread.
         self._file = SqliteFile(
             self.path,
-            lambda file: _prepare(file),
+            lambda file: prepare(file),
             timeout_s=request_timeout_s,
             executor=self._executor,
         )
@@ -326,7 +300,7 @@ class SqliteStore(LeaseStore):
     def _find(self, connection: sqlite3.Connection, requests: Sequence[_Read]) -> None:
         for request in requests:
             try:
-                request.end(_select(connection, request.name))
+                request.end(select(connection, request.name))
             except ValueError as error:
                 request.end(error)
 
@@ -344,7 +318,7 @@ class SqliteStore(LeaseStore):
             (version,) = connection.execute("PRAGMA data_version").fetchone()
             written: Written = (self._file.inode, version, connection.total_changes)
             names = request.fresh if written == request.seen else request.names
-            request.end((written, _versions(connection, names)))
+            request.end((written, versions_of(connection, names)))
 
     def _write(self, connection: sqlite3.Connection, requests: Sequence[_Write]) -> None:
         """Write in one transaction, and deliver the outcomes only after the commit."""
@@ -372,37 +346,14 @@ class SqliteStore(LeaseStore):
         self, connection: sqlite3.Connection, request: _Write
     ) -> LeaseRecord | Exception:
         """Return the stored record or the error. One bad record does not fail the others."""
-        record = request.record
         try:
-            current = _select(connection, record.name)
-            if (None if current is None else current.version) != request.if_version:
-                return WriteConflict(current)
-            stored = self._stamped(record, current, _next_in_sequence(connection))
-            connection.execute(_REPLACE, _row(stored))
+            return write(connection, request.record, request.if_version, self._clock_identity)
         except _RECORD_ERRORS as error:
             if not connection.in_transaction:
                 raise
             return self._failed(error)
-        except ValueError as error:
+        except (WriteConflict, ValueError) as error:
             return error
-        return stored
-
-    def _stamped(
-        self, record: LeaseRecord, current: LeaseRecord | None, sequence: int
-    ) -> LeaseRecord:
-        acquired = record.token is None
-        since = None if current is None else current.acquired_at_wall_s
-        return LeaseRecord(
-            name=record.name,
-            holder=record.holder,
-            token=sequence if record.token is None else record.token,
-            ttl_s=record.ttl_s,
-            write_id=record.write_id,
-            version=str(sequence),
-            clock=self._clock_identity,
-            written_at=boot_time_s(),
-            acquired_at_wall_s=time.time() if acquired else since,
-        )
 
     @contextlib.contextmanager
     def _connected(self) -> Iterator[sqlite3.Connection]:
@@ -427,95 +378,3 @@ def _copy_error(error: Exception) -> Exception:
     copy = LeaseUnavailableError(str(error))
     copy.__cause__ = error.__cause__
     return copy
-
-
-def _text(raw: bytes) -> str:
-    return raw.decode("utf-8", "backslashreplace")
-
-
-def _prepare(connection: sqlite3.Connection) -> None:
-    # Invalid UTF-8 is a damaged field, not a failure.
-    connection.text_factory = _text
-    write_ahead(connection)
-    found = connection.execute(
-        "SELECT count(*) FROM sqlite_master"
-        " WHERE name IN ('tenure_leases', 'tenure_lease_sequence')"
-    ).fetchone()
-    if found != (2,):
-        connection.execute("PRAGMA synchronous = FULL")
-        connection.executescript(f"BEGIN IMMEDIATE; {_SCHEMA} COMMIT;")
-    stored = connection.execute("SELECT format FROM tenure_lease_sequence").fetchone()
-    if stored is not None and stored[0] != FORMAT:
-        raise sqlite3.NotSupportedError(
-            f"the file has format {stored[0]}, but this release supports format {FORMAT}"
-        )
-
-
-def _next_in_sequence(connection: sqlite3.Connection) -> int:
-    """Greater than every version and token this file ever gave out, for any name.
-
-    The sequence never lags behind the wall clock in milliseconds. It therefore keeps growing after
-    the file was deleted, restored from a backup or lost its log, unless the clock was set back or
-    there were more than a thousand writes per second on average.
-    """
-    row = connection.execute("SELECT last FROM tenure_lease_sequence").fetchone()
-    last = row[0] if row is not None else None
-    if not isinstance(last, int):
-        used = connection.execute(
-            "SELECT max(max(token, version)) FROM tenure_leases"
-            " WHERE typeof(token) = 'integer' AND typeof(version) = 'integer'"
-        ).fetchone()[0]
-        last = max(0, used or 0)
-    if not 0 <= last < _TOKEN_MAX:
-        raise sqlite3.DataError(f"the token sequence is out of range at {last}")
-    last = max(last, time.time_ns() // 1_000_000)
-    connection.execute(
-        "INSERT OR REPLACE INTO tenure_lease_sequence VALUES (1, ?, ?)", (FORMAT, last + 1)
-    )
-    return last + 1
-
-
-def _select(connection: sqlite3.Connection, name: str) -> LeaseRecord | None:
-    row = connection.execute(_SELECT, (name,)).fetchone()
-    if row is None:
-        return None
-    _, holder, token, ttl_s, write_id, version, clock, written_at, since = row
-    # SQLite does not enforce column types, so each value may be anything.
-    return LeaseRecord(
-        name=name,
-        holder=holder if isinstance(holder, str) else f"damaged {holder!r}",
-        token=token if isinstance(token, int) else 0,
-        ttl_s=ttl_s if isinstance(ttl_s, float) else float("nan"),
-        write_id=str(write_id),
-        version=str(version),
-        clock=clock if isinstance(clock, str) else "",
-        written_at=written_at if isinstance(written_at, float) else float("nan"),
-        acquired_at_wall_s=since if isinstance(since, float) else None,
-    )
-
-
-def _versions(connection: sqlite3.Connection, names: Iterable[str]) -> dict[str, str | None]:
-    found: dict[str, str | None] = dict.fromkeys(names)
-    left = list(found)
-    while left:
-        some, left = left[:_NAMES_MAX], left[_NAMES_MAX:]
-        places = ",".join("?" * len(some))
-        rows = connection.execute(
-            f"SELECT name, version FROM tenure_leases WHERE name IN ({places})", some
-        )
-        found.update((name, str(version)) for name, version in rows)
-    return found
-
-
-def _row(record: LeaseRecord) -> tuple[object, ...]:
-    return (
-        record.name,
-        record.holder,
-        record.token,
-        record.ttl_s,
-        record.write_id,
-        int(record.version),
-        record.clock,
-        record.written_at,
-        record.acquired_at_wall_s,
-    )

@@ -283,13 +283,13 @@ def listen_to(
     store: SqliteStore, monkeypatch: pytest.MonkeyPatch, told: Callable[[str], object]
 ) -> None:
     """Tell each statement of connections that are opened from now on, before it runs."""
-    prepare = module._prepare
+    prepare = module.prepare
 
     def listen(connection: sqlite3.Connection) -> None:
         prepare(connection)
         connection.set_trace_callback(told)
 
-    monkeypatch.setattr(module, "_prepare", listen)
+    monkeypatch.setattr(module, "prepare", listen)
 
 
 async def test_a_file_deleted_under_a_write_is_unknown(
@@ -367,10 +367,14 @@ def test_what_can_be_no_file_of_a_store_is_refused(
     monkeypatch.setattr(
         os, "access", lambda path, how: how == os.F_OK or Path(path) not in locked_out
     )
-    with pytest.raises(ValueError, match=f"this process may not write {tmp_path}; grant the permission"):
+    with pytest.raises(
+        ValueError, match=f"this process may not write {tmp_path}; grant the permission"
+    ):
         SqliteStore(tmp_path / "leases.db")
     locked_out[:] = [odd]
-    with pytest.raises(ValueError, match=r"this process may not write .*50% .*; grant the permission"):
+    with pytest.raises(
+        ValueError, match=r"this process may not write .*50% .*; grant the permission"
+    ):
         SqliteStore(odd)
 
 
@@ -460,13 +464,13 @@ async def at_once(
 def spoken(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """Each statement of stores that open their file from now on."""
     said: list[str] = []
-    prepare = module._prepare
+    prepare = module.prepare
 
     def listen(connection: sqlite3.Connection) -> None:
         prepare(connection)
         connection.set_trace_callback(said.append)
 
-    monkeypatch.setattr(module, "_prepare", listen)
+    monkeypatch.setattr(module, "prepare", listen)
     return said
 
 
@@ -577,7 +581,7 @@ async def test_a_commit_that_fails_is_unknown_to_all_of_it(
 ) -> None:
     """Also to who had a conflict, for it may have been with what was not committed."""
     failing = True
-    prepare = module._prepare
+    prepare = module.prepare
 
     def refuse(action: int, what: str | None, *_: object) -> int:
         deny = failing and (action, what) == (sqlite3.SQLITE_TRANSACTION, "COMMIT")
@@ -587,7 +591,7 @@ async def test_a_commit_that_fails_is_unknown_to_all_of_it(
         prepare(connection)
         connection.set_authorizer(refuse)
 
-    monkeypatch.setattr(module, "_prepare", listen)
+    monkeypatch.setattr(module, "prepare", listen)
     requests = [(NAME, "1"), (NAME, "2"), ("other", "1")]
     answers = await at_once(
         store, *(store.write(wish(n, name=name), if_version=None) for name, n in requests)
