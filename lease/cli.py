@@ -9,8 +9,6 @@ from __future__ import annotations
 import argparse
 import asyncio
 import contextlib
-import ctypes
-import datetime
 import json
 import os
 import secrets
@@ -21,10 +19,13 @@ import time
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, NoReturn
 
+from lease.display import as_json, as_text, format_time
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import LeaseAwaited, LeaseDenied, LeaseGranted, LeaseLost, LeaseUnknown
 from lease.lease import Lease
-from lease.record import LeaseRecord, trusted_ttl_s
+from lease.process_group import PR_SET_PDEATHSIG as PR_SET_PDEATHSIG
+from lease.process_group import kill_with_parent, lend_terminal, reclaim_terminal, signal_group
+from lease.record import LeaseRecord
 from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.sqlite import SqliteStore
@@ -37,7 +38,6 @@ LOOK_S = 5.0
 """`watch` reads the record at least this often, to detect a failed store."""
 RELEASE_S = 5.0
 WAIT_MAX_S = 1e7
-PR_SET_PDEATHSIG = 1
 TTL_S = 15.0
 
 
@@ -57,8 +57,8 @@ class _RefusedError(Exception):
 
 def main(argv: Sequence[str]) -> int:
     """Run one command and return its exit code. argparse exits with 2 on its own."""
-    words, command = _split(argv)
-    arguments = _parser().parse_args(words)
+    args, command = _split(argv)
+    arguments = _parser().parse_args(args)
     if command and arguments.run is not _acquire:
         print("tenure: only `acquire` takes a command after --", file=sys.stderr)
         return USAGE
@@ -124,11 +124,8 @@ async def _run(
 
 
 def _split(argv: Sequence[str]) -> tuple[list[str], list[str]]:
-    words = list(argv)
-    if "--" not in words:
-        return words, []
-    cut = words.index("--")
-    return words[:cut], words[cut + 1 :]
+    cut = argv.index("--") if "--" in argv else len(argv)
+    return list(argv[:cut]), list(argv[cut + 1 :])
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -190,9 +187,9 @@ async def _show(store: LeaseStore, settings: LeaseSettings, arguments: argparse.
     record = await store.read(settings.name)
     left_s = None if record is None else store.remaining_s(record)
     if arguments.json:
-        print(json.dumps(_as_json(settings.name, store, record, left_s)))
+        print(json.dumps(as_json(settings.name, store, record, left_s)))
     else:
-        print("\n".join(_as_text(settings.name, store, record, left_s)))
+        print("\n".join(as_text(settings.name, record, left_s)))
     return OK
 
 
@@ -203,7 +200,7 @@ async def _watch(store: LeaseStore, settings: LeaseSettings, arguments: argparse
         try:
             record = await store.read(settings.name)
             if first or _differs(record, before):
-                _print_change(store, settings.name, record, before, as_json=arguments.json)
+                _print_change(store, settings.name, record, before, use_json=arguments.json)
             first, before = False, record
             if record is None:
                 await asyncio.sleep(RETRY_S)
@@ -226,83 +223,20 @@ def _print_change(
     record: LeaseRecord | None,
     before: LeaseRecord | None,
     *,
-    as_json: bool,
+    use_json: bool,
 ) -> None:
     left_s = None if record is None else store.remaining_s(record)
-    if as_json:
-        print(json.dumps(_as_json(name, store, record, left_s)), flush=True)
+    if use_json:
+        print(json.dumps(as_json(name, store, record, left_s)), flush=True)
         return
     if record is None:
-        words = "there is no record"
+        text = "there is no record"
     elif record.free:
-        words = f"free, last token {record.token}"
+        text = f"free, last token {record.token}"
     else:
         same = before is not None and before.token == record.token
-        words = f"{'renewed' if same else 'held'} by {record.owner}, token {record.token}"
-    print(f"{_time_of(time.time())}  {words}", flush=True)
-
-
-def _as_text(
-    name: str, store: LeaseStore, record: LeaseRecord | None, left_s: float | None
-) -> list[str]:
-    if record is None:
-        return [f"{name}: no record (never held, or deleted)"]
-    if record.free:
-        return [f"{name}: free, last token {record.token}"]
-    lines = [
-        f"{name}: held by {record.owner}",
-        f"  holder   {record.holder}",
-        f"  token    {record.token}",
-    ]
-    if record.acquired_at_wall_s is not None:
-        age_s = max(0.0, time.time() - record.acquired_at_wall_s)
-        lines.append(f"  since    {_time_of(record.acquired_at_wall_s)} ({_span(age_s)})")
-    lines.append(f"  ttl      {trusted_ttl_s(record):g} s")
-    if left_s is None:
-        lines.append(
-            "  expires  one ttl after its last renewal, whose time this store does not report: "
-            "see `watch`"
-        )
-    elif left_s > 0:
-        lines.append(f"  expires  in {left_s:.1f} s unless it is renewed")
-    else:
-        lines.append(f"  expired  {_span(-left_s)} ago and can be acquired")
-    return lines
-
-
-def _as_json(
-    name: str, store: LeaseStore, record: LeaseRecord | None, left_s: float | None
-) -> dict[str, object]:
-    held = record is not None and not record.free
-    since = record.acquired_at_wall_s if record is not None and held else None
-    return {
-        "name": name,
-        "store": store.identity,
-        "held": held,
-        "owner": record.owner if record is not None and held else None,
-        "holder": record.holder if record is not None and held else None,
-        # A string, like uids, because JavaScript numbers lose precision above 2**53.
-        "token": None if record is None or record.token is None else str(record.token),
-        "since": None if since is None else _time_of(since),
-        "ttl_s": None if record is None else trusted_ttl_s(record),
-        "expires_in_s": round(left_s, 3) if held and left_s is not None else None,
-    }
-
-
-def _time_of(wall_s: float) -> str:
-    try:
-        instant = datetime.datetime.fromtimestamp(wall_s, datetime.UTC)
-    except (ValueError, OverflowError, OSError):
-        return "invalid time"  # another writer may have stored anything
-    return instant.strftime("%Y-%m-%dT%H:%M:%SZ")
-
-
-def _span(seconds: float) -> str:
-    if seconds < 120:
-        return f"{seconds:.1f} s"
-    minutes, left_s = divmod(round(seconds), 60)
-    hours, minutes = divmod(minutes, 60)
-    return f"{hours} h {minutes} min" if hours else f"{minutes} min {left_s} s"
+        text = f"{'renewed' if same else 'held'} by {record.owner}, token {record.token}"
+    print(f"{format_time(time.time())}  {text}", flush=True)
 
 
 # -- acquire and release
@@ -428,13 +362,13 @@ async def _run_while_held(
     environment = {**os.environ, "TENURE_LEASE_TOKEN": str(lease.token)}
     try:
         process = await asyncio.create_subprocess_exec(
-            *command, env=environment, process_group=0, preexec_fn=_kill_with_parent()
+            *command, env=environment, process_group=0, preexec_fn=kill_with_parent()
         )
     except OSError as error:
         await _try_release(lease)
         print(f"tenure: {command[0]} cannot be started: {error.strerror}", file=sys.stderr)
         return NOT_FOUND
-    terminal = _lend_terminal(process.pid)
+    terminal = lend_terminal(process.pid)
     ended = asyncio.ensure_future(process.wait())
     over = asyncio.ensure_future(_wait_for_signal(events, interrupted))
     try:
@@ -444,51 +378,14 @@ async def _run_while_held(
                 continue
             over.result()  # raises when the lease is lost
             interrupted.clear()
-            _signal_group(process.pid, signal.SIGTERM)
+            signal_group(process.pid, signal.SIGTERM)
             over = asyncio.ensure_future(_wait_for_signal(events, interrupted))
     finally:
         over.cancel()
-        _signal_group(process.pid, signal.SIGKILL)
+        signal_group(process.pid, signal.SIGKILL)
         code = await ended
-        _take_terminal_back(terminal)
+        reclaim_terminal(terminal)
     return 128 - code if code < 0 else code
-
-
-def _signal_group(group: int, number: signal.Signals) -> None:
-    with contextlib.suppress(ProcessLookupError, PermissionError):
-        os.killpg(group, number)
-
-
-def _kill_with_parent() -> Callable[[], object] | None:
-    """Return a `preexec_fn` that makes Linux kill the child when this process dies."""
-    if sys.platform != "linux":
-        return None
-    library = ctypes.CDLL(None)  # load before the fork: the child must not take a lock
-    return lambda: library.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
-
-
-def _lend_terminal(group: int) -> int | None:
-    """Make `group` the terminal's foreground group, so that the command can prompt for input."""
-    try:
-        terminal = os.open("/dev/tty", os.O_RDWR | os.O_CLOEXEC)
-    except OSError:
-        return None
-    try:
-        if os.tcgetpgrp(terminal) == os.getpgrp():
-            signal.signal(signal.SIGTTOU, signal.SIG_IGN)
-            os.tcsetpgrp(terminal, group)
-            return terminal
-    except OSError:
-        pass
-    os.close(terminal)
-    return None
-
-
-def _take_terminal_back(terminal: int | None) -> None:
-    if terminal is not None:
-        with contextlib.suppress(OSError):
-            os.tcsetpgrp(terminal, os.getpgrp())
-        os.close(terminal)
 
 
 async def _release(
