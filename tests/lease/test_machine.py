@@ -757,7 +757,7 @@ def test_a_store_that_refuses_and_shows_the_same_version_makes_no_hot_loop() -> 
 
 
 def test_a_fact_of_nobody_is_our_bug() -> None:
-    with pytest.raises(AssertionError, match="takes no str"):
+    with pytest.raises(AssertionError, match="unexpected event str"):
         LeaseMachine(settings(), "n").handle("nonsense", 0.0)
 
 

@@ -368,12 +368,12 @@ def test_what_can_be_no_file_of_a_store_is_refused(
         os, "access", lambda path, how: how == os.F_OK or Path(path) not in locked_out
     )
     with pytest.raises(
-        ValueError, match=f"this process may not write {tmp_path}; grant the permission"
+        ValueError, match=f"this process may not write {tmp_path}; grant"
     ):
         SqliteStore(tmp_path / "leases.db")
     locked_out[:] = [odd]
     with pytest.raises(
-        ValueError, match=r"this process may not write .*50% .*; grant the permission"
+        ValueError, match=r"this process may not write .*50% .*; grant"
     ):
         SqliteStore(odd)
 

@@ -166,7 +166,7 @@ class EntityStoreContract:
     @pytest.mark.parametrize(
         ("add", "remove", "says"),
         [
-            (["x" * 257], [], "has 257 characters: give it 1 to 256"),
+            (["x" * 257], [], "has 257 characters: expected 1 to 256"),
             ([], [""], "has 0 characters"),
             (["a", "b"], ["b"], "'b' is both added and removed"),
             ("abc", [], r"write add=\[entity_id\]"),
@@ -180,7 +180,7 @@ class EntityStoreContract:
             await store.update(KIND, SHARD, add=add, remove=remove)
         assert await store.load(KIND, SHARD) == {"there"}
         for kind, shard in (("", 0), ("x" * 257, 0), (KIND, -1), (KIND, 2**31)):
-            with pytest.raises(ValueError, match=r"shard -?\d+ must|characters: give it 1 to 256"):
+            with pytest.raises(ValueError, match=r"shard -?\d+ must|characters: expected 1 to 256"):
                 await store.load(kind, shard)
 
     async def test_what_was_confirmed_outlives_its_clients(self, store: EntityStore) -> None:

@@ -33,7 +33,7 @@ async def test_without_a_store_there_is_no_lease() -> None:
     async with ActorSystem() as system:
         with pytest.raises(SettingsError, match="start the members with --lease URL"):
             system.lease("jobs")
-        with pytest.raises(SettingsError, match=r"lease='redis://x': .* there are memory:"):
+        with pytest.raises(SettingsError, match=r"lease='redis://x': .* expected memory:"):
             system.lease("jobs", store="redis://x")
     with pytest.raises(RuntimeError, match="not open"):
         ActorSystem().lease("jobs")
