@@ -20,36 +20,26 @@ import enum
 import math
 from collections import Counter
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass
 
-from gossip.effects import PeerMessage, Publish, Send
+from gossip.effects import PeerMessage
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
-from sharding.allocation import (
-    evening_moves,
-    least_shard,
-    rendezvous,
-    rendezvous_moves,
-    round_limit,
-)
+from sharding import allocation
 from sharding.events import (
     Lead,
     RebalanceRequested,
     RegionRequested,
     Resign,
-    ShardsMoved,
     ShardsNotProven,
     TermBegan,
 )
 from sharding.messages import (
     NO_TERM,
     AskReport,
-    BeginHandOff,
     Claims,
-    HandOff,
     HandOffBegun,
     Homes,
     HomesAre,
-    HostShards,
     RebalanceAsk,
     RegionRefused,
     Report,
@@ -59,7 +49,9 @@ from sharding.messages import (
     TermRefused,
     WantHomes,
 )
+from sharding.outbox import Outbox
 from sharding.settings import ShardingSettings, mapping
+from sharding.shard_map import Shard, ShardMap
 
 DOWNED_CAUSES = (Cause.DOWNED, Cause.ORDERED)
 FORMER_MAX = 1024
@@ -75,15 +67,6 @@ class Phase(enum.Enum):
     LEADING = "leading"
 
 
-class Shard(enum.Enum):
-    """The state of an allocated shard."""
-
-    STARTING = "starting"  # the home has not confirmed yet
-    RUNNING = "running"
-    BEGINNING = "hand-off begins"  # the regions start buffering its messages
-    STOPPING = "stopping"  # the home is stopping its entities
-
-
 @dataclass(slots=True)
 class _Region:
     """What a member has reported in the current term."""
@@ -92,21 +75,6 @@ class _Region:
     is_region: bool
     leaving: bool = False
     refused_why: str = ""
-
-
-@dataclass(slots=True)
-class _Allocation:
-    """An allocated shard. `losers` also claim it and must stop first."""
-
-    state: Shard
-    node: NodeId
-    term: Term
-    order: int = 0  # number of the latest command about it
-    sent_at: float = -math.inf
-    silent: set[NodeId] = field(default_factory=set)  # regions that are not buffering yet
-    begun_at: float = 0.0
-    losers: set[NodeId] = field(default_factory=set)
-    to: NodeId | None = None  # the planned home after it has stopped
 
 
 class CoordinatorMachine:
@@ -131,22 +99,15 @@ class CoordinatorMachine:
         self._waiting: dict[NodeId, float] = {}  # members yet to report → since when
         self._asked: set[NodeId] = set()  # members asked for a fresh report
         self._regions: dict[NodeId, _Region] = {}
-        self._shards: dict[int, _Allocation] = {}
-        self._wanted: dict[int, NodeId | None] = {}  # unallocated shard → preferred home
         self._lost: dict[NodeId, float] = {}  # gone without proof, or silent → end of the wait
         self._unproven: set[NodeId] = set()
-        self._resend_at = math.inf
         self._rebalance_at = math.inf
         self._repeat_at = math.inf
         self._poll_at = math.inf
-        self._begins_end_at = math.inf
         self._term_at = math.inf  # when a new term begins
         self._refusals = 0
-        self._step = 1
-        self._announce: set[int] = set()
-        self._out: list[object] = []
-
-    # inputs
+        self._out = Outbox(settings.retry_s)
+        self._map = ShardMap(self.type_name, self.term, self._out, self.counters)
 
     def handle(self, event: object, now: float) -> list[object]:
         """Process one event and return the effects. Unknown events are only counted."""
@@ -159,7 +120,8 @@ class CoordinatorMachine:
                 self._refusals = 0
                 self._begin_term(now, "the coordinator started here")
             case Resign():
-                self._resign()
+                self._forget()
+                self.phase = Phase.IDLE
             case PeerMessage():
                 if self._has_authority(now):
                     self._on_message(event.sender, event.message, now)
@@ -170,7 +132,7 @@ class CoordinatorMachine:
                 self._on_request(event, now)
             case _:
                 self.counters["sharding: not for a coordinator"] += 1
-        return self._finish(now)
+        return self._finish()
 
     def tick(self, now: float) -> list[object]:
         """Resend unanswered commands, end expired waits and rebalance."""
@@ -178,14 +140,14 @@ class CoordinatorMachine:
             if now >= self._term_at:
                 self._begin_term(now, "a later term is known")
             self._end_waits(now)
-            if now >= self._resend_at:
+            if now >= self._out.resend_at:
                 self._resend(now)
             if now >= self._rebalance_at:
                 self._rebalance_at = now + self._settings.rebalance_interval_s
                 self._rebalance(now)
             if now >= self._repeat_at:
                 self._repeat_homes(now)
-        return self._finish(now)
+        return self._finish()
 
     @property
     def deadline(self) -> float:
@@ -195,10 +157,10 @@ class CoordinatorMachine:
         if self.phase is Phase.SUSPENDED:
             return self._poll_at
         return min(
-            self._resend_at,
+            self._out.resend_at,
             self._rebalance_at,
             self._repeat_at,
-            self._begins_end_at,
+            self._map.begins_end_at,
             self._term_at,
             min(self._lost.values(), default=math.inf),
             self._silence_ends_at(),
@@ -206,11 +168,10 @@ class CoordinatorMachine:
 
     def _on_request(self, event: RegionRequested, now: float) -> None:
         """Apply new settings after the type was started again. A proxy's settings are ignored."""
-        before = self._settings
         if not event.settings.hosts:
             return
-        self._settings = event.settings
-        differs = before.agreement != event.settings.agreement
+        differs = self._settings.agreement != event.settings.agreement
+        self._settings, self._out.retry_s = event.settings, event.settings.retry_s
         if differs and self.phase in (Phase.REBUILDING, Phase.LEADING):
             self._begin_term(now, "the shared settings changed here")
 
@@ -239,39 +200,30 @@ class CoordinatorMachine:
             return
         self._number += 1
         self.term = Term(self._number, self.self_id)
+        self._map = ShardMap(self.type_name, self.term, self._out, self.counters)
         self.phase = Phase.REBUILDING
         self.counters["sharding: terms"] += 1
-        self._out.append(Publish(TermBegan(self.type_name, self._number, why)))
+        self._out.publish(TermBegan(self.type_name, self._number, why))
         for member in self._members():
             self._waiting[member.id] = now
             self._lost.pop(member.id, None)  # restart its timeout
-        self._resend_at = now
         self._resend(now)
         self._check_complete(now)
-
-    def _resign(self) -> None:
-        self._forget()
-        self.phase = Phase.IDLE
 
     def _forget(self) -> None:
         """Discard the term's state and unsent commands."""
         self._waiting.clear()
         self._asked.clear()
         self._regions.clear()
-        self._shards.clear()
-        self._wanted.clear()
         self._unproven.clear()
-        self._announce.clear()
-        self._out = [effect for effect in self._out if isinstance(effect, Publish)]
-        self._resend_at = self._rebalance_at = self._poll_at = math.inf
-        self._begins_end_at = self._term_at = self._repeat_at = math.inf
+        self._out.discard()
+        self._map = ShardMap(self.type_name, self.term, self._out, self.counters)
+        self._rebalance_at = self._poll_at = self._term_at = self._repeat_at = math.inf
 
     def _members(self) -> list[Member]:
         """Return all members that are not down, even those whose record lacks the type so far."""
         view = self._view
-        if view is None:
-            return []
-        return [member for member in view.members if member.status < Status.DOWN]
+        return [m for m in view.members if m.status < Status.DOWN] if view is not None else []
 
     def _check_complete(self, now: float) -> None:
         if self.phase is not Phase.REBUILDING or self._waiting or self._lost:
@@ -280,21 +232,19 @@ class CoordinatorMachine:
         self._rebalance_at = now + self._settings.rebalance_interval_s
         self._broadcast_homes(now)
         if self._settings.eager:
-            self._want(range(self._settings.shard_count))
+            self._map.want(range(self._settings.shard_count))
         self._allocate_wanted(now)
         self._move_from_leavers(now)
 
     def _broadcast_homes(self, now: float) -> None:
         self._repeat_at = now + self._settings.homes_interval_s
-        homes = self._homes(self._shards)
-        for node in self._listeners():
-            self._send(node, HomesAre(self.type_name, self.term, homes, whole=True))
+        self._send_homes(self._listeners(), self._map.homes(), whole=True)
 
     def _repeat_homes(self, now: float) -> None:
         """Resend the whole map, because updates may be lost. Wait while shards move. Regions that
         may not host are asked again, because their reports may have been reordered.
         """
-        if all(map(self._is_stable, self._shards)):
+        if all(self._map.is_stable(shard) for shard, _ in self._map):
             self._broadcast_homes(now)
             for node, region in self._regions.items():
                 if region.is_region and (region.leaving or not region.hosts):
@@ -311,7 +261,7 @@ class CoordinatorMachine:
             return
         present = {member.id for member in self._members()}
         self._asked &= present
-        known = {*self._regions, *self._waiting, *(entry.node for entry in self._shards.values())}
+        known = {*self._regions, *self._waiting, *(entry.node for _, entry in self._map)}
         for node in sorted(known - present):
             self._gone(node, self._has_stopped(node), now)
         for node in sorted(node for node in self._lost if self._has_stopped(node)):
@@ -372,7 +322,7 @@ class CoordinatorMachine:
     def _note_silent(self, view: MembershipView, present: set[NodeId], now: float) -> None:
         """At level none nothing downs unreachable hosts, so start a timeout for them."""
         wait_s = self._settings.hand_over_timeout_s
-        owners = {entry.node for entry in self._shards.values()}
+        owners = {entry.node for _, entry in self._map}
         for node in sorted((view.unreachable & present & owners) - self._unproven):
             self._lost.setdefault(node, now + wait_s)
 
@@ -390,44 +340,19 @@ class CoordinatorMachine:
         if silent:
             self._unproven.update(silent)
             peers = tuple(sorted({*silent}))
-            self._out.append(Publish(ShardsNotProven(self.type_name, peers, wait_s)))
+            self._out.publish(ShardsNotProven(self.type_name, peers, wait_s))
             for node in peers:
                 self._lose(node, now)
-        if now >= self._begins_end_at:
-            self._end_begins(now)
+        if now >= self._map.begins_end_at:
+            self._map.end_begins(self._settings.begin_timeout_s, now)
         self._check_complete(now)
-
-    def _end_begins(self, now: float) -> None:
-        """Stop waiting for regions that do not confirm buffering. The old home forwards their late
-        messages.
-        """
-        self._begins_end_at = math.inf
-        for shard, entry in list(self._shards.items()):
-            if entry.state is not Shard.BEGINNING:
-                continue
-            end_at = entry.begun_at + self._settings.begin_timeout_s
-            if now >= end_at:
-                self.counters["sharding: regions did not begin in time"] += len(entry.silent)
-                entry.silent.clear()
-                self._hand_off(shard, entry, now)
-            else:
-                self._begins_end_at = min(self._begins_end_at, end_at)
 
     def _lose(self, node: NodeId, now: float) -> None:
         """Free the shards of a node that has stopped or is no longer waited for."""
         self._lost.pop(node, None)
         self._waiting.pop(node, None)
         self._regions.pop(node, None)
-        for shard, entry in list(self._shards.items()):
-            entry.silent.discard(node)
-            entry.losers.discard(node)
-            if entry.node == node:
-                self._deallocate(shard, entry, now)
-                continue
-            if entry.state is Shard.BEGINNING and not entry.silent:
-                self._hand_off(shard, entry, now)
-            elif entry.state is Shard.RUNNING and not entry.losers:
-                self._announce.add(shard)
+        self._map.drop_node(node, now)
         self._check_complete(now)
         self._allocate_wanted(now)
 
@@ -452,9 +377,10 @@ class CoordinatorMachine:
             case RebalanceAsk():
                 self._rebalance(now, requested=True)
             case ShardsStarted() if message.term == self.term:
-                self._on_started(sender, message, now)
+                self._map.on_started(sender, message)
+                self._move_from_leavers(now)
             case HandOffBegun() if message.term == self.term:
-                self._on_begun(sender, message, now)
+                self._map.on_begun(sender, message, now)
             case ShardsStopped() if message.term == self.term:
                 self._on_stopped(sender, message, now)
             case _:
@@ -473,7 +399,7 @@ class CoordinatorMachine:
                 f"it has {theirs} of {self.type_name}, the cluster has {ours}: "
                 "start all members alike"
             )
-            self._send(sender, RegionRefused(self.type_name, self.term, why))
+            self._out.send(sender, RegionRefused(self.type_name, self.term, why))
         differs = report.hosts and not is_refused and report.agreement != self._settings.agreement
         if differs:
             why = (
@@ -481,7 +407,7 @@ class CoordinatorMachine:
                 f"{self._settings.agreement or 'nothing remembered'}: start all members alike"
             )
             refused = RegionRefused(self.type_name, self.term, why, may_send=True)
-            self._send(sender, refused)
+            self._out.send(sender, refused)
         is_first = sender not in self._regions
         self._regions[sender] = _Region(
             report.hosts and not is_refused and not differs,
@@ -495,8 +421,7 @@ class CoordinatorMachine:
         if is_first and not is_refused:
             self._merge(sender, report.claims, now)
         if self.phase is Phase.LEADING and self._regions[sender].is_region:
-            homes = self._homes(self._shards)
-            self._send(sender, HomesAre(self.type_name, self.term, homes, whole=True))
+            self._send_homes([sender], self._map.homes(), whole=True)
         self._check_complete(now)
         if self.phase is Phase.LEADING:
             self._allocate_wanted(now)
@@ -505,39 +430,19 @@ class CoordinatorMachine:
     def _merge(self, sender: NodeId, claims: Iterable[Claims], now: float) -> None:
         for claim in claims:
             for shard in claim.shards:
-                if not 0 <= shard < self._settings.shard_count:
+                if 0 <= shard < self._settings.shard_count:
+                    self._map.claim(shard, sender, claim, now)
+                else:
                     self.counters["sharding: shards out of range"] += 1
-                    continue
-                self._claim(shard, sender, claim, now)
 
-    def _claim(self, shard: int, sender: NodeId, claim: Claims, now: float) -> None:
-        """Record a claim. Of two claims the later term wins, and the loser must stop first."""
-        state = Shard.STOPPING if claim.stopping else Shard.RUNNING
-        entry = self._shards.get(shard)
-        if entry is None:
-            self._shards[shard] = _Allocation(state, sender, claim.term)
-            self._wanted.pop(shard, None)  # requested before its home had reported
-        elif entry.node != sender:
-            self.counters["sharding: claimed twice"] += 1
-            # An allocation made in the current term beats every claim.
-            if (claim.term, sender) > (entry.term, entry.node) and entry.term < self.term:
-                losers = entry.losers | {entry.node}
-                self._shards[shard] = _Allocation(state, sender, claim.term, losers=losers)
-            else:
-                entry.losers.add(sender)
-        else:
-            return
-        entry = self._shards[shard]
-        for loser in sorted(entry.losers):
-            self._abort_at(loser, shard)
-        if entry.state is Shard.STOPPING:
-            entry.order = self._step
-            self._send(entry.node, HandOff(self.type_name, self.term, (shard,), entry.order))
-        self._arm(now)
-
-    def _abort_at(self, loser: NodeId, shard: int) -> None:
-        order = HandOff(self.type_name, self.term, (shard,), self._step, at_once=True)
-        self._send(loser, order)
+    def _on_stopped(self, sender: NodeId, message: ShardsStopped, now: float) -> None:
+        """A region that refuses a shard counts as leaving until it reports again."""
+        is_current = any(self._map.awaits_start(s, sender, message.number) for s in message.shards)
+        if message.refused and is_current and sender in self._regions:
+            self._regions[sender].leaving = True
+            self._ask_report(sender, now)
+        self._map.on_stopped(sender, message, now)
+        self._allocate_wanted(now)
 
     def _on_want(self, sender: NodeId, message: WantHomes, now: float) -> None:
         region = self._regions.get(sender)
@@ -545,97 +450,17 @@ class CoordinatorMachine:
             # The region must report in this term before it can use a reply.
             self._ask_report(sender, now)
         elif region.refused_why:
-            self._send(sender, RegionRefused(self.type_name, self.term, region.refused_why))
+            self._out.send(sender, RegionRefused(self.type_name, self.term, region.refused_why))
             return
         elif message.leaving and not region.leaving:
             region.leaving = True
             self._move_from_leavers(now)
         count = self._settings.shard_count
         shards = [shard for shard in message.shards if 0 <= shard < count]
-        known = [shard for shard in shards if self._is_stable(shard)]
-        if known and region is not None and message.term == self.term:
-            homes = self._homes(known)
-            self._send(sender, HomesAre(self.type_name, self.term, homes))
-        self._want(shards)
+        if region is not None and message.term == self.term:
+            self._send_homes([sender], self._map.homes(shards))
+        self._map.want(shards)
         self._allocate_wanted(now)
-
-    def _want(self, shards: Iterable[int], to: NodeId | None = None) -> None:
-        for shard in shards:
-            if shard not in self._shards and (to is not None or shard not in self._wanted):
-                self._wanted[shard] = to
-
-    def _is_stable(self, shard: int) -> bool:
-        entry = self._shards.get(shard)
-        return entry is not None and entry.state is Shard.RUNNING and not entry.losers
-
-    def _on_started(self, sender: NodeId, message: ShardsStarted, now: float) -> None:
-        started = []
-        for shard in message.shards:
-            entry = self._shards.get(shard)
-            is_its = entry is not None and entry.node == sender and entry.order == message.number
-            if is_its and entry is not None and entry.state is Shard.STARTING:
-                entry.state = Shard.RUNNING
-                started.append(shard)
-                if not entry.losers:
-                    self._announce.add(shard)
-        if started:
-            self._out.append(Publish(ShardsMoved(self.type_name, tuple(started), sender)))
-        self._move_from_leavers(now)
-
-    def _on_begun(self, sender: NodeId, message: HandOffBegun, now: float) -> None:
-        for shard in message.shards:
-            entry = self._shards.get(shard)
-            if entry is not None and entry.state is Shard.BEGINNING:
-                entry.silent.discard(sender)
-                if not entry.silent:
-                    self._hand_off(shard, entry, now)
-
-    def _on_stopped(self, sender: NodeId, message: ShardsStopped, now: float) -> None:
-        self._note_refusal(sender, message, now)
-        for shard in message.shards:
-            entry = self._shards.get(shard)
-            if entry is None or (entry.node == sender and message.number < entry.order):
-                continue
-            # A late "stopped" must not undo a new start on the same node, but a refusal may.
-            ends = Shard.STARTING if message.refused else Shard.STOPPING
-            if entry.node == sender and entry.state is ends:
-                self._deallocate(shard, entry, now)
-            elif entry.node == sender and entry.state is Shard.RUNNING:
-                # The region stopped it unasked, or the message is late: make it confirm.
-                self._hand_off(shard, entry, now)
-            elif sender in entry.losers:
-                entry.losers.discard(sender)
-                if not entry.losers and entry.state is Shard.RUNNING:
-                    self._announce.add(shard)
-        self._allocate_wanted(now)
-
-    def _note_refusal(self, sender: NodeId, message: ShardsStopped, now: float) -> None:
-        """Treat a region that refuses a shard as leaving until it reports again."""
-        region = self._regions.get(sender)
-        if region is None or not message.refused:
-            return
-        for shard in message.shards:
-            entry = self._shards.get(shard)
-            is_current = (
-                entry is not None and entry.node == sender and entry.order == message.number
-            )
-            if is_current and entry is not None and entry.state is Shard.STARTING:
-                region.leaving = True
-                self._ask_report(sender, now)
-                return
-
-    def _deallocate(self, shard: int, entry: _Allocation, now: float) -> None:
-        """Take the shard from its home. Any other claimant must stop before it is free."""
-        if entry.losers:
-            last = min(entry.losers)
-            losers = entry.losers - {last}
-            self._shards[shard] = _Allocation(
-                Shard.STOPPING, last, entry.term, self._step, losers=losers
-            )
-            self._arm(now)
-        else:
-            del self._shards[shard]
-            self._want((shard,), entry.to)
 
     # allocation and moves
 
@@ -650,7 +475,7 @@ class CoordinatorMachine:
             is_well = member is not None and member.status is Status.UP
             if is_well and region.hosts and not region.leaving and node not in view.unreachable:
                 eligible[node] = 0
-        for entry in self._shards.values():
+        for _, entry in self._map:
             node = entry.to or entry.node
             if node in eligible:
                 eligible[node] += 1
@@ -658,26 +483,22 @@ class CoordinatorMachine:
 
     def _allocate_wanted(self, now: float) -> None:
         """Allocate as many requested shards as is possible now."""
-        if self.phase is not Phase.LEADING or not self._wanted:
+        if self.phase is not Phase.LEADING or not self._map.wanted:
             return
         eligible = self._eligible()
-        for shard, to in sorted(self._wanted.items(), key=lambda item: item[0]):
-            node = to if to is not None and to in eligible else self._chosen(shard, eligible)
+        for shard, to in sorted(self._map.wanted.items()):
+            node = to if to in eligible else self._choose(shard, eligible)
             # Checked for each shard, because authority may expire during this loop.
             if node is None or not self._has_authority(now):
                 return
-            assert shard not in self._shards, f"shard {shard} is already allocated"
-            del self._wanted[shard]
             eligible[node] += 1
-            self._shards[shard] = _Allocation(Shard.STARTING, node, self.term, self._step, now)
-            self._send(node, HostShards(self.type_name, self.term, (shard,), self._step))
-            self._arm(now)
+            self._map.allocate(shard, node, now)
             self.counters["sharding: allocated"] += 1
 
-    def _chosen(self, shard: int, eligible: dict[NodeId, int]) -> NodeId | None:
+    def _choose(self, shard: int, eligible: dict[NodeId, int]) -> NodeId | None:
         if self._settings.allocation == "rendezvous":
-            return rendezvous(eligible.keys(), self.type_name, shard)
-        return least_shard(eligible)
+            return allocation.rendezvous(eligible.keys(), self.type_name, shard)
+        return allocation.least_shard(eligible)
 
     def _rebalance(self, now: float, *, requested: bool = False) -> None:
         view = self._view
@@ -687,123 +508,78 @@ class CoordinatorMachine:
             return
         settings = self._settings
         owned: dict[NodeId, list[int]] = {node: [] for node in self._eligible()}
-        for shard, entry in self._shards.items():
+        for shard, entry in self._map:
             if entry.node in owned:
                 owned[entry.node].append(shard)
-        limit = round_limit(
+        limit = allocation.round_limit(
             settings.shard_count,
             relative=settings.rebalance_relative_limit,
             absolute=settings.rebalance_absolute_limit,
         )
         if settings.allocation == "rendezvous":
-            moves = rendezvous_moves(owned, self.type_name, limit)
+            moves = allocation.rendezvous_moves(owned, self.type_name, limit)
         else:
-            moves = evening_moves(owned, limit)
+            moves = allocation.evening_moves(owned, limit)
         for shard, to in moves.items():
             self._begin_move(shard, to, now)
 
     def _is_quiet(self, view: MembershipView) -> bool:
         """Return whether no shard is moving and membership is stable."""
-        if view.unreachable or self._lost or self._wanted:
+        if view.unreachable or self._lost or self._map.wanted:
             return False
         if any(member.status is not Status.UP for member in self._members()):
             return False
-        return all(self._is_stable(shard) for shard in self._shards)
+        return all(self._map.is_stable(shard) for shard, _ in self._map)
 
     def _move_from_leavers(self, now: float) -> None:
         leavers = {node for node, region in self._regions.items() if region.leaving}
         # Even if no other node can host: messages are then buffered until one can.
         if not leavers or self.phase is not Phase.LEADING:
             return
-        for shard, entry in list(self._shards.items()):
+        for shard, entry in self._map:
             if entry.node not in leavers or entry.losers:
                 continue
             if entry.state is Shard.RUNNING:
                 self._begin_move(shard, None, now)
             elif entry.state is Shard.STARTING:
-                self._hand_off(shard, entry, now)  # a leaving region will not confirm the start
+                self._map.hand_off(shard, now)  # a leaving region will not confirm the start
 
     def _begin_move(self, shard: int, to: NodeId | None, now: float) -> None:
-        entry = self._shards[shard]
-        entry.state, entry.to, entry.begun_at, entry.sent_at = Shard.BEGINNING, to, now, now
         unreachable = self._view.unreachable if self._view is not None else frozenset()
-        entry.silent = {node for node in self._listeners() if node not in unreachable}
-        for node in sorted(entry.silent):
-            self._send(node, BeginHandOff(self.type_name, self.term, (shard,)))
-        self._arm(now)
-        self._begins_end_at = min(self._begins_end_at, now + self._settings.begin_timeout_s)
+        regions = set(self._listeners()) - unreachable
+        self._map.begin_move(shard, to, regions, self._settings.begin_timeout_s, now)
         self.counters["sharding: moves"] += 1
-        if not entry.silent:
-            self._hand_off(shard, entry, now)
-
-    def _hand_off(self, shard: int, entry: _Allocation, now: float) -> None:
-        entry.state, entry.sent_at, entry.order = Shard.STOPPING, now, self._step
-        self._send(entry.node, HandOff(self.type_name, self.term, (shard,), entry.order))
-        self._arm(now)
-
-    # sending
 
     def _listeners(self) -> list[NodeId]:
         return [node for node, region in self._regions.items() if region.is_region]
 
-    def _homes(self, shards: Iterable[int]) -> tuple[Homes, ...]:
-        at: dict[NodeId, list[int]] = {}
-        for shard in shards:
-            if self._is_stable(shard):
-                at.setdefault(self._shards[shard].node, []).append(shard)
-        return tuple(Homes(node, tuple(sorted(at[node]))) for node in sorted(at))
-
-    def _send(self, to: NodeId, message: object) -> None:
-        self._out.append(Send(to, message))
-
     def _ask_report(self, node: NodeId, now: float) -> None:
         """Request a report, repeatedly until it arrives."""
         self._asked.add(node)
-        self._send(node, AskReport(self.type_name, self.term))
-        self._arm(now)
+        self._out.send(node, AskReport(self.type_name, self.term))
+        self._out.expect_reply(now)
 
-    def _arm(self, now: float) -> None:
-        self._resend_at = min(self._resend_at, now + self._settings.retry_s)
+    def _send_homes(
+        self, nodes: list[NodeId], homes: tuple[Homes, ...], *, whole: bool = False
+    ) -> None:
+        for node in nodes if homes or whole else ():
+            self._out.send(node, HomesAre(self.type_name, self.term, homes, whole))
 
     def _resend(self, now: float) -> None:
-        """Resend every command that has been unanswered for `retry_s`."""
-        retry_s = self._settings.retry_s
-        asked = {*self._waiting, *self._asked}
-        for node in sorted(asked):
-            self._send(node, AskReport(self.type_name, self.term))
-        is_open = bool(asked)
-        for shard, entry in self._shards.items():
-            if entry.state is not Shard.RUNNING or entry.losers:
-                is_open = True
-            if now < entry.sent_at + retry_s:
-                continue
-            entry.sent_at = now
-            if entry.state is Shard.STARTING:
-                self._send(entry.node, HostShards(self.type_name, self.term, (shard,), entry.order))
-            elif entry.state is Shard.STOPPING:
-                self._send(entry.node, HandOff(self.type_name, self.term, (shard,), entry.order))
-            elif entry.state is Shard.BEGINNING:
-                for node in sorted(entry.silent):
-                    self._send(node, BeginHandOff(self.type_name, self.term, (shard,)))
-            for node in sorted(entry.losers):
-                self._abort_at(node, shard)
-        self._resend_at = now + retry_s if is_open else math.inf
+        asked = sorted({*self._waiting, *self._asked})
+        for node in asked:
+            self._out.send(node, AskReport(self.type_name, self.term))
+        is_open = self._map.resend(now) or asked
+        self._out.resend_at = now + self._settings.retry_s if is_open else math.inf
 
-    def _finish(self, now: float) -> list[object]:
-        if self._announce:
-            homes = self._homes(sorted(self._announce))
-            self._announce.clear()
-            for node in self._listeners() if homes else ():
-                self._send(node, HomesAre(self.type_name, self.term, homes))
-        self._step += 1
-        effects, self._out = self._out, []
-        return _joined(effects)
-
-    # status
+    def _finish(self) -> list[object]:
+        if homes := self._map.take_new_homes():
+            self._send_homes(self._listeners(), homes)
+        return self._out.flush()
 
     def shards(self) -> dict[int, tuple[str, NodeId]]:
         """Return the state and the home of every allocated shard."""
-        return {shard: (entry.state.value, entry.node) for shard, entry in self._shards.items()}
+        return {shard: (entry.state.value, entry.node) for shard, entry in self._map}
 
     def explain(self, now: float) -> str:
         """Describe the state and what the coordinator is waiting for."""
@@ -818,39 +594,13 @@ class CoordinatorMachine:
                 f"term {self._number}: {names} have not reported and may be running shards: "
                 "nothing new is allocated until they report or are proven gone"
             )
-        moves = sum(entry.state is not Shard.RUNNING for entry in self._shards.values())
-        text = f"term {self._number}: {len(self._shards)} shards are allocated"
+        moves = sum(entry.state is not Shard.RUNNING for _, entry in self._map)
+        text = f"term {self._number}: {len(self.shards())} shards are allocated"
         if moves:
             text += f", {moves} of them moving"
         if self._lost:
             names = ", ".join(node.address for node in sorted(self._lost))
             text += f"; {names} may still run shards"
-        if self._wanted:
-            text += f"; {len(self._wanted)} wait: no eligible member is up and reachable"
+        if self._map.wanted:
+            text += f"; {len(self._map.wanted)} wait: no eligible member is up and reachable"
         return text
-
-
-_JOINABLE = (HostShards, BeginHandOff, HandOff)
-
-
-def _joined(effects: list[object]) -> list[object]:
-    """Merge one step's commands of the same kind to the same node, at the first one's position."""
-    joined: dict[tuple[NodeId, object], int] = {}
-    result: list[object] = []
-    for effect in effects:
-        message = effect.message if isinstance(effect, Send) else None
-        if not isinstance(effect, Send) or not isinstance(message, _JOINABLE):
-            result.append(effect)
-            continue
-        key = (effect.to, replace(message, shards=()))
-        at = joined.get(key)
-        if at is None:
-            joined[key] = len(result)
-            result.append(effect)
-            continue
-        first = result[at]
-        assert isinstance(first, Send)
-        assert isinstance(first.message, _JOINABLE)
-        shards = tuple(sorted({*first.message.shards, *message.shards}))
-        result[at] = Send(effect.to, replace(first.message, shards=shards))
-    return result

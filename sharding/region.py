@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from gossip.effects import PeerMessage, Publish, Send
 from gossip.membership import MembershipView, NodeId, Status
@@ -72,7 +72,6 @@ class _Drain:
 
     term: Term
     shards: tuple[int, ...]
-    homes: set[NodeId] = field(default_factory=set)
 
 
 def unhosted_report(message: AskReport) -> Report:
@@ -110,8 +109,6 @@ class RegionMachine:
         self._reported_to = NO_TERM
         self._out: list[object] = []
 
-    # inputs
-
     def handle(self, event: object, now: float) -> list[object]:
         """Process one event and return the effects. Unknown events are only counted."""
         match event:
@@ -124,7 +121,7 @@ class RegionMachine:
             case ShardsWanted():
                 self._on_wanted(event.shards, now)
             case ShardsClosed():
-                self._on_closed(event.shards, now)
+                self._on_closed(event.shards)
             case RouteDrained():
                 self._on_drained(event.number)
             case EvacuateRequested():
@@ -133,7 +130,7 @@ class RegionMachine:
                 self._on_message(event.sender, event.message, now)
             case _:
                 self.counters["sharding: not for a region"] += 1
-        return self._finish(now)
+        return self._finish()
 
     def tick(self, now: float) -> list[object]:
         """Repeat requests, and stop the shards of a leaving node that has waited too long."""
@@ -143,7 +140,7 @@ class RegionMachine:
             self._close(self._running())
         if now >= self._ask_at:
             self._ask(now)
-        return self._finish(now)
+        return self._finish()
 
     @property
     def deadline(self) -> float:
@@ -153,27 +150,21 @@ class RegionMachine:
     @property
     def needs_contact(self) -> bool:
         """True while entities run here or soon may. They need contact to run."""
-        return bool(self._owned) or (self._hosts and not self._leaving)
+        return bool(self._owned) or (self._settings.hosts and not self._leaving)
 
     @property
     def is_evacuated(self) -> bool:
         """True once evacuation has finished."""
         return self._evacuated
 
-    @property
-    def _hosts(self) -> bool:
-        return self._settings.hosts
-
     def _running(self) -> tuple[int, ...]:
         return tuple(sorted(s for s, owned in self._owned.items() if not owned.stopping))
-
-    # local requests
 
     def _on_request(self, event: RegionRequested, now: float) -> None:
         """Apply new settings after the type was started again. A proxy may become a host."""
         self._settings = event.settings
         # If the type was stopped and is now a proxy, the remaining shards keep leaving.
-        self._leaving = self._leaving and bool(self._owned) and not self._hosts
+        self._leaving = self._leaving and bool(self._owned) and not self._settings.hosts
         if not self._leaving:
             self._give_up_at = math.inf
         self._evacuated = False
@@ -201,13 +192,12 @@ class RegionMachine:
         asked = tuple(shard for shard in unknown if shard not in self._moving)
         self._wanted.update(unknown)
         if asked and self.coordinator is not None and not self.refused_why:
-            self._send_to_coordinator(
-                WantHomes(self.type_name, self._reported_to, asked, self._leaving)
-            )
+            want = WantHomes(self.type_name, self._reported_to, asked, self._leaving)
+            self._send(self.coordinator, want)
         if self._wanted:
             self._ask_at = min(self._ask_at, now + self._settings.retry_s)
 
-    def _on_closed(self, shards: tuple[int, ...], now: float) -> None:
+    def _on_closed(self, shards: tuple[int, ...]) -> None:
         closed = tuple(shard for shard in shards if self._owned.pop(shard, None) is not None)
         lost = tuple(shard for shard in closed if self._homes.get(shard) == self.self_id)
         for shard in lost:
@@ -222,10 +212,7 @@ class RegionMachine:
         for shard in shards:
             numbers.setdefault(self._orders.get(shard, 0), []).append(shard)
         for number, those in sorted(numbers.items()):
-            stopped = ShardsStopped(self.type_name, term, tuple(those), number=number)
-            self._out.append(Send(to, stopped))
-
-    # membership
+            self._send(to, ShardsStopped(self.type_name, term, tuple(those), number=number))
 
     def _on_view(self, view: MembershipView, now: float) -> None:
         present = {member.id for member in view.members if member.status < Status.DOWN}
@@ -266,8 +253,6 @@ class RegionMachine:
             self._out.append(FailAsks(self.type_name, ""))
         self.refused_why = self.hosts_not_why = ""
 
-    # asking
-
     def _ask_soon(self, now: float) -> None:
         self._wait_s = HELLO_S
         self._ask(now, force=True)
@@ -283,9 +268,8 @@ class RegionMachine:
             return
         # Includes moving shards, because the announcement of their new home may have been lost.
         shards = tuple(sorted(self._wanted))
-        self._send_to_coordinator(
-            WantHomes(self.type_name, self._reported_to, shards, self._leaving)
-        )
+        want = WantHomes(self.type_name, self._reported_to, shards, self._leaving)
+        self._send(self.coordinator, want)
         self._ask_at = now + self._wait_s
         self._wait_s = min(2 * self._wait_s, HELLO_MAX_S)
 
@@ -301,7 +285,7 @@ class RegionMachine:
             return
         if term < self.accepted:
             self.counters["sharding: earlier terms refused"] += 1
-            self._out.append(Send(sender, TermRefused(self.type_name, self.accepted)))
+            self._send(sender, TermRefused(self.type_name, self.accepted))
             return
         if isinstance(message, AskReport):
             self._accept(term, now)
@@ -314,7 +298,7 @@ class RegionMachine:
             case RegionRefused():
                 self._on_refused(message)
             case HomesAre():
-                self._on_homes(message, now)
+                self._on_homes(message)
             case HostShards():
                 self._on_host(sender, message)
             case BeginHandOff():
@@ -343,7 +327,7 @@ class RegionMachine:
             self.type_name,
             term,
             self._settings.shard_count,
-            hosts=self._hosts and not self._leaving,
+            hosts=self._settings.hosts and not self._leaving,
             is_region=True,
             leaving=self._leaving,
             claims=tuple(
@@ -353,11 +337,10 @@ class RegionMachine:
             agreement=self._settings.agreement,
             daemons=self._settings.daemons,
         )
-        self._out.append(Send(term.node, report))
+        self._send(term.node, report)
         if self._wanted and not self.refused_why:
             shards = tuple(sorted(self._wanted))
-            want = WantHomes(self.type_name, term, shards, self._leaving)
-            self._out.append(Send(term.node, want))
+            self._send(term.node, WantHomes(self.type_name, term, shards, self._leaving))
             self._ask_at = min(self._ask_at, now + self._settings.retry_s)
 
     def _on_refused(self, message: RegionRefused) -> None:
@@ -371,7 +354,7 @@ class RegionMachine:
             self._out.append(Publish(RegionNotAdmitted(self.type_name, message.why)))
             self._out.append(FailAsks(self.type_name, f"not admitted: {message.why}"))
 
-    def _on_homes(self, message: HomesAre, now: float) -> None:
+    def _on_homes(self, message: HomesAre) -> None:
         named: set[int] = set()
         for homes in message.homes:
             shards = tuple(filter(self._is_shard, homes.shards))
@@ -404,7 +387,7 @@ class RegionMachine:
             self._close(orphans, at_once=True)
 
     def _on_host(self, sender: NodeId, message: HostShards) -> None:
-        is_out = not self._hosts or self._leaving
+        is_out = not self._settings.hosts or self._leaving
         refused = tuple(
             shard
             for shard in message.shards
@@ -418,7 +401,7 @@ class RegionMachine:
             answer = ShardsStopped(
                 self.type_name, message.term, refused, refused=True, number=message.number
             )
-            self._out.append(Send(sender, answer))
+            self._send(sender, answer)
         if not is_out:
             wanted = tuple(shard for shard in message.shards if shard not in refused)
             self._open(sender, message, wanted)
@@ -444,8 +427,7 @@ class RegionMachine:
             self._route(tuple(opened), self.self_id)
         if started:
             shards = tuple(started)
-            confirmed = ShardsStarted(self.type_name, message.term, shards, message.number)
-            self._out.append(Send(sender, confirmed))
+            self._send(sender, ShardsStarted(self.type_name, message.term, shards, message.number))
 
     def _not_superseded(self, shards: tuple[int, ...], number: int) -> tuple[int, ...]:
         """Drop shards that have had a later command. A reconnect can reorder messages."""
@@ -469,7 +451,7 @@ class RegionMachine:
             begun = (*begun, *elsewhere)
             homes = set()
         if begun:
-            self._out.append(Send(sender, HandOffBegun(self.type_name, message.term, begun)))
+            self._send(sender, HandOffBegun(self.type_name, message.term, begun))
         for home in sorted(homes):
             self._drain_number += 1
             at_home = tuple(s for s in elsewhere if self._homes.get(s) == home)
@@ -477,14 +459,12 @@ class RegionMachine:
             self._out.append(DrainRoute(self.type_name, self._drain_number, home))
         nowhere = tuple(s for s in elsewhere if s not in self._homes) if homes else ()
         if nowhere:
-            self._out.append(Send(sender, HandOffBegun(self.type_name, message.term, nowhere)))
+            self._send(sender, HandOffBegun(self.type_name, message.term, nowhere))
 
     def _on_drained(self, number: int) -> None:
         drain = self._drains.pop(number, None)
-        if drain is None:
-            return
-        begun = HandOffBegun(self.type_name, drain.term, drain.shards)
-        self._out.append(Send(drain.term.node, begun))
+        if drain is not None:
+            self._send(drain.term.node, HandOffBegun(self.type_name, drain.term, drain.shards))
 
     def _on_hand_off(self, sender: NodeId, message: HandOff) -> None:
         """Stop the shards' entities. Idempotent."""
@@ -512,14 +492,11 @@ class RegionMachine:
             force_after_s = 0.0
         self._out.append(CloseShards(self.type_name, shards, force_after_s))
 
-    # sending
-
     def _is_shard(self, shard: int) -> bool:
         return 0 <= shard < self._settings.shard_count
 
-    def _send_to_coordinator(self, message: object) -> None:
-        assert self.coordinator is not None
-        self._out.append(Send(self.coordinator, message))
+    def _send(self, to: NodeId, message: object) -> None:
+        self._out.append(Send(to, message))
 
     def _route(self, shards: tuple[int, ...], home: NodeId | None) -> None:
         """Set a route. Messages for an unreachable home are buffered, or they would be lost."""
@@ -527,15 +504,13 @@ class RegionMachine:
             home = None
         self._out.append(RouteShards(self.type_name, shards, home))
 
-    def _finish(self, now: float) -> list[object]:
+    def _finish(self) -> list[object]:
         if self._leaving and not self._owned and not self._evacuated:
             self._evacuated = True
             self._give_up_at = math.inf
             self._out.append(Evacuated(self.type_name))
         effects, self._out = self._out, []
         return effects
-
-    # status
 
     def owned(self) -> dict[int, bool]:
         """Return the shards hosted here, and whether each is stopping."""
