@@ -50,7 +50,7 @@ MOVED = {
     "ref": "actors.ref",
     "regions": "entities.region entities.router entities.entity entities.lifecycle "
     "entities.passivation",
-    "remembered": "entity_stores.store",
+    "remembered": "entity_stores.store entity_stores.urls",
     "remembered_etcd": "entity_stores.etcd",
     "remembered_sqlite": "entity_stores.sqlite",
     "remembering": "entities.remembering",
