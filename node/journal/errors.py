@@ -60,3 +60,44 @@ class JournalDamagedError(JournalError):
         self.seq = seq
         self.key = key
         self.position = position
+
+
+def unavailable_error(location: str, reason: str) -> JournalUnavailableError:
+    """Build the error for a call with an unknown outcome."""
+    return JournalUnavailableError(f"the journal {location} is unavailable: {reason}")
+
+
+def full_error(location: str, reason: str) -> JournalFullError:
+    """Build the error for a full disk."""
+    return JournalFullError(
+        f"the journal {location} has no space left ({reason}): free some disk space; acknowledged "
+        "writes are intact"
+    )
+
+
+def corrupt_error(location: str, reason: str) -> JournalDamagedError:
+    """Build the error for damage that the database itself detected."""
+    return JournalDamagedError(
+        f"the journal {location} is corrupt ({reason}): restore it from a backup"
+    )
+
+
+def replaced_error(location: str, reason: str) -> JournalReplacedError:
+    """Build the error for a journal that is no longer the one that was opened."""
+    return JournalReplacedError(
+        f"the journal {location} was deleted or replaced while it was in use ({reason}): put the "
+        "right journal in place, then restart this process"
+    )
+
+
+def not_found_error(location: str) -> JournalNotFoundError:
+    """Build the error for a missing journal that was opened read-only."""
+    return JournalNotFoundError(
+        f"there is no journal at {location}: check the URL; a journal is created when the first "
+        "persistent actor starts"
+    )
+
+
+def read_only_error(location: str) -> JournalReadOnlyError:
+    """Build the error for a write to a journal that was opened read-only."""
+    return JournalReadOnlyError(f"cannot write to the journal {location}: it was opened read-only")

@@ -11,7 +11,7 @@ import bisect
 import contextlib
 import secrets
 import time
-from collections.abc import AsyncIterator, Callable, Iterable, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -19,12 +19,12 @@ from node.journal import rows
 from node.journal.errors import (
     JournalDamagedError,
     JournalFullError,
-    JournalReadOnlyError,
     JournalReplacedError,
     JournalUnavailableError,
+    read_only_error,
+    unavailable_error,
 )
 from node.journal.store import (
-    PAGE_BYTES,
     PAGE_EVENTS,
     RECEIPT_TTL_S,
     Commit,
@@ -169,6 +169,7 @@ class MemoryJournal(Journal):
     async def receipts(
         self, keys: Sequence[tuple[Head, bytes]]
     ) -> list[Receipt | JournalDamagedError | None]:
+        rows.check_keys(keys)
         async with self._call("receipts"):
             found = [self._stream(head).receipts.get(key) for head, key in keys]
             return [
@@ -201,10 +202,8 @@ class MemoryJournal(Journal):
         after: Due | None = None,
         limit: int = 1000,
     ) -> list[Due]:
-        rows.check_type(cluster, type_name)
-        rows.check_number("limit", limit, 1)
-        if shard_count is not None:
-            rows.check_number("shard count", shard_count, 1)
+        rows.check_query(cluster, type_name, limit)
+        rows.check_shards(shards, shard_count)
         async with self._call("due"):
             now = self._now_us()
             found = {
@@ -220,13 +219,12 @@ class MemoryJournal(Journal):
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
-        rows.check_type(cluster, type_name)
+        rows.check_query(cluster, type_name, limit)
         rows.check_number("position", after, 0)
-        rows.check_number("limit", limit, 1)
         async with self._call("read"):
             log = self._data.logs.get((cluster, type_name), [])
             first = bisect.bisect_right(log, after, key=lambda entry: entry[0])
-            found = _within_page(
+            found = rows.within_page(
                 (position, stream.head.name.entity_id, stream.head.id, *row)
                 for position, stream, row in log[first : first + limit]
             )
@@ -261,8 +259,7 @@ class MemoryJournal(Journal):
         after: Name | None = None,
         limit: int = 1000,
     ) -> list[Head]:
-        rows.check_type(cluster, type_name)
-        rows.check_number("limit", limit, 1)
+        rows.check_query(cluster, type_name, limit, after)
         async with self._call("streams"):
             return sorted(
                 stream.head
@@ -279,7 +276,7 @@ class MemoryJournal(Journal):
     async def _call(self, method: str, *, writes: bool = False) -> AsyncIterator[None]:
         """Apply the faults around the body, which runs without yielding."""
         if writes and self._read_only:
-            raise JournalReadOnlyError("the journal memory: was opened read-only")
+            raise read_only_error(self.location)
         self.calls += 1
         await asyncio.sleep(self.faults.delay_s)
         faults = self.faults
@@ -328,7 +325,7 @@ class MemoryJournal(Journal):
             return None
         start = rows.start_of(span, stream.snapshot)
         last = min(start.seq + span.limit, head.seq)
-        events = _within_page(stream.events[start.seq - head.erased : last - head.erased])
+        events = rows.within_page(stream.events[start.seq - head.erased : last - head.erased])
         stored = sorted(stream.reminders.items()) if span.reminders else []
         reminders = [(key, row[0] - now, *row[1:]) for key, row in stored]
         return rows.loaded(head, start, events, reminders, self._data.kinds)
@@ -380,18 +377,8 @@ class MemoryJournal(Journal):
 
 
 def _unavailable(reason: str) -> JournalUnavailableError:
-    return JournalUnavailableError(f"the journal memory: is unavailable: {reason}")
+    return unavailable_error("memory:", reason)
 
 
 def _corrupt(row: list[Any]) -> None:
     row[-1] += b"?"
-
-
-def _within_page(events: Iterable[rows.Row]) -> list[rows.Row]:
-    found, size = [], 0
-    for row in events:
-        found.append(row)
-        size += len(row[-1])
-        if size >= PAGE_BYTES:
-            break
-    return found

@@ -1,8 +1,8 @@
 """Convert between the contract's values and checksummed rows, for all built-in stores.
 
 A checksum is a CRC-32 that also covers the row's stream, its sequence number or key, and its kind,
-so a row that ends up in the wrong place is detected too. A kind's id is a hash of its content, so
-writers agree on it without a round trip. These formulas are part of the stored format.
+so a row that ends up in the wrong place is detected too. The ids of kinds and actor types are
+hashes, so writers agree on them without a round trip. These formulas are part of the stored format.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ from node.journal.store import (
     DELAY_MAX_S,
     KEY_BYTES_MAX,
     NAME_BYTES_MAX,
+    PAGE_BYTES,
     Commit,
     Entry,
     Event,
@@ -46,18 +47,28 @@ def kind_id(kind: Kind) -> int:
     """Return the 63-bit hash that identifies `kind` in rows."""
     _check_text("kind name", kind.name, KEY_BYTES_MAX)
     _check_bytes("kind shape", kind.shape, DATA_BYTES_MAX)
-    digest = hashlib.blake2b(kind.name.encode() + b"\0" + kind.shape, digest_size=8).digest()
-    return int.from_bytes(digest, "big") >> 1
+    return _hash(kind.name, kind.shape)
+
+
+@functools.lru_cache(maxsize=4096)
+def type_id(cluster: str, type_name: str) -> int:
+    """Return the hash that identifies an actor type in rows."""
+    return _hash(cluster, type_name.encode())
+
+
+def _hash(first: str, second: bytes) -> int:
+    digest = hashlib.blake2b(first.encode() + b"\0" + second, digest_size=8).digest()
+    return int.from_bytes(digest, "big") >> 1 or 1
 
 
 def intact_kinds(rows: Iterable[Row]) -> dict[int, Kind]:
-    """Decode rows of (id, name, shape), leaving out those that do not match their id."""
+    """Decode rows of (id, name in UTF-8, shape), leaving out those that do not match their id."""
     kinds = {}
     for stored_id, name, shape in rows:
         try:
-            if kind_id(kind := Kind(name, shape)) == stored_id:
+            if kind_id(kind := Kind(name.decode(), shape)) == stored_id:
                 kinds[stored_id] = kind
-        except ValueError:
+        except (AttributeError, ValueError):
             continue
     return kinds
 
@@ -91,10 +102,29 @@ def _check_bytes(what: str, value: object, size_max: int) -> None:
         raise ValueError(f"the {what} has {len(value)} bytes; the journal's limit is {size_max}")
 
 
-def check_type(cluster: str | None, type_name: str | None) -> None:
-    """Raise ValueError unless every store can hold these names."""
+def check_query(
+    cluster: str | None, type_name: str | None, limit: int, after: Name | None = None
+) -> None:
+    """Raise ValueError for invalid arguments of `due`, `read` or `streams`."""
     _check_text("cluster name", cluster or "")
     _check_text("type name", type_name or "")
+    check_number("limit", limit, 1)
+    if after is not None:
+        check_name(after)
+
+
+def check_shards(shards: Sequence[int] | None, shard_count: int | None) -> None:
+    """Raise ValueError for an invalid selection of shards."""
+    for shard in shards or ():
+        check_number("shard", shard, 0)
+    if shard_count is not None:
+        check_number("shard count", shard_count, 1)
+
+
+def check_keys(keys: Sequence[tuple[Head, bytes]]) -> None:
+    """Raise ValueError for a key that no receipt can have."""
+    for _, key in keys:
+        _check_bytes("receipt key", key, KEY_BYTES_MAX)
 
 
 def check_name(name: Name) -> None:
@@ -106,7 +136,7 @@ def check_name(name: Name) -> None:
 
 def check_number(what: str, value: int, least: int) -> None:
     """Raise ValueError unless `value` is a 64-bit integer of at least `least`."""
-    if not isinstance(value, int) or not least <= value <= INT_MAX:
+    if type(value) is not int or not least <= value <= INT_MAX:
         raise ValueError(f"invalid {what} {value!r}: expected an integer from {least} to 2**63 - 1")
 
 
@@ -129,14 +159,19 @@ def claimed(names: Sequence[Name], heads: dict[Name, Head]) -> list[Head | None]
     return [heads.pop(name, None) for name in reversed(names)][::-1]
 
 
+def first_after(name: Name | None) -> Name:
+    """Return the least name that is greater than `name`, or the least of all names."""
+    return Name("", "", b"") if name is None else name._replace(entity_id=name.entity_id + b"\0")
+
+
 class Batch:
     """The validated rows of the commits of one `append`. Each row starts with its stream."""
 
-    __slots__ = ("cancelled", "events", "heads", "kinds", "receipts", "reminders", "snapshots")
-
     def __init__(self, commits: Sequence[Commit]) -> None:
-        self.heads: list[tuple[int, int, int | None, int, int]] = []
-        """(stream, epoch, version, seq before, seq after), in the order of the commits."""
+        self.heads: list[tuple[int, int, int, int, int]] = []
+        """(stream, epoch, version, seq before, seq after) of the commits that write"""
+        self.checks: list[tuple[int, int]] = []
+        """(stream, epoch) of the commits that only check their epoch"""
         self.events: list[tuple[int, int, int, int, bytes]] = []
         """(stream, seq, kind, checksum, data)"""
         self.receipts: list[tuple[int, bytes, int, bytes, bytes]] = []
@@ -163,11 +198,18 @@ class Batch:
             has_extras = commit.receipts or commit.reminders or commit.snapshot
             if has_extras:
                 self._add_extras(commit, seq)
-            if commit.version is None and (has_extras or commit.events):
+            if commit.version is not None:
+                self.heads.append((stream, commit.epoch, commit.version, commit.seq, seq))
+            elif has_extras or commit.events:
                 raise ValueError(f"the commit for stream {stream} has changes but no version")
-            self.heads.append((stream, commit.epoch, commit.version, commit.seq, seq))
-        if len(commits) > 1 and len({head[0] for head in self.heads}) < len(commits):
+            else:
+                self.checks.append((stream, commit.epoch))
+        if len(commits) > 1 and len({commit.stream for commit in commits}) < len(commits):
             raise ValueError("a batch has several commits for one stream: merge them into one")
+
+    def kind_rows(self) -> list[tuple[int, bytes, bytes]]:
+        """Return (id, name, shape) of each kind in the batch, in order of id."""
+        return [(key, kind.name.encode(), kind.shape) for key, kind in sorted(self.kinds.items())]
 
     def _add_extras(self, commit: Commit, last_seq: int) -> None:
         stream = commit.stream
@@ -211,10 +253,29 @@ def _damaged_key(name: Name, what: str, key: bytes) -> JournalDamagedError:
 def _event_fault(stream: int, row: Row, kinds: Mapping[int, Kind]) -> str | None:
     seq, kind, checksum, data = row
     if not isinstance(seq, int) or not isinstance(kind, int):
-        return "is damaged"
+        return "is missing" if data is None else "is damaged"
     if not _matches(checksum, stream, seq + kind, data):
         return "does not match its checksum"
     return None if kind in kinds else "has a kind that is missing or damaged"
+
+
+def beyond_head(name: Name, seq: int) -> JournalDamagedError:
+    """Report an event after a stream's last one. The next commit would collide with it."""
+    return _damaged_event(name, seq, "lies beyond the end that the stream's own row records")
+
+
+def within_page(events: Iterable[Row]) -> list[Row]:
+    """Take rows, whose last column is the data, until they fill a page."""
+    found, size = [], 0
+    for row in events:
+        found.append(row)
+        try:
+            size += len(row[-1])
+        except TypeError:  # damage, which the caller reports
+            break
+        if size >= PAGE_BYTES:
+            break
+    return found
 
 
 def start_of(span: Span, row: Row | None) -> Loaded:

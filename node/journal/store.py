@@ -34,6 +34,7 @@ PAGE_EVENTS = 1000
 PAGE_BYTES = 1 << 20
 """A page ends with the event that brings its data to this size."""
 RECEIPT_TTL_S = 24 * 3600.0
+REQUEST_TIMEOUT_S = 10.0
 
 
 class Name(NamedTuple):
@@ -175,7 +176,7 @@ class Due(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """An event with its position in the journal. Positions ascend, with gaps."""
+    """An event with its position. The positions of one type ascend, with gaps."""
 
     position: int
     entity_id: bytes

@@ -1,0 +1,277 @@
+"""A journal in an SQLite file, for the processes of one host.
+
+Each call is one transaction on the journal's own thread, so the event loop never waits for the
+disk. SQLite has one writer at a time, so no stream is ever BUSY and an event's rowid is its
+position. The store's clock is the host's wall clock.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import os
+import sqlite3
+import time
+from collections.abc import Callable, Iterable, Sequence
+from pathlib import Path
+from typing import TypeVar
+
+from lease.sqlite_file import checked_place
+from lease.store_thread import StoreThread
+from node.journal import errors, rows
+from node.journal import sqlite_tables as sql
+from node.journal.errors import JournalDamagedError
+from node.journal.sqlite_database import VERSION_MIN, Database
+from node.journal.store import (
+    PAGE_EVENTS,
+    RECEIPT_TTL_S,
+    REQUEST_TIMEOUT_S,
+    Commit,
+    Due,
+    Head,
+    Journal,
+    Kind,
+    Loaded,
+    Name,
+    Outcome,
+    Page,
+    Receipt,
+    Span,
+)
+
+T = TypeVar("T")
+
+
+class SqliteJournal(Journal):
+    """The journal in the file `path`, which the first call creates. Its directory must exist.
+
+    Raises ValueError if the file cannot be used, for example on a network file system.
+    """
+
+    def __init__(
+        self,
+        path: str | os.PathLike[str],
+        *,
+        read_only: bool = False,
+        request_timeout_s: float = REQUEST_TIMEOUT_S,
+    ) -> None:
+        if sqlite3.sqlite_version_info < VERSION_MIN:
+            raise ValueError(
+                "the journal needs SQLite 3.35 or later, and Python uses "
+                f"{sqlite3.sqlite_version}: upgrade SQLite or use PostgreSQL"
+            )
+        self.path = Path(path).absolute() if read_only else checked_place(path, "journal")
+        self._read_only = read_only
+        self._timeout_s = request_timeout_s
+        self._closed = False
+        self._thread = StoreThread("tenure-journal-sqlite")
+        # Used on that thread only.
+        self._db = Database(
+            self.path, self.location, self._thread, timeout_s=request_timeout_s, read_only=read_only
+        )
+        self._kinds: dict[int, Kind] = {}
+
+    @property
+    def location(self) -> str:
+        return f"sqlite://{self.path}"
+
+    async def identity(self) -> str:
+        return await self._run(lambda: self._db.identity)
+
+    async def claim(self, names: Sequence[Name]) -> list[Head | None]:
+        for name in names:
+            rows.check_name(name)
+        by_key = {(rows.type_id(*name[:2]), name.entity_id): name for name in names}
+
+        def work() -> dict[Name, Head]:
+            types = {(key[0], *name[:2]) for key, name in by_key.items()}
+            self._db.for_rows(sql.ADD_TYPES, sorted(types))
+            now = _now_us()
+            found = self._db.for_rows(sql.CLAIM, [(*key, now) for key in by_key])
+            return {(name := by_key[row[:2]]): Head(name, *row[2:]) for row in found}
+
+        return rows.claimed(names, await self._run(work, writes=True))
+
+    async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
+        rows.check_spans(spans)
+        return await self._run(lambda: [self._load(span) for span in spans])
+
+    async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
+        batch = rows.Batch(commits)
+        fenced = await self._run(lambda: self._append(batch), writes=bool(batch.heads))
+        if not fenced:
+            return [Outcome.DONE] * len(commits)
+        return [Outcome.FENCED if each.stream in fenced else Outcome.DONE for each in commits]
+
+    async def receipts(
+        self, keys: Sequence[tuple[Head, bytes]]
+    ) -> list[Receipt | JournalDamagedError | None]:
+        rows.check_keys(keys)
+        wanted = [(head.id, key) for head, key in keys]
+        stored = await self._run(lambda: self._db.for_rows(sql.RECEIPTS, wanted))
+        found = {row[:2]: row[2:] for row in stored}
+        return [rows.receipt(head, key, found.get((head.id, key))) for head, key in keys]
+
+    async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
+        age_us = rows.microseconds("age", age_s)
+        rows.check_number("limit", limit, 1)
+        return await self._run(
+            lambda: self._db.execute(sql.EXPIRE, _now_us() - age_us, limit).rowcount, writes=True
+        )
+
+    async def due(
+        self,
+        cluster: str,
+        type_name: str,
+        shards: Sequence[int] | None = None,
+        *,
+        shard_count: int | None = None,
+        after: Due | None = None,
+        limit: int = 1000,
+    ) -> list[Due]:
+        rows.check_query(cluster, type_name, limit)
+        rows.check_shards(shards, shard_count)
+        type_id = rows.type_id(cluster, type_name)
+        start = (-rows.INT_MAX, 0) if after is None else after[:2]
+        selection = (None if shards is None else json.dumps(list(shards)), shard_count, limit)
+        found = await self._run(
+            lambda: self._db.execute(sql.DUE, type_id, _now_us(), *start, *selection).fetchall()
+        )
+        return [Due(at, stream, Name(cluster, type_name, entity)) for at, stream, entity in found]
+
+    async def read(
+        self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
+    ) -> Page:
+        rows.check_query(cluster, type_name, limit)
+        rows.check_number("position", after, 0)
+
+        def work() -> Page:
+            found = self._page(sql.READ, rows.type_id(cluster, type_name), after, limit)
+            self._learn_kinds({row[4] for row in found})
+            return rows.page(cluster, type_name, after, found, self._kinds)
+
+        return await self._run(work)
+
+    async def erase(self, head: Head) -> Outcome:
+        def work() -> Outcome:
+            epoch, erased_by = self._db.execute(sql.EPOCHS, head.id).fetchone() or (None, None)
+            if epoch == head.epoch:
+                self._db.execute(sql.ERASE_HEAD, _now_us(), head.id)
+                self._db.execute(sql.KEEP_POSITION)
+                for statement in sql.ERASE_ROWS:
+                    self._db.execute(statement, head.id)
+            return Outcome.DONE if head.epoch in (epoch, erased_by) else Outcome.FENCED
+
+        return await self._run(work, writes=True)
+
+    async def head(self, name: Name) -> Head | None:
+        rows.check_name(name)
+        key = (rows.type_id(*name[:2]), name.entity_id)
+        row = await self._run(lambda: self._db.execute(sql.HEAD, *key).fetchone())
+        return None if row is None else Head(name, *row)
+
+    async def streams(
+        self,
+        cluster: str | None = None,
+        type_name: str | None = None,
+        *,
+        after: Name | None = None,
+        limit: int = 1000,
+    ) -> list[Head]:
+        rows.check_query(cluster, type_name, limit, after)
+        first = rows.first_after(after)
+
+        def work() -> list[Head]:
+            heads: list[Head] = []
+            for its_cluster, its_type, type_id in self._db.execute(sql.TYPES).fetchall():
+                its_names = (its_cluster, its_type)
+                is_wanted = cluster in (None, its_cluster) and type_name in (None, its_type)
+                if is_wanted and its_names >= first[:2]:
+                    start = first.entity_id if its_names == first[:2] else b""
+                    found = self._db.execute(sql.STREAMS, type_id, start, limit - len(heads))
+                    heads += [Head(Name(*its_names, row[0]), *row[1:]) for row in found]
+            return heads
+
+        return await self._run(work)
+
+    async def close(self) -> None:
+        if not self._closed:
+            self._closed = True
+            closed = asyncio.wrap_future(self._thread.submit(self._db.close))
+            self._thread.shutdown(wait=False)
+            await asyncio.wait([closed], timeout=self._timeout_s)
+
+    async def _run(self, work: Callable[[], T], *, writes: bool = False) -> T:
+        if writes and self._read_only:
+            raise errors.read_only_error(self.location)
+        if self._closed:
+            raise errors.unavailable_error(self.location, "it was closed by this process")
+        try:
+            async with asyncio.timeout(self._timeout_s):
+                job = self._thread.submit(self._db.transact, work, writes)
+                return await asyncio.wrap_future(job)
+        except TimeoutError:
+            raise errors.unavailable_error(
+                self.location,
+                f"no reply within {self._timeout_s:g} s; the disk is slow, or another process "
+                "holds the file's lock",
+            ) from None
+
+    # The methods below run on the journal's thread, inside a transaction.
+
+    def _append(self, batch: rows.Batch) -> set[int]:
+        """Store the batch and return the fenced streams."""
+        db = self._db
+        fenced = {stream for (stream,) in db.for_rows(sql.FAILED_CHECKS, batch.checks)}
+        is_repeat = dict(db.for_rows(sql.MISMATCHES, batch.heads))
+        fenced.update(stream for stream in is_repeat if not is_repeat[stream])
+        if len(is_repeat) == len(batch.heads):
+            return fenced
+        now = (_now_us(),)
+        db.for_rows(sql.ADD_KINDS, batch.kind_rows())
+        changes: list[tuple[str, Sequence[rows.Row], tuple[int, ...]]] = [
+            (sql.ADVANCE, batch.heads, ()),
+            (sql.ADD_EVENTS, batch.events, ()),
+            (sql.SET_RECEIPTS, batch.receipts, now),
+            (sql.CANCEL_REMINDERS, batch.cancelled, ()),
+            (sql.SET_REMINDERS, batch.reminders, now),
+            (sql.SET_SNAPSHOTS, batch.snapshots, ()),
+        ]
+        for statement, values, first in changes:
+            fresh = [row for row in values if row[0] not in is_repeat] if is_repeat else values
+            if fresh:
+                db.for_rows(statement, fresh, *first)
+        return fenced
+
+    def _load(self, span: Span) -> Loaded | JournalDamagedError | None:
+        db, head = self._db, span.head
+        erased, beyond = db.execute(sql.STREAM, head.id).fetchone() or (0, None)
+        if erased != head.erased:
+            return None
+        if beyond is not None:
+            return rows.beyond_head(head.name, beyond)
+        snapshot = None
+        if span.shape is not None:
+            snapshot = db.execute(sql.SNAPSHOT, head.id, span.shape).fetchone()
+        start = rows.start_of(span, snapshot)
+        last = min(start.seq + span.limit, head.seq)
+        events = self._page(sql.EVENTS, head.id, start.seq, last) if last > start.seq else []
+        reminders = []
+        if span.reminders:
+            reminders = db.execute(sql.REMINDERS, _now_us(), head.id).fetchall()
+        self._learn_kinds({row[1] for row in events}.union(row[3] for row in reminders))
+        return rows.loaded(head, start, events, reminders, self._kinds)
+
+    def _page(self, statement: str, *parameters: int) -> list[rows.Row]:
+        with contextlib.closing(self._db.execute(statement, *parameters)) as cursor:
+            return rows.within_page(cursor)
+
+    def _learn_kinds(self, ids: Iterable[int]) -> None:
+        for kind_id in ids:
+            if kind_id not in self._kinds:
+                self._kinds |= rows.intact_kinds(self._db.execute(sql.KIND, kind_id))
+
+
+def _now_us() -> int:
+    return time.time_ns() // 1000

@@ -1,0 +1,190 @@
+"""The blocking connection of an SQLite journal: opening, transactions and error translation."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import functools
+import logging
+import os
+import secrets
+import sqlite3
+import sys
+import urllib.parse
+from collections.abc import Callable, Sequence
+from concurrent.futures import Executor
+from itertools import chain
+from pathlib import Path
+from typing import Any, TypeVar
+
+from lease.sqlite_file import SqliteFile, inode_of, write_ahead
+from node.journal import errors
+from node.journal import sqlite_tables as sql
+from node.journal.rows import Row
+from node.journal.store import FORMAT
+
+T = TypeVar("T")
+
+ROWS_PER_STATEMENT = 512
+VERSION_MIN = (3, 35)  # for RETURNING
+
+_log = logging.getLogger(__name__)
+
+
+class Database:
+    """One connection, opened on first use and never reopened. Use it on `executor`'s thread only.
+
+    A reopened path could be a new, empty database, in which every actor would start from nothing.
+    """
+
+    def __init__(
+        self, path: Path, location: str, executor: Executor, *, timeout_s: float, read_only: bool
+    ) -> None:
+        self.identity = ""
+        self._path = path
+        self._location = location
+        self._timeout_s = timeout_s
+        self._read_only = read_only
+        self._file = SqliteFile(path, self._prepare, timeout_s=timeout_s, executor=executor)
+        self._connection: sqlite3.Connection | None = None
+        self._read_only_inode: tuple[int, int] | None = None
+        self._replaced: str | None = None
+
+    def transact(self, work: Callable[[], T], writes: bool) -> T:
+        """Run `work` in one transaction. Raises only journal errors for storage failures."""
+        try:
+            connection = self._connection or self._open()
+            self._check_files()
+            with self._file.writing() if writes else contextlib.nullcontext():
+                try:
+                    connection.execute("BEGIN IMMEDIATE" if writes else "BEGIN")
+                    if self._read_identity(connection) != self.identity:
+                        self._replaced = "it has another journal id"
+                        self._check_files()
+                    result = work()
+                    connection.execute("COMMIT")
+                finally:
+                    if connection.in_transaction:
+                        connection.rollback()
+            if writes:
+                self._check_files()
+        except (sqlite3.Error, OSError) as error:
+            raise self._translate(error) from error
+        return result
+
+    def execute(self, statement: str, *parameters: object) -> sqlite3.Cursor:
+        """Run one statement of the current transaction."""
+        assert self._connection is not None
+        return self._connection.execute(statement, parameters)
+
+    def for_rows(self, statement: str, rows: Sequence[Row], *first: object) -> list[Any]:
+        """Run a statement with `rows` as its `{values}`, and return the rows of its result.
+
+        Each statement releases the GIL, and getting it back is slow beside a busy event loop, so
+        `executemany` is not used. Padding to a power of two keeps the statement cache small.
+        """
+        assert self._connection is not None
+        found: list[Any] = []
+        for at in range(0, len(rows), ROWS_PER_STATEMENT):
+            part = rows[at : at + ROWS_PER_STATEMENT]
+            count, width = 1 << (len(part) - 1).bit_length(), len(part[0])
+            parameters = [*first, *chain.from_iterable(part), *[0] * (count - len(part)) * width]
+            found += self._connection.execute(with_values(statement, count, width), parameters)
+        return found
+
+    def close(self) -> None:
+        """Close the connection, if there is one."""
+        if self._read_only and self._connection is not None:
+            self._connection.close()
+        self._file.close()
+
+    def _open(self) -> sqlite3.Connection:
+        self._connection = self._open_read_only() if self._read_only else self._file.connection()
+        if sys.platform != "linux" and sqlite3.sqlite_version_info < (3, 51, 3):
+            # On Linux, `SqliteFile.writing` keeps commits and checkpoints from overlapping.
+            _log.warning(
+                "SQLite before 3.51.3 can lose commits if several processes write to one journal",
+                extra={"journal": self._location, "sqlite": sqlite3.sqlite_version},
+            )
+        return self._connection
+
+    def _open_read_only(self) -> sqlite3.Connection:
+        self._read_only_inode = inode_of(self._path)
+        if self._read_only_inode is None:
+            raise errors.not_found_error(self._location)
+        # A connection with mode=ro would leave -wal and -shm files behind.
+        uri = f"file:{urllib.parse.quote(os.fsencode(self._path))}?mode=rw"
+        connection = sqlite3.connect(uri, self._timeout_s, isolation_level=None, uri=True)
+        try:
+            connection.execute("PRAGMA query_only = ON")
+            self._prepare(connection)
+        except BaseException:
+            connection.close()
+            raise
+        return connection
+
+    def _prepare(self, connection: sqlite3.Connection) -> None:
+        # Damage can turn any column into invalid text. That must fail one row, not the statement.
+        connection.text_factory = functools.partial(str, encoding="utf-8", errors="replace")
+        if not self._read_only:
+            write_ahead(connection)
+            # fullfsync matters on macOS only. secure_delete overwrites erased data.
+            for pragma in ("synchronous = FULL", "fullfsync = ON", "secure_delete = ON"):
+                connection.execute(f"PRAGMA {pragma}")
+        connection.execute("PRAGMA temp_store = MEMORY")
+        connection.execute("PRAGMA cache_size = -16384")  # KiB
+        if not connection.execute(sql.EXISTS).fetchall():
+            if self._read_only:
+                raise errors.not_found_error(self._location)
+            connection.execute("BEGIN IMMEDIATE")
+            if not connection.execute(sql.EXISTS).fetchall():
+                for statement in sql.TABLES.split(";"):
+                    connection.execute(statement)
+                connection.execute(sql.ADD_META, (FORMAT, secrets.token_hex(16)))
+            connection.execute("COMMIT")
+        self.identity = self._read_identity(connection)
+
+    def _read_identity(self, connection: sqlite3.Connection) -> str:
+        found = connection.execute(sql.META).fetchall()
+        if not found:
+            raise errors.corrupt_error(self._location, "tenure_journal_meta is empty")
+        ((stored_format, identity),) = found
+        if stored_format != FORMAT:
+            raise errors.JournalFormatError(
+                f"the journal {self._location} has format {stored_format}, and this release "
+                f"supports format {FORMAT}: upgrade tenure or use another file"
+            )
+        return str(identity)
+
+    def _check_files(self) -> None:
+        if self._read_only:
+            is_replaced = inode_of(self._path) != self._read_only_inode
+        else:
+            is_replaced = self._file.was_replaced  # also true after its idle check has closed it
+        if is_replaced and self._replaced is None:
+            self._replaced = "the file, or its -wal or -shm file, is not the one that was opened"
+        if self._replaced is not None:
+            raise errors.replaced_error(self._location, self._replaced)
+
+    def _translate(self, error: sqlite3.Error | OSError) -> errors.JournalError:
+        code, reason = getattr(error, "sqlite_errorcode", 0), str(error)
+        if code in (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE) or (
+            isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT)
+        ):
+            return errors.full_error(self._location, reason)
+        if code & 0xFF in (
+            sqlite3.SQLITE_CORRUPT,
+            sqlite3.SQLITE_NOTADB,
+            sqlite3.SQLITE_CONSTRAINT,
+        ):
+            return errors.corrupt_error(self._location, reason)
+        if reason.startswith("no such table"):
+            self._replaced = reason
+            return errors.replaced_error(self._location, reason)
+        return errors.unavailable_error(self._location, reason)
+
+
+@functools.cache
+def with_values(statement: str, count: int, width: int) -> str:
+    """Fill in `{values}` with placeholders for `count` rows of `width` columns."""
+    return statement.format(values="VALUES " + ",".join([f"({','.join('?' * width)})"] * count))

@@ -1,0 +1,38 @@
+"""The journal contract on the memory and SQLite journals."""
+
+import contextlib
+import sqlite3
+
+from node.journal.conformance import JournalContract
+from node.journal.memory import MemoryJournal
+from node.journal.sqlite import SqliteJournal
+
+DAMAGE = {
+    "event": "UPDATE tenure_journal_events SET data = {0} WHERE stream = {1} AND seq = {2}",
+    "snapshot": "UPDATE tenure_journal_snapshots SET data = {0} WHERE stream = {1}",
+    "receipt": "UPDATE tenure_journal_receipts SET answer = {0} WHERE stream = {1} AND key = {2}",
+    "reminder": "UPDATE tenure_journal_reminders SET data = {0} WHERE stream = {1} AND key = {2}",
+}
+
+
+class TestMemoryJournal(JournalContract):
+    shared = None
+
+    async def connect(self, *, read_only=False):
+        self.shared = self.shared or MemoryJournal()
+        return self.shared.connect(read_only=read_only)
+
+    async def damage(self, row, head, which):
+        getattr(self.shared, f"damage_{row}")(head.name, *([] if which is None else [which]))
+
+
+class TestSqliteJournal(JournalContract):
+    rounds = 10
+
+    async def connect(self, *, read_only=False):
+        return SqliteJournal(self.folder / "journal.db", read_only=read_only)
+
+    async def damage(self, row, head, which):
+        literal = f"x'{which.hex()}'" if isinstance(which, bytes) else which
+        with contextlib.closing(sqlite3.connect(self.folder / "journal.db")) as db, db:
+            assert db.execute(DAMAGE[row].format("x'21'", head.id, literal)).rowcount == 1
