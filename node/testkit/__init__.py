@@ -1,23 +1,15 @@
-"""A cluster in virtual time, for tests: of this project, and of yours.
+"""Test actors and clusters in virtual time. See docs/testing.md.
 
     def test_reminder_comes_after_an_hour() -> None:
         with World(seed=1) as world:
             probe = world.probe()
-            reminder = world.spawn(Reminder, probe.ref)
-            reminder.tell(RemindIn(3600.0))
-            world.run_for(s=3599)
-            assert probe.messages == []
-            world.run_for(s=2)
-            assert probe.messages == [Reminded()]
-            assert world.run(reminder.ask(Pending())) == 0
+            world.spawn(Reminder, probe.ref).tell(RemindIn(3600.0))
+            probe.expect_none(within_s=3599)
+            probe.expect(Reminded)
 
-A test is a plain `def`, needs no plugin and no waiting: an hour takes as long as what happens in
-it. The actors, their runtime and the cluster are the production ones; only loop, network, clock
-and randomness are handed in. The same seed gives the same run, in any process. docs/testing.md
-tells the whole story.
-
-What a simulated node lacks is refused in words: threads, sockets, subprocesses. Iterating a set of
-tasks or futures (`asyncio.wait` returns some) goes by memory address: sort before acting on it.
+Tests are plain functions. They run the production code with a simulated event loop, network, clock
+and random source, so a seed always gives the same run. Threads, sockets and subprocesses raise an
+error. A set of tasks or futures iterates by memory address: sort it first.
 """
 
 from node.testkit.checkers import (

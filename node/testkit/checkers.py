@@ -1,11 +1,8 @@
-"""Judges from outside: who acted when, and whether the nodes agree.
+"""Check that instances never overlap and that membership views agree.
 
-Decides what counts as two instances acting at once and as one view. Reads only what the subject
-actors themselves wrote (their steps, in the world's time) and the views the nodes published, never
-what a manager says of its own state. Called by tests, stories and `simulate`.
-
-An instance *acts* when user code of it or of its children begins a step. It acts from its first to
-its last step; what lies between two steps of one instance belongs to it.
+The checkers read the steps that actors recorded and the views that nodes published, never a state
+machine's own state. An instance *acts* from the first to the last step of its or its children's
+user code.
 """
 
 from __future__ import annotations
@@ -20,17 +17,17 @@ from gossip.membership import MembershipView, NodeId, Status
 from node.testkit.stage import Stage
 from node.testkit.timeline import WorldError
 
-# Clean-up after the last act: it runs when nothing is held any more.
+# Cleanup runs after authority has been released.
 NOT_ACTING = frozenset({"stop"})
 
 
 class CheckFailedError(WorldError):
-    """A checker found what must never be."""
+    """A checker found a violation."""
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step of one instance. `number` orders all steps of a world; `at_s` is its time."""
+    """One step of an instance. `number` orders all steps of a world."""
 
     number: int
     at_s: float
@@ -42,7 +39,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Overlap:
-    """Two instances of one subject acted in turns from `from_s` to `to_s`."""
+    """Two instances of one subject both acted from `from_s` to `to_s`."""
 
     subject: str
     instances: tuple[int, int]
@@ -52,12 +49,12 @@ class Overlap:
 
     @property
     def duration_s(self) -> float:
-        """How long; 0.0 when it happened within one instant."""
+        """The duration; 0.0 for an overlap within one instant."""
         return self.to_s - self.from_s
 
 
 class Instance:
-    """The life of one actor instance, written by the instance itself."""
+    """A handle through which an actor instance records its steps."""
 
     __slots__ = ("_log", "ended", "node", "number", "start", "subject")
 
@@ -66,15 +63,15 @@ class Instance:
         self.subject = subject
         self.number = number
         self.node = node
-        self.start = start  # which process of its node
+        self.start = start  # identifies the node's process
         self.ended = False
 
     def step(self, kind: str) -> None:
-        """User code of the instance begins a step now."""
+        """Record that user code begins a step."""
         self._log.add(self, kind)
 
     def end(self) -> None:
-        """The last thing it does."""
+        """Record that the instance has stopped."""
         self._log.add(self, "stop")
         self.ended = True
 
@@ -83,7 +80,7 @@ class Instance:
 
 
 class StepLog:
-    """All steps of all instances of a world, outside of every node."""
+    """The steps of all instances in a world."""
 
     def __init__(self, world: Stage) -> None:
         self.world = world
@@ -92,7 +89,7 @@ class StepLog:
         self._open: dict[int, Instance] = {}
 
     def begin(self, subject: str) -> Instance:
-        """A new instance of `subject` on the node whose step this is."""
+        """Register a new instance of `subject` on the current node."""
         node = self.world.here()
         instance = Instance(self, subject, len(self.instances) + 1, node.name, node.starts)
         self.instances.append(instance)
@@ -100,7 +97,7 @@ class StepLog:
         return instance
 
     def add(self, instance: Instance, kind: str) -> None:
-        """Write a step down; a world that is closed has no more of them."""
+        """Record a step, unless the world is closed."""
         world = self.world
         if world.closed:
             return
@@ -113,7 +110,7 @@ class StepLog:
             self._open.pop(instance.number, None)
 
     def running(self, subject: str | None = None) -> list[Instance]:
-        """Instances that began and did not end, in a process that still exists."""
+        """Return the instances that have not stopped and whose process still exists."""
         found = []
         for instance in list(self._open.values()):
             node = self.world[instance.node]
@@ -124,15 +121,15 @@ class StepLog:
         return found
 
     def overlaps(self, subject: str | None = None) -> list[Overlap]:
-        """Where two instances acted at once; see `overlaps`."""
+        """Apply `overlaps` to the recorded steps."""
         return overlaps(step for step in self.steps if subject in (None, step.subject))
 
 
 def overlaps(steps: Iterable[Step]) -> list[Overlap]:
-    """Pairs of instances of one subject that acted at once, by the instant it began.
+    """Return the pairs of instances of one subject that acted at once, by start time.
 
-    Two instances did when the first step of the later one comes before the last step of the
-    earlier one. Steps of a kind in NOT_ACTING do not count.
+    Two instances overlap if the later one's first step precedes the earlier one's last step. Steps
+    whose kind is in `NOT_ACTING` are ignored.
     """
     found = []
     for (subject, one), (other_subject, other) in combinations(spans := _spans(steps), 2):
@@ -151,7 +148,7 @@ def overlaps(steps: Iterable[Step]) -> list[Overlap]:
 
 
 def acting_max(steps: Iterable[Step]) -> int:
-    """The greatest number of instances of one subject that acted at once; 0 without any step."""
+    """Return the largest number of instances of one subject that acted at once."""
     spans = _spans(steps)
     return max(
         (
@@ -166,7 +163,7 @@ def acting_max(steps: Iterable[Step]) -> int:
 
 
 def _spans(steps: Iterable[Step]) -> dict[tuple[str, int], tuple[Step, Step]]:
-    """First and last acting step of each instance, in the order of the first ones."""
+    """Return each instance's first and last acting step, ordered by the first."""
     spans: dict[tuple[str, int], tuple[Step, Step]] = {}
     for step in sorted(steps, key=lambda step: step.number):
         if step.kind not in NOT_ACTING:
@@ -176,66 +173,61 @@ def _spans(steps: Iterable[Step]) -> dict[tuple[str, int], tuple[Step, Step]]:
 
 
 def view_key(view: MembershipView) -> tuple[object, ...]:
-    """What two views must share to be the same: members, their status and age, who is unreachable.
-
-    Kinds of `Status` that lead out of the cluster count as different ones.
-    """
+    """Return what equal views share: cluster, members, statuses, up numbers and reachability."""
     members = tuple((member.id, member.status, member.up_number) for member in view.members)
     return (view.cluster_id, members, view.unreachable)
 
 
 def view_differences(views: Mapping[str, MembershipView | None]) -> list[str]:
-    """What keeps the views of all running nodes from being one, in words; empty when they are.
+    """Describe how the views fail to converge; return an empty list if they have converged.
 
-    One view: the same cluster, the same leader, exactly the running nodes as members, all up and of
-    one age at all nodes, nobody unreachable.
+    Converged views have the same cluster, leader and up numbers, and list exactly the running
+    nodes, all up and reachable.
     """
     known = {name: view for name, view in views.items() if view is not None}
-    words = [f"{name} has no view" for name in views if name not in known]
+    problems = [f"{name} has no view" for name in views if name not in known]
     running = {view.self_id for view in known.values()}
     for name, view in known.items():
-        words += [f"{name}: {flaw}" for flaw in _flaws(view, running)]
+        problems += [f"{name}: {flaw}" for flaw in _flaws(view, running)]
     for what, values in (
         ("cluster", {view.cluster_id for view in known.values()}),
         ("leader", {view.leader for view in known.values()}),
     ):
         if len(values) > 1:
-            words.append(f"the nodes see {len(values)} different values of {what}")
-    if not words and len({view_key(view) for view in known.values()}) > 1:
-        words.append("the nodes disagree about the age of a member")
-    return words
+            problems.append(f"the nodes see {len(values)} different values of {what}")
+    if not problems and len({view_key(view) for view in known.values()}) > 1:
+        problems.append("the nodes disagree about a member's up number")
+    return problems
 
 
 def _flaws(view: MembershipView, running: set[NodeId]) -> list[str]:
     members = {member.id for member in view.members}
-    words = [f"{node} is missing" for node in sorted(running - members)]
-    words += [f"{node} does not run any more" for node in sorted(members - running)]
-    words += [
+    problems = [f"{node} is missing" for node in sorted(running - members)]
+    problems += [f"{node} no longer runs" for node in sorted(members - running)]
+    problems += [
         f"{member.id} is {member.status.name.lower()}"
         for member in view.members
         if member.status is not Status.UP and member.id in running
     ]
-    words += [f"{node} is unreachable" for node in sorted(view.unreachable)]
-    # Two leaders in a split may give one age twice: then the id decides.
-    words += [f"{member.id} has no age" for member in view.members if member.up_number == 0]
-    return words
+    problems += [f"{node} is unreachable" for node in sorted(view.unreachable)]
+    # Duplicate up numbers are valid: two leaders may assign them during a partition.
+    problems += [f"{member.id} has no up number" for member in view.members if member.up_number == 0]
+    return problems
 
 
 def check_one_view(world: Stage) -> None:
-    """Raise CheckFailedError unless all running nodes have one view; call it after the faults."""
-    words = view_differences(world.views())
-    if words:
-        raise CheckFailedError(world.timeline.report("no one view:\n  " + "\n  ".join(words)))
+    """Raise `CheckFailedError` unless the views of all running nodes have converged."""
+    problems = view_differences(world.views())
+    if problems:
+        raise CheckFailedError(world.timeline.report("views differ:\n  " + "\n  ".join(problems)))
 
 
 class TwoOnlyWhileViewsDiffer:
-    """At level none: two instances are allowed only while the nodes' views differ, or while their
-    hosts cannot talk to each other.
+    """Checks level none: two instances may run only while views differ or their hosts are cut off.
 
-    Looked at after every step of the world once it is attached. Flagged: a second instance that
-    begins while all running nodes have one view, and two that go on `grace_s` after the views
-    became one (the younger host has 3 s to stand down). Views may be one although two hosts are
-    cut off from each other: each is reachable through a third node. The world knows the cuts.
+    It flags a second instance that starts while all views agree, and two that still run `grace_s`
+    after the views came to agree. Views can agree although two hosts reach each other only through
+    a third node, so the network's cuts are checked too.
     """
 
     def __init__(self, *, grace_s: float = 3.0) -> None:
@@ -246,7 +238,7 @@ class TwoOnlyWhileViewsDiffer:
         self._flagged = False
 
     def attach(self, world: Stage, log: StepLog, subject: str) -> None:
-        """Look from now on; a flaw raises CheckFailedError out of the world's `run…`."""
+        """Check after every step. A violation raises `CheckFailedError` from the `run…` call."""
         seen: list[MembershipView | None] = []
         agreed = False
 
@@ -257,20 +249,20 @@ class TwoOnlyWhileViewsDiffer:
                 seen = views
                 agreed = len({view_key(view) for view in views if view is not None}) <= 1
             running = log.running(subject)
-            talk = len(running) < 2 or not any(
+            connected = len(running) < 2 or not any(
                 world.network.path(one.node, other.node).is_cut
                 for one in running
                 for other in running
                 if one.node != other.node
             )
-            flaw = self.look(world.now, running, agreed and talk)
+            flaw = self.look(world.now, running, agreed and connected)
             if flaw:
                 raise CheckFailedError(world.timeline.report(flaw))
 
         world.timeline.watchers.append(look)
 
     def look(self, now: float, running: Sequence[Instance], agreed: bool) -> str:
-        """Judge one instant; to be called at each change. Returns the flaw found, or `""`."""
+        """Check one instant, at each change. Return the violation, or `""`."""
         agreed_before = self._agreed_since < math.inf
         if not agreed:
             self._agreed_since = math.inf
@@ -283,12 +275,12 @@ class TwoOnlyWhileViewsDiffer:
         if len(running) < 2 or not agreed or self._flagged:
             return ""
         if began and agreed_before:
-            return self._flag(f"a second instance began while all views were one: {[*running]}")
+            return self._flag(f"a second instance started while all views agreed: {[*running]}")
         if now - self._agreed_since > self.grace_s:
-            return self._flag(f"two instances {self.grace_s} s after all views were one: {running}")
+            return self._flag(f"two instances {self.grace_s} s after all views agreed: {running}")
         return ""
 
     def _flag(self, flaw: str) -> str:
-        self._flagged = True  # told once per episode
+        self._flagged = True  # report each episode once
         self.flaws.append(flaw)
         return flaw

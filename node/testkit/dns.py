@@ -14,7 +14,7 @@ DOMAIN = "test"
 class SimDns:
     """Resolves `<node>.test` to the node's current address, and the names given to `publish`.
 
-    Set `failing` to the names of the nodes whose lookups shall all fail.
+    All lookups fail on the nodes named in `failing`.
     """
 
     def __init__(self, select: Callable[[Where | Iterable[Where]], list[SimNode]]) -> None:

@@ -1,9 +1,4 @@
-"""A simulated host: its clock, its kernel's process table, and what it says when a process ends.
-
-Decides pids, start times, boot ids and the word of the kernel on the end of a process. Does not
-decide when one ends: the world does. Called by `node.testkit.stage` and, through
-`SimProcessWatch`, by the node itself.
-"""
+"""A simulated host: its clock, boot id and process table."""
 
 from __future__ import annotations
 
@@ -18,8 +13,8 @@ from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
 
 END_KNOWN_AFTER_S = 0.0001
-# The first namespaces of a kernel have the same inode on every Linux host: equal numbers on two
-# hosts must not look like one host to a node.
+# The initial namespaces have the same inode on every Linux host. Nodes must not mistake that for
+# sharing a host.
 FIRST_NET_NS = 4_026_531_840
 FIRST_PID_NS = 4_026_531_836
 _FIRST_PID = 1000
@@ -32,10 +27,7 @@ class _Process:
 
 
 class SimHost:
-    """One kernel. Nodes on one host share its clocks, boot id, namespaces and process table.
-
-    `wall_offset_s`: by how much its wall clock is wrong.
-    """
+    """One kernel, shared by its nodes. `wall_offset_s` is the error of its wall clock."""
 
     def __init__(self, address: str, clock: SimClock, rng: random.Random) -> None:
         self.address = address
@@ -48,37 +40,33 @@ class SimHost:
         self.boot()
 
     def boot(self) -> None:
-        """A fresh kernel: another boot id, no processes, nobody is told of the old ones."""
+        """Reboot: draw a new boot id and drop all processes without notifying their watchers."""
         bits = f"{self._rng.getrandbits(128):032x}"
         self.boot_id = f"{bits[:8]}-{bits[8:12]}-{bits[12:16]}-{bits[16:20]}-{bits[20:]}"
         self._processes.clear()
         self._next_pid = _FIRST_PID
 
     def start_process(self, now: float) -> HostFacts:
-        """A new process: the facts a node reads of itself."""
+        """Start a process and return the facts that it can read about itself."""
         pid, self._next_pid = self._next_pid, self._next_pid + 1
         process = self._processes[pid] = _Process(int(self.clock.reading(now) * 100))
         return HostFacts(self.boot_id, FIRST_NET_NS, FIRST_PID_NS, pid, process.start_ticks)
 
     def end_process(self, pid: int, timeline: Timeline) -> None:
-        """The process ended: whoever watches it knows a tenth of a millisecond later."""
+        """End a process and notify its watchers after `END_KNOWN_AFTER_S`."""
         process = self._processes.pop(pid, None)
         if process is not None:
             for (loop, _), ended in process.ended.items():
                 timeline.at(timeline.now + END_KNOWN_AFTER_S, loop.call_soon, ended)
 
     def process(self, pid: int, start_ticks: int) -> _Process | None:
-        """The running process that began then, None when it is gone (or never was here)."""
+        """Return the running process with this pid and start time, or None."""
         process = self._processes.get(pid)
         return process if process is not None and process.start_ticks == start_ticks else None
 
 
 class SimProcessWatch:
-    """A node's pidfds: see `node.environment.interface.ProcessWatch`.
-
-    Like the real one it knows its own kernel only: asked for a pid of another host it finds nobody,
-    which reads as ended. To ask only for processes of the own host is the node's duty.
-    """
+    """A simulated `ProcessWatch`. Like the real one, it reports another host's pid as ended."""
 
     def __init__(self, host: SimHost, loop: SimLoop) -> None:
         self._host = host
@@ -86,12 +74,12 @@ class SimProcessWatch:
         self._watched: dict[NodeId, tuple[int, int]] = {}
 
     def watch(self, peer: NodeId, pid: int, start_ticks: int, ended: Callable[[], None]) -> bool:
-        """Call `ended` once the process is gone, or is so already."""
+        """Call `ended` once the process is gone."""
         self._watched[peer] = (pid, start_ticks)
         process = self._host.process(pid, start_ticks)
 
         def report() -> None:
-            # It may have been unwatched since the kernel spoke.
+            # The peer may have been unwatched since the notification was queued.
             if self._watched.get(peer) == (pid, start_ticks):
                 del self._watched[peer]
                 ended()
@@ -111,13 +99,13 @@ class SimProcessWatch:
                 process.ended.pop((self._loop, peer), None)
 
     def close(self) -> None:
-        """Stop watching all."""
+        """Stop watching all peers."""
         for peer in list(self._watched):
             self.unwatch(peer)
 
 
 class SimStateStore(MemoryStateStore):
-    """A node's state directory. It belongs to the node, so it outlives each process."""
+    """A node's state directory, which survives restarts."""
 
     @property
     def addresses(self) -> tuple[str, ...]:

@@ -1,10 +1,7 @@
-"""An asyncio event loop whose time is virtual: no threads, no sockets, no waiting.
+"""An asyncio event loop that runs in virtual time.
 
-Decides the order of callbacks within one node: first come, first served, timers by their instant,
-as asyncio does. Does not decide when the node runs: its `Timeline` does. One `SimLoop` is one
-process; a crash is a loop that is never stepped again, a pause one that is stepped late. Called by
-`node.testkit.stage`; production code meets it as the running loop.
-Budget: 0.5 us per callback beyond the callback's own work.
+One `SimLoop` is one process. It orders callbacks and timers as asyncio does, and its `Timeline`
+decides when it runs. A crashed process is never stepped again; a paused one is stepped late.
 """
 
 from __future__ import annotations
@@ -37,10 +34,7 @@ _IGNORED_ON_CLOSE = (Exception, BaseExceptionGroup, asyncio.CancelledError, Auth
 
 
 class SimClock:
-    """A host's clock: where it stands, and how fast it goes, against the world's time.
-
-    Stands for CLOCK_BOOTTIME: it never goes back. Two nodes on one host share one.
-    """
+    """A host's CLOCK_BOOTTIME, with an offset and a rate relative to the world's time."""
 
     __slots__ = ("_base", "_rate", "_since")
 
@@ -51,28 +45,28 @@ class SimClock:
 
     @property
     def rate(self) -> float:
-        """Seconds this clock counts in one second of the world."""
+        """Clock seconds per second of world time."""
         return self._rate
 
     def reading(self, now: float) -> float:
-        """What the clock shows at the world's instant `now`."""
+        """Convert world time to this clock's time."""
         return self._base + (now - self._since) * self._rate
 
     def instant(self, reading: float) -> float:
-        """The world's instant at which the clock will show `reading`."""
+        """Convert this clock's time to world time."""
         return self._since + (reading - self._base) / self._rate
 
     def jump(self, seconds: float) -> None:
-        """Put the clock forward. Raises ValueError when `seconds` is negative."""
+        """Move the clock forward. Raises `ValueError` if `seconds` is negative."""
         if not seconds >= 0:
             raise ValueError(
                 f"clock jump of {seconds} s: nodes read CLOCK_BOOTTIME, which never goes back; "
-                "to have a clock behind the others give it a smaller offset or a lower rate"
+                "to make a clock lag, use a smaller offset or a lower rate"
             )
         self._base += seconds
 
     def set_rate(self, now: float, rate: float) -> None:
-        """From `now` on count `rate` seconds per second. Raises ValueError unless positive."""
+        """Change the rate from `now` on. Raises `ValueError` unless it is positive."""
         if not 0 < rate < math.inf:
             raise ValueError(f"clock rate {rate} must be positive: 1.0 is exact, 1.01 is 1 % fast")
         self._base = self.reading(now)
@@ -80,24 +74,24 @@ class SimClock:
         self._rate = rate
 
 
-def _refusal(what: str, instead: str) -> Any:
+def _unsupported(what: str, instead: str) -> Any:
     def refuse(self: SimLoop, *args: object, **kwargs: object) -> NoReturn:
-        raise NotImplementedError(f"{what} does not exist in a simulated world: {instead}")
+        raise NotImplementedError(f"{what} is not available in a simulated world: {instead}")
 
     return refuse
 
 
-_NO_IO = "it has no descriptors; reach peers through actors, or give the actor a stand-in"
-_NO_THREADS = "it has no threads; call the function itself, or give the actor a stand-in"
+_NO_IO = "it has no descriptors; reach peers through actors, or pass the actor a fake"
+_NO_THREADS = "it has no threads; call the function directly, or pass the actor a fake"
 _NO_DRIVING = "the world steps its loops; use world.run(coroutine) or world.run_for(s=…)"
 
 
 class SimLoop(asyncio.AbstractEventLoop):
-    """The event loop of one simulated process. Made by a `World`; use it like any asyncio loop.
+    """The event loop of one simulated process.
 
-    asyncio's tasks, futures, timeouts, locks and queues work on it unchanged. What needs a thread,
-    a descriptor or a signal raises NotImplementedError and says what to do instead. An exception
-    in a callback is raised out of the world's `run…` unless a handler was set.
+    Tasks, futures, timeouts, locks and queues work unchanged. Threads, descriptors and signals
+    raise `NotImplementedError`. Without an exception handler, a callback's exception is raised from
+    the world's `run…` call.
     """
 
     def __init__(self, timeline: Timeline, clock: SimClock, name: str) -> None:
@@ -127,22 +121,21 @@ class SimLoop(asyncio.AbstractEventLoop):
     def __repr__(self) -> str:
         return f"<SimLoop {self.name} at {self.time():.6f}>"
 
-    # -- what the world does with it
+    # -- control by the world
 
     def pause(self, until: float) -> None:
-        """Do not step before the world's instant `until`; a longer pause already on holds."""
+        """Do not run before the world time `until`. A longer pause stays in effect."""
         self.resume_at = max(self.resume_at, until)
         self._schedule(self.resume_at)
 
     @property
     def paused(self) -> bool:
-        """True while the process is stopped (or gone)."""
+        """Whether the process is paused or dead."""
         return self.resume_at > self._timeline.now
 
     def kill(self) -> None:
-        """Never step again. Coroutines stay where they stand: no `finally` runs, as in SIGKILL."""
-        # Kept to the end of the world: the garbage collector would close coroutines, which runs
-        # their `finally` blocks, in the middle of the simulation.
+        """Stop for good without running `finally` blocks, like SIGKILL."""
+        # Keep references, or garbage collection would run those blocks during the simulation.
         self._remains.append((asyncio.all_tasks(self), [*self._ready], [*self._timers]))
         self.resume_at = math.inf
         self._due_at = math.inf
@@ -152,11 +145,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         self._ready = deque(maxlen=0)
 
     def discard(self) -> None:
-        """After the last step: end what is left so that the garbage collector finds it quiet.
-
-        Coroutines get GeneratorExit here, which runs their `finally` blocks outside of the
-        simulation; what they raise is ignored.
-        """
+        """Close the remaining coroutines after the simulation, ignoring what they raise."""
         self.kill()
         events._set_running_loop(self)
         try:
@@ -171,12 +160,9 @@ class SimLoop(asyncio.AbstractEventLoop):
         self._closed = True
 
     def call_now(self, function: Callable[[Unpack[_Ts]], _T], *args: *_Ts) -> _T:
-        """Run a plain function as a step of this process, and return what it returns.
-
-        Raises RuntimeError when the process is stopped or gone.
-        """
+        """Call a function as a step of this process. Raises `RuntimeError` if it is paused."""
         if self.paused:
-            raise RuntimeError(f"{self.name} is paused or crashed: it runs nothing now")
+            raise RuntimeError(f"{self.name} is paused or crashed and cannot run anything")
         previous = events._get_running_loop()
         events._set_running_loop(self)
         try:
@@ -185,9 +171,9 @@ class SimLoop(asyncio.AbstractEventLoop):
             events._set_running_loop(previous)
 
     def interrupt(self, callback: Callable[..., object], *args: object) -> None:
-        """What the kernel hands in: run `callback` on this process at once, or when it wakes.
+        """Deliver a kernel event: run `callback` now, or when the process resumes.
 
-        For the timeline's own entries only, never from within a step of any loop.
+        Call it only from a timeline entry, never during a step of a loop.
         """
         self._ready.append(asyncio.Handle(callback, args, self, self.io_context))
         if self.resume_at > self._timeline.now:
@@ -197,11 +183,11 @@ class SimLoop(asyncio.AbstractEventLoop):
             self._schedule(self._next_due())
 
     def rearm(self) -> None:
-        """Compute the next due instant anew; the clock was changed."""
+        """Reschedule the next step after a clock change."""
         self._schedule(self._next_due())
 
     def _schedule(self, when: float) -> None:
-        # An entry that is already on the agenda cannot be taken off; it finds itself overtaken.
+        # Timeline entries cannot be removed, so `_due` ignores outdated ones.
         if when != self._due_at:
             self._due_at = when
             if when < math.inf:
@@ -229,11 +215,11 @@ class SimLoop(asyncio.AbstractEventLoop):
         self._schedule(self._next_due())
 
     def _step(self) -> None:
-        """Run turn after turn until nothing is ready at this instant."""
+        """Run callbacks until none is ready at this instant."""
         ready, timers = self._ready, self._timers
         now = max(self.clock.reading(self._timeline.now), self._now)
         if timers and now < timers[0][0] < now + _CLOCK_RESOLUTION_S:
-            # The way to the world's instant and back rounds; a timer never sees itself early.
+            # Converting between clocks rounds; a timer must not appear to fire early.
             now = timers[0][0]
         self._now = now
         self._stepping = True
@@ -272,7 +258,7 @@ class SimLoop(asyncio.AbstractEventLoop):
     # -- scheduling
 
     def time(self) -> float:
-        """Seconds on this host's clock; stands still while a callback runs."""
+        """Return the host's clock, which does not advance during a callback."""
         if self._stepping:
             return self._now
         return max(self.clock.reading(self._timeline.now), self._now)
@@ -283,7 +269,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         *args: *_Ts,
         context: Context | None = None,
     ) -> asyncio.Handle:
-        """Run `callback` in the next turn, after what is ready already."""
+        """Schedule `callback` after those that are already ready."""
         if self._closed:
             self._refuse_closed()
         handle = asyncio.Handle(callback, args, self, context)
@@ -298,7 +284,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         *args: *_Ts,
         context: Context | None = None,
     ) -> asyncio.Handle:
-        """The same as `call_soon`: there is one thread."""
+        """Same as `call_soon`, because there is only one thread."""
         return self.call_soon(callback, *args, context=context)
 
     def call_later(
@@ -318,11 +304,11 @@ class SimLoop(asyncio.AbstractEventLoop):
         *args: *_Ts,
         context: Context | None = None,
     ) -> asyncio.TimerHandle:
-        """Run `callback` when this host's clock shows `when`; equal instants in call order."""
+        """Run `callback` at `when` on this host's clock. Ties run in call order."""
         if self._closed:
             self._refuse_closed()
         if when != when:
-            raise ValueError("a timer at nan would never be in order: compute its instant anew")
+            raise ValueError("invalid timer at nan: expected a number")
         timer = asyncio.TimerHandle(when, callback, args, self, context)
         heapq.heappush(self._timers, (when, next(self._timer_order), timer))
         if not self._stepping:
@@ -330,17 +316,17 @@ class SimLoop(asyncio.AbstractEventLoop):
         return timer
 
     def _timer_handle_cancelled(self, timer: asyncio.TimerHandle) -> None:
-        """Called by TimerHandle.cancel; timers that never fire must not pile up."""
+        """Purge cancelled timers once they accumulate. Called by `TimerHandle.cancel`."""
         self._cancelled_timers += 1
         timers = self._timers
         if self._cancelled_timers > _CANCELLED_TIMERS_KEPT + len(timers) // 2:
-            # In place: a step in progress holds this very list.
+            # In place, because `_step` may hold this list.
             timers[:] = [entry for entry in timers if not entry[2]._cancelled]
             heapq.heapify(timers)
             self._cancelled_timers = 0
 
     def create_future(self) -> asyncio.Future[Any]:
-        """A future of this loop."""
+        """Create a future on this loop."""
         return asyncio.Future(loop=self)
 
     def create_task(
@@ -351,30 +337,30 @@ class SimLoop(asyncio.AbstractEventLoop):
         context: Context | None = None,
         **options: Any,
     ) -> asyncio.Task[_T]:
-        """A task of this loop; its first step comes with the next turn."""
+        """Create a task that starts in the next iteration."""
         if self._closed:
             self._refuse_closed()
         return asyncio.Task(coro, loop=self, name=name, context=context, **options)
 
     def get_task_factory(self) -> None:
-        """None: tasks are asyncio's own."""
+        """Return None; task factories are not supported."""
 
     # -- errors
 
     def set_exception_handler(
         self, handler: Callable[[asyncio.AbstractEventLoop, _ErrorContext], object] | None
     ) -> None:
-        """Take errors of callbacks instead of failing the world; None restores that."""
+        """Handle callback errors instead of failing the world. None restores the default."""
         self._exception_handler = handler
 
     def get_exception_handler(
         self,
     ) -> Callable[[asyncio.AbstractEventLoop, _ErrorContext], object] | None:
-        """The handler set, or None."""
+        """Return the exception handler, or None."""
         return self._exception_handler
 
     def default_exception_handler(self, context: _ErrorContext) -> None:
-        """Keep the error for the world, which raises it out of its `run…`."""
+        """Store the error, to be raised from the world's `run…` call."""
         error = context.get("exception")
         message = f"{context.get('message', 'error')} on node {self.name}"
         if isinstance(error, BaseException):
@@ -384,7 +370,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         self._timeline.errors.append(error)
 
     def call_exception_handler(self, context: _ErrorContext) -> None:
-        """Hand an error of a callback to the handler; a process that is gone has none to tell."""
+        """Pass a callback's error to the handler, unless the process is dead."""
         if self._muted:
             return
         if self._exception_handler is None:
@@ -398,8 +384,7 @@ class SimLoop(asyncio.AbstractEventLoop):
     # -- state
 
     def is_running(self) -> bool:
-        """True while a callback of this loop runs, and always on another thread than the one that
-        drives the world, so that a call from there raises `WrongThreadError`."""
+        """True during a callback, and on other threads so that they get `WrongThreadError`."""
         return self._stepping or threading.get_ident() != self._thread
 
     def is_closed(self) -> bool:
@@ -407,34 +392,34 @@ class SimLoop(asyncio.AbstractEventLoop):
         return self._closed
 
     def close(self) -> None:
-        """Refuse everything from now on. Raises RuntimeError while a callback runs."""
+        """Close the loop. Raises `RuntimeError` during a callback."""
         if self._stepping:
             raise RuntimeError("cannot close a running event loop: close it between two steps")
         self.kill()
         self._closed = True
 
     def get_debug(self) -> bool:
-        """asyncio's debug mode; off at the start."""
+        """Return whether debug mode is on."""
         return self._debug
 
     def set_debug(self, enabled: bool) -> None:
-        """asyncio's debug mode: handles remember where they were made."""
+        """Set debug mode, in which handles record where they were created."""
         self._debug = enabled
 
     def _refuse_closed(self) -> NoReturn:
         raise RuntimeError(f"event loop of {self.name} is closed: its world has ended")
 
     async def shutdown_asyncgens(self) -> None:
-        """Nothing to do: the world ends generators with their loop."""
+        """Do nothing; generators end with their loop."""
 
     async def shutdown_default_executor(self, timeout: float | None = None) -> None:
-        """Nothing to do: there are no threads."""
+        """Do nothing; there are no threads."""
 
     def _close_generator(self, generator: AsyncGenerator[Any, Any]) -> None:
         if not self._muted:
             self.create_task(generator.aclose(), name="aclose")
 
-    # -- names
+    # -- name resolution
 
     async def getaddrinfo(
         self,
@@ -460,39 +445,39 @@ class SimLoop(asyncio.AbstractEventLoop):
         kind = (socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "")
         return [(*kind, (number, port)) for number in numbers]
 
-    # -- what a simulated process does not have
+    # -- unsupported operations
 
-    run_forever = _refusal("run_forever", _NO_DRIVING)
-    run_until_complete = _refusal("run_until_complete", _NO_DRIVING)
-    stop = _refusal("stop", _NO_DRIVING)
-    set_task_factory = _refusal("set_task_factory", "its tasks are asyncio's own")
-    run_in_executor = _refusal("run_in_executor", _NO_THREADS)
-    set_default_executor = _refusal("set_default_executor", _NO_THREADS)
-    getnameinfo = _refusal("getnameinfo", _NO_IO)
-    add_reader = _refusal("add_reader", _NO_IO)
-    remove_reader = _refusal("remove_reader", _NO_IO)
-    add_writer = _refusal("add_writer", _NO_IO)
-    remove_writer = _refusal("remove_writer", _NO_IO)
-    add_signal_handler = _refusal("add_signal_handler", "use world.crash or world.pause")
-    remove_signal_handler = _refusal("remove_signal_handler", "use world.crash or world.pause")
-    create_connection = _refusal("create_connection", _NO_IO)
-    create_server = _refusal("create_server", _NO_IO)
-    create_datagram_endpoint = _refusal("create_datagram_endpoint", _NO_IO)
-    create_unix_connection = _refusal("create_unix_connection", _NO_IO)
-    create_unix_server = _refusal("create_unix_server", _NO_IO)
-    connect_accepted_socket = _refusal("connect_accepted_socket", _NO_IO)
-    connect_read_pipe = _refusal("connect_read_pipe", _NO_IO)
-    connect_write_pipe = _refusal("connect_write_pipe", _NO_IO)
-    start_tls = _refusal("start_tls", _NO_IO)
-    sendfile = _refusal("sendfile", _NO_IO)
-    subprocess_exec = _refusal("subprocess_exec", "it has no processes but its nodes")
-    subprocess_shell = _refusal("subprocess_shell", "it has no processes but its nodes")
-    sock_accept = _refusal("sock_accept", _NO_IO)
-    sock_connect = _refusal("sock_connect", _NO_IO)
-    sock_recv = _refusal("sock_recv", _NO_IO)
-    sock_recv_into = _refusal("sock_recv_into", _NO_IO)
-    sock_recvfrom = _refusal("sock_recvfrom", _NO_IO)
-    sock_recvfrom_into = _refusal("sock_recvfrom_into", _NO_IO)
-    sock_sendall = _refusal("sock_sendall", _NO_IO)
-    sock_sendfile = _refusal("sock_sendfile", _NO_IO)
-    sock_sendto = _refusal("sock_sendto", _NO_IO)
+    run_forever = _unsupported("run_forever", _NO_DRIVING)
+    run_until_complete = _unsupported("run_until_complete", _NO_DRIVING)
+    stop = _unsupported("stop", _NO_DRIVING)
+    set_task_factory = _unsupported("set_task_factory", "use plain asyncio tasks")
+    run_in_executor = _unsupported("run_in_executor", _NO_THREADS)
+    set_default_executor = _unsupported("set_default_executor", _NO_THREADS)
+    getnameinfo = _unsupported("getnameinfo", _NO_IO)
+    add_reader = _unsupported("add_reader", _NO_IO)
+    remove_reader = _unsupported("remove_reader", _NO_IO)
+    add_writer = _unsupported("add_writer", _NO_IO)
+    remove_writer = _unsupported("remove_writer", _NO_IO)
+    add_signal_handler = _unsupported("add_signal_handler", "use world.crash or world.pause")
+    remove_signal_handler = _unsupported("remove_signal_handler", "use world.crash or world.pause")
+    create_connection = _unsupported("create_connection", _NO_IO)
+    create_server = _unsupported("create_server", _NO_IO)
+    create_datagram_endpoint = _unsupported("create_datagram_endpoint", _NO_IO)
+    create_unix_connection = _unsupported("create_unix_connection", _NO_IO)
+    create_unix_server = _unsupported("create_unix_server", _NO_IO)
+    connect_accepted_socket = _unsupported("connect_accepted_socket", _NO_IO)
+    connect_read_pipe = _unsupported("connect_read_pipe", _NO_IO)
+    connect_write_pipe = _unsupported("connect_write_pipe", _NO_IO)
+    start_tls = _unsupported("start_tls", _NO_IO)
+    sendfile = _unsupported("sendfile", _NO_IO)
+    subprocess_exec = _unsupported("subprocess_exec", "pass the actor a fake")
+    subprocess_shell = _unsupported("subprocess_shell", "pass the actor a fake")
+    sock_accept = _unsupported("sock_accept", _NO_IO)
+    sock_connect = _unsupported("sock_connect", _NO_IO)
+    sock_recv = _unsupported("sock_recv", _NO_IO)
+    sock_recv_into = _unsupported("sock_recv_into", _NO_IO)
+    sock_recvfrom = _unsupported("sock_recvfrom", _NO_IO)
+    sock_recvfrom_into = _unsupported("sock_recvfrom_into", _NO_IO)
+    sock_sendall = _unsupported("sock_sendall", _NO_IO)
+    sock_sendfile = _unsupported("sock_sendfile", _NO_IO)
+    sock_sendto = _unsupported("sock_sendto", _NO_IO)

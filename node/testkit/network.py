@@ -1,9 +1,7 @@
-"""The network between simulated processes: delays, losses, cuts, and what a kernel would answer.
+"""The simulated network: delay, loss, partitions and the outcome of connection attempts.
 
-Decides when a frame arrives, whether it does, and what a dial meets. Does not read frames. It
-behaves like TCP seen from above: a link is dialled before its first frame, keeps its order, ends
-when the process at its other end ends. Called by `node.testkit.transport` (a process' side of it)
-and by `node.testkit.world` (faults). Budget: 3 us per frame from flush to inbox.
+Links behave like TCP connections: they are dialled first, keep their order, and end with the
+process at the other end. Frames are opaque.
 """
 
 from __future__ import annotations
@@ -33,11 +31,11 @@ _FIRST_CHOSEN_PORT = 40_000
 
 @dataclass(slots=True, eq=False)
 class Path:
-    """One direction between two nodes: links dialled by `source` to `target` run over it.
+    """One direction between two nodes. It carries the links that `source` dials to `target`.
 
-    `delay_s` is the least and the greatest delay of a frame; `loss` and `duplicate` are chances per
-    frame; with `reorder` a frame may overtake another one of its link. A cut path passes neither
-    frames nor dials; links in the other direction live on, answers of the kernel on them included.
+    `delay_s` is a frame's minimum and maximum delay. `loss` and `duplicate` are probabilities per
+    frame. `reorder` lets frames overtake each other. A cut blocks frames and dials, but does not
+    affect links in the other direction.
     """
 
     source: str
@@ -47,19 +45,19 @@ class Path:
     duplicate: float = 0.0
     reorder: bool = False
     cut_at: float = math.inf
-    is_severed: bool = False  # what was on its way when it was cut goes into the cut as well
+    is_severed: bool = False  # the cut also catches frames in flight
     links: dict[Link, None] = field(default_factory=dict)
     dialling: dict[Link, None] = field(default_factory=dict)
     held: list[tuple[Link, bytes]] = field(default_factory=list)
 
     @property
     def is_cut(self) -> bool:
-        """True while nothing passes."""
+        """Whether the path is cut."""
         return self.cut_at < math.inf
 
 
 class Place:
-    """A node's seat on the network: it stays while processes come and go on it."""
+    """A node's network endpoint, which survives restarts."""
 
     __slots__ = ("host", "name", "powered")
 
@@ -72,12 +70,10 @@ class Place:
 class SimNetwork:
     """All paths and listeners of one world.
 
-    `into_cut` decides what becomes of frames sent into a cut on an established link: `"held"`
-    (delivered in order after the heal, however long that takes: TCP at its most patient) or
-    `"lost"` (as when the connection is given up). A kept control link over a cut path, to a stopped
-    process or to a host without power is reported lost by its heartbeat after HEARTBEAT_S; any
-    other control link once a frame on it was not acknowledged for UNACKED_S (a stopped process'
-    kernel acknowledges).
+    Frames sent into a cut on an established link are either `"held"` and delivered in order after
+    the heal, or `"lost"`, as `into_cut` says. A kept control link to an unreachable or paused
+    process fails its heartbeat after `HEARTBEAT_S`. Other control links fail once a frame has been
+    unacknowledged for `UNACKED_S`; the kernel of a paused process still acknowledges.
     """
 
     def __init__(
@@ -99,7 +95,7 @@ class SimNetwork:
     # -- places and paths
 
     def place(self, name: str, host: str) -> Place:
-        """The seat of node `name`, made at the first call."""
+        """Return the endpoint of node `name`, creating it on first use."""
         if name not in self._places:
             self._places[name] = Place(name, host)
         return self._places[name]
@@ -111,7 +107,7 @@ class SimNetwork:
         place.host = host
 
     def path(self, source: str, target: str) -> Path:
-        """The path from node to node; change its fields to make it slow or lossy."""
+        """Return the path between two nodes. Change its fields to make it slow or lossy."""
         key = (source, target)
         path = self._paths.get(key)
         if path is None:
@@ -119,7 +115,7 @@ class SimNetwork:
         return path
 
     def path_to(self, place: Place, host: str, port: int) -> Path:
-        """The path to whatever sits at an address."""
+        """Return the path to an address."""
         return self.path(place.name, self._at_address(host, port).name)
 
     def _at_address(self, host: str, port: int) -> Place:
@@ -129,14 +125,14 @@ class SimNetwork:
         for candidate in self._places.values():
             if candidate.host == host:
                 return candidate
-        nowhere = self.place(host, host)  # nobody owns it: a host that is not there
+        nowhere = self.place(host, host)  # no node has this address
         nowhere.powered = False
         return nowhere
 
     # -- faults
 
     def cut(self, source: str, target: str, *, severed: bool = False) -> None:
-        """Let nothing pass on links that `source` dials to `target`; `severed`: nor arrive."""
+        """Block the links that `source` dials to `target`; if `severed`, frames in flight too."""
         path = self.path(source, target)
         path.is_severed = severed
         if not path.is_cut:
@@ -144,7 +140,7 @@ class SimNetwork:
             self._after_heartbeat(self._lose_cut_links, path, path.cut_at)
 
     def heal(self, source: str, target: str) -> None:
-        """End a cut: held frames go out in order, dials are tried again."""
+        """End a cut: send the held frames in order and retry dials."""
         path = self.path(source, target)
         if not path.is_cut:
             return
@@ -164,7 +160,7 @@ class SimNetwork:
             self.heal(path.source, path.target)
 
     def process_paused(self, transport: SimTransport, until: float) -> None:
-        """A process is stopped: heartbeats on links to it go unanswered."""
+        """Let heartbeats to a paused process time out."""
         self._after_heartbeat(self._lose_links_to, transport, until)
 
     def _after_heartbeat(self, action: Callable[..., None], *args: object) -> None:
@@ -174,13 +170,13 @@ class SimNetwork:
 
     def _lose_cut_links(self, path: Path, cut_at: float) -> None:
         if path.cut_at == cut_at:
-            self._lose_beating_links(path.links)
+            self._lose_heartbeat_links(path.links)
 
     def _lose_links_to(self, transport: SimTransport, until: float) -> None:
         if self.timeline.now < until and not transport.ended:
-            self._lose_beating_links(transport.incoming)
+            self._lose_heartbeat_links(transport.incoming)
 
-    def _lose_beating_links(self, links: Iterable[Link]) -> None:
+    def _lose_heartbeat_links(self, links: Iterable[Link]) -> None:
         for link in list(links):
             if link.has_heartbeat and not link.ended:
                 link.owner.interrupt(link.owner.lose, link)
@@ -188,15 +184,15 @@ class SimNetwork:
     # -- listeners
 
     def bind(self, transport: SimTransport, port: int) -> int:
-        """Give a port (0: a free one) to a process. Raises AddressInUseError."""
+        """Bind a port, or a free one for 0. Raises `AddressInUseError`."""
         host = transport.place.host
         if port == 0:
             port = self._next_port
             self._next_port += 1
         if (host, port) in self._listeners:
             raise AddressInUseError(
-                f"{host}:{port} is taken by another process of this world: give the node another "
-                f"port, or crash the process that has it first"
+                f"{host}:{port} is in use by another simulated process: choose another port, "
+                "or crash that process first"
             )
         transport.place.powered = True
         self._listeners[host, port] = transport
@@ -204,10 +200,9 @@ class SimNetwork:
         return port
 
     def end_process(self, transport: SimTransport, *, silent: bool = False) -> None:
-        """What kernels do when a process ends: its listeners close, its links end.
+        """Close an ended process's listeners and links. Frames that it sent still arrive.
 
-        Frames on the way still arrive, held ones after the heal: the kernel keeps what it took.
-        `silent`: the whole host goes, so nobody is told and nothing held is left.
+        With `silent` the host is lost: peers are not notified and held frames are dropped.
         """
         place = transport.place
         for address, owner in list(self._listeners.items()):
@@ -217,7 +212,7 @@ class SimNetwork:
             place.powered = False
             for path in self._paths.values():
                 path.held = [held for held in path.held if held[0].owner.place is not place]
-            self._after_heartbeat(self._lose_beating_links, list(transport.incoming))
+            self._after_heartbeat(self._lose_heartbeat_links, list(transport.incoming))
         else:
             for link in list(transport.incoming):
                 if not link.path.is_cut:
@@ -235,12 +230,12 @@ class SimNetwork:
         return least + (greatest - least) * self._rng.random()
 
     def knock(self, link: Link) -> None:
-        """Dial: the owner hears `established` or `refused`, or nothing at all."""
+        """Dial. The link's owner gets `established`, `refused` or no response."""
         link.path.dialling[link] = None
         if not link.path.is_cut:
-            self.timeline.at(self.timeline.now + self._delay(link.path), self._answer_knock, link)
+            self.timeline.at(self.timeline.now + self._delay(link.path), self._answer_dial, link)
 
-    def _answer_knock(self, link: Link) -> None:
+    def _answer_dial(self, link: Link) -> None:
         if link not in link.path.dialling:
             return
         address = (link.peer.host, link.port)
@@ -251,9 +246,9 @@ class SimNetwork:
                 del link.path.dialling[link]
                 self.timeline.at(back, link.owner.interrupt, link.owner.refused, link)
         elif target.resumes_at > now:
-            # Its kernel accepts, but nobody is there to shake hands.
+            # The kernel accepts, but the paused process does not complete the handshake.
             if target.resumes_at < math.inf:
-                self.timeline.at(target.resumes_at, self._answer_knock, link)
+                self.timeline.at(target.resumes_at, self._answer_dial, link)
         else:
             del link.path.dialling[link]
             self.timeline.at(back, link.owner.interrupt, link.owner.established, link, target)
@@ -312,9 +307,9 @@ class SimNetwork:
         self.note(link, "lost", frame)
 
     def _break(self, link: Link) -> None:
-        """A data link that lost a frame passes no other any more, as a TCP connection would; and
-        as long as nothing is acknowledged its owner holds it to be good. (Control messages are
-        made for a network that loses some: their links go on.)"""
+        """Like TCP, a data link delivers nothing after a lost frame, and its owner notices only
+        after `UNACKED_S`. Control messages tolerate loss, so their links continue.
+        """
         if link.lane is Lane.DATA and not link.is_broken:
             link.is_broken = True
             due = self.timeline.now + UNACKED_S
@@ -339,12 +334,12 @@ class SimNetwork:
         path = link.path
         self._trace_frame(self.timeline.now, path.source, kind, path.target, link.lane_name, frame)
 
-    # -- bare dials
+    # -- connection probes
 
     def probe(
         self, transport: SimTransport, host: str, port: int, answer: Callable[[DialOutcome], None]
     ) -> None:
-        """Dial and close at once; `answer` is not called when nothing comes back."""
+        """Dial and close at once. `answer` is not called if there is no response."""
         path = self.path_to(transport.place, host, port)
         if not path.is_cut:
             there = self.timeline.now + self._delay(path)

@@ -1,8 +1,4 @@
-"""A probe: an actor of the test's own, which keeps what it gets and answers when it is told to.
-
-Decides what `expect` accepts and how a failed expectation reads. Does not decide when time goes by:
-that is the stage's. Made by `World.probe`.
-"""
+"""A test probe: an actor that records its messages and replies on request."""
 
 from __future__ import annotations
 
@@ -30,8 +26,8 @@ class _Watch:
 
 
 @dataclass(frozen=True, slots=True)
-class _Got:
-    """A message, when it came, and who may be replied to: a sender, or whoever asked."""
+class _Received:
+    """A received message, with its sender or the future that replies to its ask."""
 
     message: Any
     at_s: float
@@ -40,30 +36,30 @@ class _Got:
 
 
 class Answerer(Actor):
-    """Holds one ask until the test replies, so that its probe can take the next message."""
+    """Holds one ask until the test replies, so that the probe can receive further messages."""
 
     def __init__(self, answer: asyncio.Future[object]) -> None:
         self._answer = answer
 
     async def receive(self, _message: Any) -> object:
-        """Answer what the test replies."""
+        """Return the test's reply."""
         answer = await self._answer
         self.context.stop(self.context.self)
         return answer
 
 
 class ProbeActor(Actor):
-    """Hands every message to its probe."""
+    """Passes every message to its probe."""
 
     def __init__(self, keep: Callable[[Any, ActorRef[Any] | None, Any], None]) -> None:
         self._keep = keep
 
     @on(_Watch)
-    def _watch(self, order: _Watch) -> None:
-        self.context.watch(order.ref)
+    def _watch(self, command: _Watch) -> None:
+        self.context.watch(command.ref)
 
     def receive(self, message: Any) -> None:
-        """Keep it; an ask stays open until the test replies."""
+        """Record the message. An ask stays open until the test replies."""
         answer = None
         if isinstance(message, Ask):
             answer = asyncio.get_running_loop().create_future()
@@ -72,23 +68,22 @@ class ProbeActor(Actor):
 
 
 class Probe:
-    """Made by `World.probe`. Give `ref` to the actors under test.
+    """Created by `World.probe`. Pass `ref` to the actors under test.
 
-    `messages` has everything that came, in order. `expect` and `expect_none` go through them one
-    by one: what one call accepted, the next one does not see again.
+    `messages` lists everything received, in command. Each `expect` consumes one message.
     """
 
     def __init__(self, world: World, spawn: Callable[..., ActorRef[Any]]) -> None:
         self.messages: list[Any] = []
         self._world = world
-        self._got: list[_Got] = []
+        self._got: list[_Received] = []
         self._accepted = 0
         self.ref = spawn(ProbeActor, self._keep)
 
     def _keep(
         self, message: Any, sender: ActorRef[Any] | None, answer: asyncio.Future[object] | None
     ) -> None:
-        self._got.append(_Got(message, self._world.now, sender, answer))
+        self._got.append(_Received(message, self._world.now, sender, answer))
         self.messages.append(message)
 
     @overload
@@ -96,69 +91,63 @@ class Probe:
     @overload
     def expect(self, wanted: T, *, within_s: float = ...) -> T: ...
     def expect(self, wanted: Any, *, within_s: float = 5.0) -> Any:
-        """Let time go by until the next message comes, and return it.
+        """Advance time until the next message arrives, and return it.
 
-        wanted: its class, or a message it must be equal to. Raises WorldError when none comes
-        within `within_s` virtual seconds, or when it is another one; the text tells which, when,
-        and what else went wrong in the world.
+        `wanted` is its class or an equal message. Raises `WorldError` if a different message
+        arrives, or none within `within_s` virtual seconds.
         """
         timeline = self._world.timeline
         if not timeline.run(timeline.now + within_s, self._has_next):
-            self._fail(f"expected {_shown(wanted)} within {within_s:g} s, and nothing came")
+            self._fail(f"expected {_shown(wanted)} within {within_s:g} s, but received nothing")
         got = self._got[self._accepted]
         message = got.message
         fits = isinstance(message, wanted) if isinstance(wanted, type) else message == wanted
         if not fits:
-            self._fail(f"expected {_shown(wanted)}, and {message!r} came, at {got.at_s:.6f} s")
+            self._fail(f"expected {_shown(wanted)}, but received {message!r} at {got.at_s:.6f} s")
         self._accepted += 1
         return message
 
     def expect_none(self, *, within_s: float) -> None:
-        """Let `within_s` virtual seconds go by; raise WorldError when a message comes, or one had
-        come that was not expected yet."""
+        """Advance `within_s` virtual seconds; raise `WorldError` on any unconsumed message."""
         timeline = self._world.timeline
         if timeline.run(timeline.now + within_s, self._has_next):
             got = self._got[self._accepted]
             self._fail(
-                f"expected no message within {within_s:g} s, and {got.message!r} came, at "
+                f"expected no message within {within_s:g} s, but received {got.message!r} at "
                 f"{got.at_s:.6f} s"
             )
 
     def reply(self, value: object) -> None:
-        """Answer the message that `expect` returned last: an ask gets `value` as its answer, the
-        sender of a told message gets it told.
+        """Reply to the ask, or tell the sender of the message, that `expect` returned last.
 
-        Raises WorldError when nothing was expected yet, when that message is answered already, or
-        when it has neither asker nor sender.
+        Raises `WorldError` if there is no such message or sender, or the ask already has a reply.
         """
         if not self._accepted:
             self._fail("has no message to reply to: call expect() first")
         got = self._got[self._accepted - 1]
         if got.answer is not None:
             if got.answer.done():
-                self._fail(f"has replied to {got.message!r} already")
+                self._fail(f"has already replied to {got.message!r}")
             got.answer.set_result(value)
         elif got.sender is not None:
             got.sender.tell(value, self.ref)
         else:
-            self._fail(
-                f"cannot reply to {got.message!r}: it was told without sender=, and is no Ask"
-            )
+            self._fail(f"cannot reply to {got.message!r}: it is not an Ask and has no sender=")
 
     def watch(self, ref: ActorRef[Any]) -> None:
-        """Get a `Terminated` as a message when that actor ends."""
+        """Receive `Terminated` when the actor stops."""
         self.ref.tell(_Watch(ref))
 
     def _has_next(self) -> bool:
         return len(self._got) > self._accepted
 
     def _fail(self, what: str) -> NoReturn:
-        """Raise WorldError: what and when, what came before, and what else went wrong."""
+        """Raise `WorldError` with earlier messages, dead letters, failures and the trace."""
         world = self._world
         before = [f"{got.at_s:.6f} s: {got.message!r}" for got in self._got[: self._accepted]]
         lines = [
             f"{self.ref.path} {what} (at {world.now:.6f} virtual s)",
-            *_listed("it had accepted", before),
+            *_listed("earlier messages", before),
             *_listed(
                 "dead letters",
                 [f"{e.message!r} to {e.recipient}: {e.why}" for e in world.dead_letters],

@@ -1,9 +1,7 @@
-"""Processes on hosts with clocks and a network, in one thread and in virtual time; and faults.
+"""`Stage`: simulated processes, hosts and a network, with fault injection.
 
-Decides which process runs when (the earliest due one) and which faults happen (those the test
-orders). Does not decide what a process does: its `boot` coroutine does. A run is a function of its
-seed: no thread, no wall clock, no hash order. `node.testkit.world` puts actors on this stage;
-whoever needs bare processes (tests of the network, membership alone) uses it as it is.
+A run depends only on its seed. Each process runs the `boot` coroutine: `World` boots an actor
+system, and tests of lower layers use a `Stage` directly.
 """
 
 from __future__ import annotations
@@ -38,13 +36,11 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 class SimNode:
-    """One node of the world: a seat (name, address, host, memory) and the process now on it.
+    """A simulated node: a name, an address, a state directory and its current process.
 
-    `loop`, `environment` and `transport` belong to the process of the last start; `running` is
-    False before the first start and after a crash or an exit; `is_due` tells that a start is to
-    come, `error` why one failed.
-    `read_view` tells the view the process published last. `built` is the actor system of that
-    process, None on a bare stage; `opened` tells that it can be used, `ended` how it ended itself.
+    `loop`, `environment` and `transport` belong to the latest process. `is_due` is set while a
+    start is scheduled, and `error` if one failed. `built` is the process's actor system, if any;
+    `opened` is set once it is usable, and `ended` once it has terminated.
     """
 
     def __init__(self, name: str, index: int, host: SimHost, port: int) -> None:
@@ -67,21 +63,19 @@ class SimNode:
 
     @property
     def system(self) -> ActorSystem:
-        """The actor system of this node. Raises WorldError when none was built (yet)."""
+        """The node's actor system. Raises `WorldError` if it has not been built."""
         if self.built is None:
-            raise WorldError(
-                f"{self.name} has no actor system: let time go by until it has started"
-            )
+            raise WorldError(f"{self.name} has no actor system: advance time until it has started")
         return self.built
 
     @property
     def view(self) -> MembershipView | None:
-        """The view the process published last; None without a cluster or before it has joined."""
+        """The latest published view; None without a cluster or before the join."""
         return self.read_view()
 
     @property
     def address(self) -> str:
-        """`host:port`, as a seed names it."""
+        """The node's `host:port`."""
         return f"{self.host.address}:{self.port}"
 
     @property
@@ -91,14 +85,11 @@ class SimNode:
 
     @property
     def paused(self) -> bool:
-        """True while the process is stopped and will go on later."""
+        """Whether the process is paused."""
         return self.running and self.loop.paused
 
     def call(self, function: Callable[..., _T], *args: Any, **kwargs: Any) -> _T:
-        """Run a plain function on this node, with its loop as the running one.
-
-        Raises RuntimeError when the node is paused or not running.
-        """
+        """Call a function on this node's loop. Raises `RuntimeError` if it is paused or dead."""
         return self.loop.call_now(lambda: function(*args, **kwargs))
 
     def __repr__(self) -> str:
@@ -106,24 +97,23 @@ class SimNode:
         return f"<SimNode {self.name} {self.address} {state}>"
 
 
-# A node: its name, its index, or itself. Where several are meant, a text may name them all.
+# A node, its name or its index. For a group, a string may list names separated by spaces.
 Where = str | int | SimNode
 Boot = Callable[[SimNode], Coroutine[Any, Any, object]]
 
 
 class Stage:
-    """Nodes in virtual time: one without a network (`nodes=None`), or some that can reach each
-    other (`nodes=5`, `nodes="a b c"`).
+    """One node without a network (`nodes=None`), or several (`nodes=5`, `nodes="a b c"`).
 
-    Use it as a context manager, or call `close` at the end. Nothing happens between the `run…`
-    calls; an exception in any node surfaces out of the one during which it was raised.
+    Use it as a context manager, or call `close`. Time advances only inside the `run…` calls, which
+    also raise the nodes' exceptions.
 
-    boot: the first coroutine of each process; it runs once per start.
-    one_host: all nodes on 127.0.0.1, port by port, under one kernel, which proves crashes.
-    into_cut: what becomes of frames sent into a cut, `"held"` until the heal or `"lost"`.
-    start_spread_s: the nodes start at seeded instants within so many seconds.
-    absent: names of nodes which do not start by themselves; see `start`.
-    trace_lines: how many of the last steps are remembered as text.
+    - boot: the coroutine that each process runs at its start.
+    - one_host: put all nodes on 127.0.0.1, whose kernel proves crashes.
+    - into_cut: whether frames sent into a cut are `"held"` until the heal or `"lost"`.
+    - start_spread_s: the nodes start at random times within this period.
+    - absent: the names of nodes that wait for a call to `start`.
+    - trace_lines: the number of recent trace lines to keep.
     """
 
     def __init__(
@@ -172,7 +162,7 @@ class Stage:
         rng = random.Random(f"{self.seed}/hosts")
         if self.one_host:
             return [SimHost("127.0.0.1", SimClock(_CLOCK_START_S), rng)] * how_many
-        # Hosts that booted at different times: a clock compared between nodes shows at once.
+        # Different boot times expose code that compares clocks between nodes.
         return [
             SimHost(
                 f"10.0.{index // 250}.{index % 250 + 1}",
@@ -182,7 +172,7 @@ class Stage:
             for index in range(how_many)
         ]
 
-    # -- looking around
+    # -- inspection
 
     @property
     def now(self) -> float:
@@ -190,7 +180,7 @@ class Stage:
         return self.timeline.now
 
     def __getitem__(self, where: Where) -> SimNode:
-        """The node of this name or index. Raises KeyError naming those there are."""
+        """Return a node by name or index. An unknown name raises `KeyError`."""
         if isinstance(where, SimNode):
             return where
         if isinstance(where, int):
@@ -208,18 +198,18 @@ class Stage:
         return [node for node in self.nodes if node.running]
 
     def here(self) -> SimNode:
-        """The node whose step this is. Raises WorldError outside of any."""
+        """Return the node that is running now. Raises `WorldError` outside a step."""
         loop = events._get_running_loop()
         if not isinstance(loop, SimLoop):
             raise WorldError("no node is stepping now: call it from an actor, or use node.call")
         return self[loop.name]
 
     def views(self) -> dict[str, MembershipView | None]:
-        """What each running node published last, by name."""
+        """Return the latest view of each running node, by name."""
         return {node.name: node.view for node in self.running}
 
     def trace_hash(self) -> str:
-        """A hash over everything that happened: equal for equal seeds, in any process."""
+        """Return a hash of the whole run. Equal seeds give equal hashes in any process."""
         return self.trace.digest()
 
     def _group(self, where: Where | Iterable[Where]) -> list[SimNode]:
@@ -229,17 +219,14 @@ class Stage:
             return [self[where]]
         return [self[each] for each in where]
 
-    # -- letting time go by
+    # -- advancing time
 
     def run_for(self, *, s: float) -> None:
-        """Let `s` virtual seconds go by."""
+        """Advance time by `s` virtual seconds."""
         self.timeline.run(self.now + s)
 
     def run_until(self, predicate: Callable[[], bool], *, within_s: float = 60.0) -> None:
-        """Let time go by until `predicate()` holds; it is asked after each step of any node.
-
-        Raises WorldError with the last steps when it does not hold within `within_s`.
-        """
+        """Advance time until `predicate()` holds after a step; `WorldError` after `within_s`."""
         if not self.timeline.run(self.now + within_s, predicate):
             what = getattr(predicate, "__name__", "the condition")
             raise WorldError(self.timeline.report(f"{what} did not hold within {within_s} s"))
@@ -251,25 +238,24 @@ class Stage:
         node: Where = 0,
         within_s: float = WITHIN_S,
     ) -> _T:
-        """Run a coroutine on a node's loop until it is done; returns or raises what it does.
+        """Run a coroutine on a node and return its result or raise its exception.
 
-        Raises WorldError when it is not done within `within_s` virtual seconds, or the node does
-        not run.
+        Raises `WorldError` after `within_s` virtual seconds, or if the node is not running.
         """
         loop = self._started(node).loop
         task = loop.create_task(coroutine)
         if not self.timeline.run(self.now + within_s, task.done):
             name = getattr(coroutine, "__qualname__", "the coroutine")
-            what = f"{name} was not done within {within_s} s"
+            what = f"{name} did not finish within {within_s} s"
             raise WorldError(self.timeline.report(what))
         return task.result()
 
     def after(self, s: float, action: Callable[..., object], *args: Any) -> None:
-        """Do `action(*args)` once `s` more virtual seconds have gone by: a fault, a look."""
+        """Call `action(*args)` in `s` virtual seconds."""
         self.timeline.at(self.now + s, action, *args)
 
     def every(self, s: float, action: Callable[[], object]) -> None:
-        """Do `action()` each `s` virtual seconds, for as long as the world runs."""
+        """Call `action()` every `s` virtual seconds."""
 
         def again() -> None:
             self.timeline.at(self.now + s, again)
@@ -283,17 +269,16 @@ class Stage:
             self.run_until(lambda: not node.is_due, within_s=WITHIN_S)
         if not node.running:
             why = f": {node.error}" if node.error else ", start it first" if not node.starts else ""
-            raise WorldError(self.timeline.report(f"{node.name} does not run{why}"))
+            raise WorldError(self.timeline.report(f"{node.name} is not running{why}"))
         return node
 
     # -- processes
 
     def start(self, where: Where | Iterable[Where]) -> None:
-        """Start a process on each of these nodes: a new loop, a new pid, a new uid, the same
-        address and remembered state. Raises WorldError when one runs there already."""
+        """Start a process with a new pid and uid on each node. `WorldError` if one is running."""
         for node in self._group(where):
             if node.running:
-                raise WorldError(f"{node.name} runs already: crash it first, or use restart")
+                raise WorldError(f"{node.name} is already running: crash it first, or use restart")
             node.starts += 1
             node.is_due = False
             node.running = True
@@ -320,42 +305,42 @@ class Stage:
                 wall_clock=partial(self._wall_clock, node.host),
             )
             self._note(node, "start")
-            loop.create_task(self._live(node), name=f"boot {node.name}")
+            loop.create_task(self._run_process(node), name=f"boot {node.name}")
 
     def _wall_clock(self, host: SimHost) -> float:
         return WALL_CLOCK_START_S + self.now + host.wall_offset_s
 
-    async def _live(self, node: SimNode) -> None:
+    async def _run_process(self, node: SimNode) -> None:
         try:
             await self._boot(node)
         except TenureError as error:
             node.error = error
             self._note(node, "failed", type(error).__name__)
-            # Its own last step goes on; the process ends after it.
+            # End the process after the current step.
             self.timeline.at(self.now, self._end, node)
         except Exception as error:  # noqa: BLE001 - must surface in the test, not in a task
             node.loop.default_exception_handler({"message": "boot failed", "exception": error})
 
     def exit(self, where: Where | Iterable[Where]) -> None:
-        """End the processes in order, from outside: sockets close, nothing runs any more."""
+        """End the processes normally: their sockets close."""
         for node in self._running_group(where):
             self._note(node, "exit")
             self._end(node)
 
     def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
-        """kill -9: no further step; the kernel closes the sockets and tells who watches.
+        """Kill the processes like `kill -9`: the kernel closes sockets and notifies watchers.
 
-        silent: the whole host is gone, so nothing is closed and nobody is told; its next start is
-        a reboot. Raises WorldError when a node does not run, or for `silent` on one host.
+        With `silent` the host is lost, so nothing is closed or reported, and the next start is a
+        reboot. Raises `WorldError` if a node is not running, or for `silent` with `one_host`.
         """
         if silent and self.one_host:
-            raise WorldError("crash(silent=True) takes the host away, and all nodes share this one")
+            raise WorldError("crash(silent=True) removes the host, and all nodes share this one")
         for node in self._running_group(where):
             self._note(node, "gone" if silent else "crash")
             self._end(node, silent=silent)
 
     def restart(self, where: Where | Iterable[Where], *, after_s: float = 0.0) -> None:
-        """A new process at the same address `after_s` from now; one that runs is killed now."""
+        """Kill each node's process, if any, and start a new one after `after_s`."""
         for node in self._group(where):
             if node.running:
                 self.crash(node)
@@ -383,9 +368,9 @@ class Stage:
         self.after(s, self.start, node)
 
     def pause(self, where: Where | Iterable[Where], *, s: float) -> None:
-        """SIGSTOP for `s` seconds: no step, while the kernel accepts connections and frames.
+        """Pause the processes for `s` seconds, like SIGSTOP. Their kernels still accept frames.
 
-        Afterwards it reads what came meanwhile, then its timers fire, late.
+        On resuming, a process reads those frames before its overdue timers fire.
         """
         for node in self._running_group(where):
             self._note(node, "pause", s)
@@ -397,7 +382,7 @@ class Stage:
         group = self._group(where)
         for node in group:
             if not node.running:
-                raise WorldError(self.timeline.report(f"{node.name} does not run"))
+                raise WorldError(self.timeline.report(f"{node.name} is not running"))
         return group
 
     def _end(self, node: SimNode, *, silent: bool = False) -> None:
@@ -420,12 +405,10 @@ class Stage:
         to: Where | Iterable[Where] | None = None,
         severed: bool = False,
     ) -> None:
-        """Cut these nodes off `from_` others (default: all others), in both directions.
+        """Cut these nodes off from `from_` (default: all others), in both directions.
 
-        severed: what is on its way at this instant does not arrive either.
-
-        With `to` instead, one way: what these nodes dial or send to those does not arrive, while
-        links in the other direction live on, as behind a firewall.
+        With `to` instead, only the links that these nodes dial are cut, as by a firewall. With
+        `severed`, frames in flight do not arrive either.
         """
         for source, target in self._pairs(where, from_, to):
             self._note(source, "cut", target.name)
@@ -438,18 +421,18 @@ class Stage:
         from_: Where | Iterable[Where] | None = None,
         to: Where | Iterable[Where] | None = None,
     ) -> None:
-        """Undo `cut`; the arguments mean the same."""
+        """Undo a `cut` with the same arguments."""
         for source, target in self._pairs(where, from_, to):
             self._note(source, "heal", target.name)
             self.network.heal(source.name, target.name)
 
     def heal_all(self) -> None:
-        """End all cuts; slow and lossy links stay so."""
+        """End all cuts. Slow and lossy links are unchanged."""
         self.trace.note(self.now, "", "heal")
         self.network.heal_all()
 
     def partition(self, sides: str) -> None:
-        """`"a b | c d e"`: cut the sides off each other, heal the paths within each."""
+        """Partition the network, as in `"a b | c d e"`, and heal the paths within each side."""
         groups = [self._group(side) for side in sides.split("|")]
         side_of = {node: number for number, group in enumerate(groups) for node in group}
         self.trace.note(self.now, "", "partition", sides)
@@ -468,12 +451,11 @@ class Stage:
         duplicate: float | None = None,
         reorder: bool | None = None,
     ) -> None:
-        """Make links slow or bad: between these nodes (default: all) and all others, both ways;
-        with `to`, one way. What is None stays as it was.
+        """Degrade the links between these nodes (default: all) and all others; one way with `to`.
 
-        delay_s: least and greatest delay. loss, duplicate: chance per frame, 0 to 1. reorder: a
-        frame may overtake another one of its link, which TCP never does. Data links are like TCP
-        all the same: they keep their order, and the first lost frame breaks them for good.
+        `delay_s` is the minimum and maximum delay. `loss` and `duplicate` are probabilities per
+        frame. `reorder` lets control frames overtake each other. None leaves a value unchanged.
+        Data links always keep their order, and their first lost frame breaks them.
         """
         for source, target in self._pairs(self.nodes if where is None else where, None, to):
             path = self.network.path(source.name, target.name)
@@ -491,7 +473,7 @@ class Stage:
         group = self._group(where)
         if to is not None:
             if from_ is not None:
-                raise WorldError("give from_ (both ways) or to (one way), not both")
+                raise WorldError("pass from_ (both ways) or to (one way), not both")
             others = self._group(to)
             pairs = [(one, other) for one in group for other in others]
         else:
@@ -503,23 +485,20 @@ class Stage:
     # -- clocks
 
     def jump_clock(self, where: Where | Iterable[Where], *, s: float) -> None:
-        """Put the clock of these nodes' hosts forward; timers in between fire at once, late.
-
-        Raises ValueError when `s` is negative: nodes read a clock that never goes back.
-        """
+        """Move the hosts' clocks forward, firing overdue timers. `ValueError` if `s` < 0."""
         for node in self._group(where):
             self._note(node, "jump", s)
             node.host.clock.jump(s)
             self._rearm(node.host)
 
     def jump_wall_clock(self, where: Where | Iterable[Where], *, s: float) -> None:
-        """Set the wall clock of these nodes' hosts, forward or (negative) back. No timer moves."""
+        """Move the hosts' wall clocks forward or back. Timers are not affected."""
         for node in self._group(where):
             self._note(node, "wall jump", s)
             node.host.wall_offset_s += s
 
     def drift_clock(self, where: Where | Iterable[Where], *, rate: float) -> None:
-        """From now on the clock of these nodes' hosts counts `rate` seconds per second."""
+        """Make the hosts' clocks run at `rate` seconds per second."""
         for node in self._group(where):
             self._note(node, "drift", rate)
             node.host.clock.set_rate(self.now, rate)
@@ -530,10 +509,10 @@ class Stage:
             if node.host is host and node.running:
                 node.loop.rearm()
 
-    # -- the end
+    # -- closing
 
     def close(self) -> None:
-        """End the world: every process stops where it stands, without another step."""
+        """Stop every process without running another step."""
         if self.closed:
             return
         self.closed = True
@@ -550,8 +529,8 @@ class Stage:
         traceback: TracebackType | None,
     ) -> None:
         if error is not None:
-            told = isinstance(error, WorldError)
-            error.add_note(self.timeline.report(f"world of seed {self.seed}", 0 if told else 40))
+            has_trace = isinstance(error, WorldError)
+            error.add_note(self.timeline.report(f"world of seed {self.seed}", 0 if has_trace else 40))
         self.close()
 
     def _note(self, node: SimNode, kind: str, *details: float | int | str) -> None:
@@ -570,7 +549,7 @@ def _names(nodes: int | str | None) -> list[str]:
         letters = count <= len(_LETTERS)
         names = [_LETTERS[i] if letters else f"n{i + 1}" for i in range(count)]
     if not names or len(set(names)) < len(names):
-        raise ValueError(f"nodes={nodes!r} must give one name or more, each once: nodes='a b c'")
+        raise ValueError(f"invalid nodes={nodes!r}: expected distinct names, e.g. nodes='a b c'")
     return names
 
 

@@ -1,10 +1,6 @@
-"""A store of leases in a simulated world, and each node's way to it, which can fail.
+"""A simulated lease store with outages, lost replies and delayed writes.
 
-Decides what reaches the store and when: outages for all, ways that are cut for one, answers that
-are lost after the write was done, writes that are done long after everybody gave them up. Draws
-from dice of its own. Remembers when the present record of each lease landed: that, and not what a
-machine believes, says until when its holder may act. Called by worlds that give their singletons a
-lease.
+It records when each write was applied, so that checkers know how long a holder may really act.
 """
 
 from __future__ import annotations
@@ -22,14 +18,20 @@ if TYPE_CHECKING:
 
 WAY_S = (0.0005, 0.005)
 CLOCK_RATE_MAX = 1.01
-"""Of who waits: so much sooner, at most, a ttl is over for it than by the world's time."""
+"""The fastest clock of a waiting node; a TTL ends this much sooner for it."""
 
 
 class SimStore:
-    """One store for a world. `down` for all, `cut_off` by the names of nodes; `loses` of all
-    answers to writes are lost, `is_late` of all writes are done up to `late_s` later, and nobody
-    hears of either. `loses_next`: of the next write from there the answer is lost, and then this is
-    called. `last_fault_at`: when it last failed anybody, or a late write landed."""
+    """A lease store shared by a world's nodes. Set these attributes to inject faults.
+
+    - down: no node can reach the store.
+    - cut_off: the names of the nodes that cannot reach it.
+    - loses: the probability that a write's reply is lost.
+    - is_late: the probability that a write is applied up to `late_s` later, without a reply.
+    - loses_next: by node, a function to call after losing the reply to its next write.
+
+    `last_fault_at` is the time of the latest failure or delayed write.
+    """
 
     def __init__(self, world: Stage, seed: int | str) -> None:
         self.store = MemoryStore()
@@ -44,11 +46,11 @@ class SimStore:
         self.last_fault_at = 0.0
         self._landed: dict[str, tuple[LeaseRecord, float]] = {}
         self._world = world
-        self._dice = random.Random(f"store {seed}")
+        self._rng = random.Random(f"store {seed}")
 
     def door(self, name: str, identity: str | None = None) -> LeaseStore:
         """Return the store as the node `name` reaches it. `identity` is what it reports."""
-        return _Door(self, name, identity)
+        return _Client(self, name, identity)
 
     def holder(self, name: str) -> str | None:
         """Return the owner (a member's address) in the record of the lease `name`, or None."""
@@ -60,13 +62,13 @@ class SimStore:
         self.store.delete(name)
 
     def heal(self) -> None:
-        """From here on everything arrives; what was sent before may still."""
+        """End all faults. Delayed writes may still be applied."""
         self.down, self.loses, self.is_late = False, 0.0, 0.0
         self.cut_off.clear()
         self.loses_next.clear()
 
     def covers(self, name: str, token: int | None) -> bool:
-        """True while nobody else has the lease, and nobody who waits for it could have it yet."""
+        """Return whether `token` holds the lease and no waiting node could have taken it yet."""
         record, landed_at = self._landed[name]
         left_s = landed_at + record.ttl_s / CLOCK_RATE_MAX - self._world.now
         return record.token == token and not record.free and left_s > 0
@@ -76,25 +78,25 @@ class SimStore:
         return not self.down and name not in self.cut_off
 
     async def reach(self, name: str) -> None:
-        """One way to the store. Raises `LeaseUnavailableError`, or never returns."""
-        await asyncio.sleep(self._dice.uniform(*WAY_S))
+        """Simulate a request's transit. In an outage, raise `LeaseUnavailableError` or hang."""
+        await asyncio.sleep(self._rng.uniform(*WAY_S))
         if not self.is_reachable(name):
             self.last_fault_at = self._world.now
-            if self._dice.random() < 0.5:
+            if self._rng.random() < 0.5:
                 raise LeaseUnavailableError("the store is not reached")
             await asyncio.get_running_loop().create_future()
 
     async def write(self, way: str, record: LeaseRecord, if_version: str | None) -> LeaseRecord:
-        """Do it, or do it later and say nothing."""
-        if self._dice.random() < self.is_late:
+        """Write for the node `way`, possibly late or without a reply."""
+        if self._rng.random() < self.is_late:
             self.late_writes += 1
-            late_s = self.late_s * self._dice.random()
+            late_s = self.late_s * self._rng.random()
             self._world.after(late_s, self._write_late, record, if_version)
             await asyncio.get_running_loop().create_future()
         stored = await self.store.write(record, if_version=if_version)
         self._landed[record.name] = (stored, self._world.now)
         then = self.loses_next.pop(way, None)
-        if then is not None or self._dice.random() < self.loses:
+        if then is not None or self._rng.random() < self.loses:
             self.lost_answers += 1
             self.last_fault_at = self._world.now
             if then is not None:
@@ -103,7 +105,7 @@ class SimStore:
         return stored
 
     def _write_late(self, record: LeaseRecord, if_version: str | None) -> None:
-        # A memory store awaits nothing: one step of the coroutine is all of it.
+        # A memory store never awaits, so one step completes the coroutine.
         with contextlib.suppress(WriteConflict):
             try:
                 self.store.write(record, if_version=if_version).send(None)
@@ -112,7 +114,7 @@ class SimStore:
                 self.last_fault_at = self._world.now
 
 
-class _Door(LeaseStore):
+class _Client(LeaseStore):
     def __init__(self, store: SimStore, name: str, identity: str | None) -> None:
         self._store = store
         self._name = name

@@ -1,8 +1,6 @@
-"""An actor whose every step is written down: what tests and stories put where one must be unique.
+"""An actor that records its steps in a `StepLog`, for checking that only one instance runs.
 
-It writes to a `StepLog` outside of every node, so what the checkers read is what user code did,
-not what the framework believes. Its kinds of user code are those a real one has: a plain handler, a
-coroutine that works in child tasks, a timer, a child with a timer of its own.
+It runs every kind of user code: a plain handler, a coroutine with child tasks, a timer and a child.
 """
 
 from __future__ import annotations
@@ -19,12 +17,12 @@ from node.testkit.checkers import StepLog
 
 @message("tenure.testkit.work")
 class Work(Ask[int]):
-    """Answered with the number of the instance that did it."""
+    """Perform one step and reply with the instance's number."""
 
 
 @message("tenure.testkit.toil")
 class Toil(Ask[int]):
-    """As `Work`, by a coroutine that resumes `resumes` times, `pause_s` apart."""
+    """Like `Work`, but in a coroutine that resumes `resumes` times, `pause_s` apart."""
 
     resumes: int = 300
     pause_s: float = 0.01
@@ -60,10 +58,7 @@ async def work_in_tasks(
 
 
 class Subject(Actor):
-    """Steps at start, at each `Work`, each resume of a `Toil`, each `tick_s`, and in its child.
-
-    log, subject: where to write, and under which name. tick_s: 0 for no timers, no child.
-    """
+    """Records steps under the name `subject`. With `tick_s=0` it has no timer and no child."""
 
     def __init__(self, log: StepLog, subject: str = "subject", tick_s: float = 1.0) -> None:
         self._life = log.begin(subject)
@@ -71,32 +66,32 @@ class Subject(Actor):
         self._toils = 0
 
     def pre_start(self) -> None:
-        """Begin to act."""
+        """Record the start and start the timers."""
         self._life.step("start")
         if self._tick_s:
             self.context.timers.every("tick", self._tick_s, _Tick("tick"))
             self.context.spawn(_Child, self._life.step, self._tick_s)
 
     @on(Work)
-    def work(self, _order: Work) -> int:
-        """Act once."""
+    def work(self, _command: Work) -> int:
+        """Record one step."""
         self._life.step("work")
         return self._life.number
 
     @on(Toil)
-    async def toil(self, order: Toil) -> int:
-        """Act again and again."""
+    async def toil(self, command: Toil) -> int:
+        """Record a step at each resumption."""
         self._toils += 1
-        await work_in_tasks(self._life.step, order.resumes, order.pause_s, self._toils)
+        await work_in_tasks(self._life.step, command.resumes, command.pause_s, self._toils)
         return self._life.number
 
     @on(_Tick)
     def tick(self, tick: _Tick) -> None:
-        """Act by timer."""
+        """Record a timer step."""
         self._life.step(tick.kind)
 
     def post_stop(self, _reason: StopReason) -> None:
-        """The clean-up is no act."""
+        """Record the stop, which does not count as acting."""
         self._life.end()
 
 

@@ -1,9 +1,6 @@
-"""The order of things in a simulated world: one instant, one agenda, one thread.
+"""Virtual time, the event queue and the trace of a simulated world.
 
-Decides what happens next: the earliest entry of the agenda, entries of one instant in the order in
-which they were made, so a run is a function of its seed. Does not decide what an entry does: loops
-put their next due instant here, the network its arrivals, a test its faults. Called by
-`node.testkit.stage`. Budget: under 1 us per entry, nothing allocated but the entry.
+Events run in order of time, then of insertion, so a run depends only on its seed.
 """
 
 from __future__ import annotations
@@ -24,18 +21,17 @@ INSTANT_ENTRIES_MAX = 1_000_000
 
 
 class WorldError(AssertionError):
-    """Something in the simulated world did not go as the test demanded; ends with the trace."""
+    """An expectation about the simulated world failed. The message ends with the trace."""
 
 
 class LivelockError(WorldError):
-    """The nodes keep working without virtual time going by: a loop that never waits."""
+    """The nodes keep running without virtual time advancing."""
 
 
 class Trace:
-    """What happened, as a running hash over everything and as text for the last lines.
+    """A running hash of all events, and the most recent ones as text.
 
-    Same seed, same hash: in any process, under any PYTHONHASHSEED. Details are plain numbers and
-    strings, never objects, so that nothing of this process' memory can enter the hash.
+    Details are numbers and strings only, so the hash is the same under any PYTHONHASHSEED.
     """
 
     __slots__ = ("_hash", "_hashed", "_keep", "_notes", "_pack")
@@ -48,26 +44,26 @@ class Trace:
         self._pack: Callable[[object], bytes] = msgpack.Packer().pack
 
     def note(self, now: float, node: str, kind: str, *details: float | int | str) -> None:
-        """Add one line: virtual time, node (`""`: the world itself), kind, details."""
+        """Record an event. `node` is `""` for the world itself."""
         notes = self._notes
         notes.append((now, node, kind, *details))
         if len(notes) >= self._keep + 1024:
             self._absorb()
 
     def frame(self, now: float, node: str, kind: str, peer: str, lane: str, frame: bytes) -> None:
-        """Add a line for a frame: its length and crc32 stand for its content."""
+        """Record a frame by its length and CRC-32."""
         notes = self._notes
         notes.append((now, node, kind, peer, lane, len(frame), zlib.crc32(frame)))
         if len(notes) >= self._keep + 1024:
             self._absorb()
 
     def digest(self) -> str:
-        """The hash of everything up to here, in hex."""
+        """Return the hash of all events so far, in hex."""
         self._absorb()
         return self._hash.hexdigest()
 
     def lines(self, last: int = 40) -> list[str]:
-        """The last lines as text, oldest first; at most `keep` of them are remembered."""
+        """Format the most recent events, oldest first."""
         return [
             f"{now:12.6f}  {node or '-':<4} {kind:<10} {' '.join(map(str, details))}"
             for now, node, kind, *details in self._notes[-last:]
@@ -76,18 +72,17 @@ class Trace:
     def _absorb(self) -> None:
         fresh = self._notes[self._hashed :]
         if fresh:
-            # Packed, not formatted: a third of the price, and each float enters with all its bits.
+            # Packing is faster than formatting and keeps every bit of a float.
             self._hash.update(b"".join(map(self._pack, fresh)))
         del self._notes[: -self._keep]
         self._hashed = len(self._notes)
 
 
 class Timeline:
-    """Virtual time and the agenda of what is due when.
+    """Virtual time and the queue of scheduled actions.
 
-    `now`: virtual seconds since the world began, the same for all nodes (their own clocks differ).
-    `errors`: what surfaced in loops, raised by `run` after the entry. `watchers`: called after each
-    entry, to judge from outside.
+    `now` is the world's time in seconds. After each action, `run` raises the first of the loops'
+    `errors` and calls the `watchers`.
     """
 
     def __init__(self, trace: Trace | None = None) -> None:
@@ -99,22 +94,21 @@ class Timeline:
         self._order = count()
 
     def at(self, when: float, action: Callable[..., object], *args: Any) -> None:
-        """Do `action(*args)` at virtual instant `when` (an instant gone by means now)."""
+        """Schedule `action(*args)` at `when`, or now if that has passed."""
         now = self.now
         entry = (when if when > now else now, next(self._order), action, args)
         heapq.heappush(self._agenda, entry)
 
     def run(self, until: float, done: Callable[[], bool] | None = None) -> bool:
-        """Let everything due up to `until` happen; `done` is asked after each entry.
+        """Run the actions due by `until`. Return True as soon as `done()` holds, otherwise False.
 
-        `done` is asked before the first one too. Returns True as soon as it says so; otherwise
-        `now` is `until` afterwards (when that is finite) and False comes back. Raises the first
-        error that surfaced in a loop, what a watcher raises, LivelockError after
-        INSTANT_ENTRIES_MAX entries at one instant, and RuntimeError inside a running event loop.
+        `done` is checked first and after each action. On False, `now` is `until` if that is finite.
+        Raises the errors of loops and watchers, `LivelockError` after too many actions at one
+        instant, and `RuntimeError` inside a running event loop.
         """
         if events._get_running_loop() is not None:
             raise RuntimeError(
-                "a world cannot run inside a running event loop, it has loops of its own: "
+                "a world cannot run inside a running event loop: "
                 "write the test as a plain def and use world.run(coroutine)"
             )
         hooks = sys.get_asyncgen_hooks()
@@ -150,12 +144,12 @@ class Timeline:
         return False
 
     def report(self, what: str, last: int = 40) -> str:
-        """`what`, the virtual time and the last trace lines: the text of a failure."""
+        """Build a failure message from `what`, the virtual time and the last trace lines."""
         where = f"{what} (at {self.now:.6f} virtual s)"
         return "\n".join([f"{where}; the last steps:", *self.trace.lines(last)]) if last else where
 
     def _raise(self) -> Never:
         error = self.errors.pop(0)
-        error.add_note(self.report("surfaced in the simulated world"))
+        error.add_note(self.report("raised in the simulated world"))
         self.errors.clear()
         raise error

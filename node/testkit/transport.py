@@ -1,9 +1,7 @@
-"""One process' sockets in a simulated world: what `node.transport.zeromq.transport` is in the real
-one.
+"""A simulated process's transport.
 
-Decides what waits, what is flushed together, what is dropped and when a dial is repeated, by the
-same rules and figures as the real transport. Does not decide what arrives: the `SimNetwork` does.
-Built by `node.testkit.stage`, used by the daemon and the runtime.
+It queues, batches, drops and redials by the same rules as the ZeroMQ transport. `SimNetwork`
+decides what arrives.
 """
 
 from __future__ import annotations
@@ -26,24 +24,24 @@ CONTROL_PENDING_BYTES_MAX = 4 * 1024 * 1024
 DATA_MESSAGE_BYTES_MAX = 500_000_000  # the largest `frame_bytes_max`; senders enforce the setting
 DATA_PENDING_BYTES_MAX = 64 * 1024 * 1024
 LINKS_MAX = 4096
-FLYING_BYTES_MAX = 4 * 1024 * 1024  # what sockets and kernels hold of one link
+FLYING_BYTES_MAX = 4 * 1024 * 1024  # the socket and kernel buffers of one link
 ESTABLISH_S = 2.0
 REDIAL_MIN_S = 0.05
 REDIAL_MAX_S = 1.0
 FAILING_S = 5.0
-CONTROL_LINKS_MAX = 64  # established ones, and not kept
+CONTROL_LINKS_MAX = 64  # established links that are not kept
 LINK_IDLE_S = 30.0
 KEEP_DELAY_S = 0.5
 
 
 class PieceFrame(bytes):
-    """A frame in two halves, as one; the second half begins at `half`."""
+    """A two-part frame joined into one; the second part begins at `half`."""
 
     half: int
 
 
 class Link:
-    """One dialled one-way connection; `target` is the very process that accepted it."""
+    """A one-way connection. `target` is the process that accepted it."""
 
     __slots__ = (
         "accepted",
@@ -77,23 +75,23 @@ class Link:
         self.lane_name = lane.value
         self.port = port
         self.path = owner.network.path_to(owner.place, peer.host, port)
-        self.introduced_as = peer  # its own, once it is established
+        self.introduced_as = peer  # the owner's id, once established
         self.number = 0
         self.is_broken = False
-        self.accepted = False  # by the process at its end, as the latest one of its owner
+        self.accepted = False  # the target accepted it as the owner's latest link
         self.target: SimTransport | None = None
-        self.memory = LinkMemory(DATA_MESSAGE_BYTES_MAX)  # of whoever reads it
-        self.flying = 0  # bytes given to the network and not yet read
+        self.memory = LinkMemory(DATA_MESSAGE_BYTES_MAX)  # the reader's state
+        self.flying = 0  # bytes sent but not yet read
         self.last_arrival = 0.0
         self.has_heartbeat = False
-        self.sent_at = 0.0  # by its owner's clock
-        self.unacked_since = math.inf  # the first frame that the network did not pass
+        self.sent_at = 0.0  # on the owner's clock
+        self.unacked_since = math.inf  # when the first undelivered frame was sent
         self.dirty = False
         self.ended = False
 
 
-class _Pace:
-    """How fast one address may be dialled."""
+class _Backoff:
+    """The redial backoff of one address."""
 
     __slots__ = ("failures", "next_at")
 
@@ -103,11 +101,7 @@ class _Pace:
 
 
 class SimTransport:
-    """One process' sockets; see `node.environment.interface.Transport`.
-
-    `control_dropped_count` counts control payloads that were not sent. `Inbox.data_dropped` may be
-    called from within `close_links` and `close`.
-    """
+    """A simulated `Transport`. `close_links` and `close` may call `Inbox.data_dropped`."""
 
     def __init__(
         self,
@@ -138,7 +132,7 @@ class SimTransport:
         self._introduced: dict[tuple[NodeId, int, str], Link] = {}
         self._learned: dict[NodeId, tuple[int, int]] = {}  # data port, newest version
         self._heard: dict[NodeId, tuple[int, int]] = {}
-        self._paces: dict[tuple[str, int], _Pace] = {}
+        self._backoffs: dict[tuple[str, int], _Backoff] = {}
         self._link_number = 0
         self._dirty: list[Link] = []
         self._kept: tuple[NodeId, ...] = ()
@@ -148,7 +142,7 @@ class SimTransport:
         self._closed_idle_count = 0
         self._idle_waiters: list[asyncio.Future[None]] = []
 
-    # -- what the node calls
+    # -- called by the node
 
     async def bind(self) -> None:
         """Bind both lanes. Raises AddressInUseError."""
@@ -156,7 +150,7 @@ class SimTransport:
         self.data_port = self.network.bind(self, self.data_port)
 
     def open(self, self_id: NodeId, inbox: Inbox) -> None:
-        """Begin to deliver, first what came since `bind`; or change who we are."""
+        """Start delivering frames, including those received since `bind`, or change identity."""
         if self._self_id is not None and self._self_id != self_id:
             for links in self._links.values():
                 for link in list(links.values()):
@@ -170,22 +164,22 @@ class SimTransport:
     def learn(
         self, peer: NodeId, data_port: int, protocol_max: int, public_key: bytes = b""
     ) -> None:
-        """What a peer's member record says; believed before what it said itself."""
+        """Store a peer's member record, which takes precedence over its handshake."""
         self._learned[peer] = (data_port, protocol_max)
 
     def forget(self, peer: NodeId) -> None:
-        """Nothing was bound to it: there are no keys."""
+        """Do nothing; there are no keys."""
 
     def key_of(self, peer: NodeId) -> bytes:
-        """None: there are no keys."""
+        """Return an empty key."""
         return b""
 
     def dial_faults(self) -> dict[str, str]:
-        """None: nobody refuses a connection for a reason of its own."""
+        """Return no faults; there is no authentication."""
         return {}
 
     def send_control(self, to: NodeId, payload: bytes) -> None:
-        """Queue a control message; dropped and counted when it cannot be sent."""
+        """Queue a control message, or drop and count it."""
         link = self._control_links.get(to)
         if (
             len(payload) > CONTROL_PAYLOAD_BYTES_MAX
@@ -200,10 +194,7 @@ class SimTransport:
             self.control_dropped_count += 1
 
     def keep_links(self, peers: Iterable[NodeId]) -> None:
-        """Keep control links to exactly these; see `node.environment.interface.Transport`.
-
-        A link that becomes kept needs no second connection here: it has heartbeats from then on.
-        """
+        """Keep control links to exactly these peers. An existing link gains heartbeats."""
         self._kept = tuple(peers)
         for peer, link in self._control_links.items():
             link.has_heartbeat = link.has_heartbeat and peer in self._kept
@@ -215,9 +206,9 @@ class SimTransport:
                 if self._keep_timer.when() <= self._loop.time() + delay_s:
                     return
                 self._keep_timer.cancel()
-            self._keep_timer = self._loop.call_later(delay_s, self._look_after_kept)
+            self._keep_timer = self._loop.call_later(delay_s, self._maintain_kept)
 
-    def _look_after_kept(self) -> None:
+    def _maintain_kept(self) -> None:
         self._keep_timer = None
         if self.ended:
             return
@@ -227,12 +218,12 @@ class SimTransport:
                 self._dial_new(peer, Lane.CONTROL, peer.port)
             elif link.target is not None and not link.has_heartbeat:
                 if link.path.is_cut or link.target.resumes_at > self.network.timeline.now:
-                    self._keep_soon(REDIAL_MAX_S)  # nobody would shake hands
+                    self._keep_soon(REDIAL_MAX_S)  # a handshake would not complete
                 else:
                     link.has_heartbeat = True
 
     def data_link(self, to: NodeId) -> DataLink | None:
-        """The link to a peer's data lane; see `node.environment.interface.Transport`."""
+        """Return the link to a peer's data lane, dialling it if necessary."""
         link = self._data_links.get(to)
         if link is None:
             port = self._known(to)[0]
@@ -246,7 +237,7 @@ class SimTransport:
         return self._learned.get(peer) or self._heard.get(peer) or (0, self.versions[0])
 
     def counters(self) -> dict[str, int]:
-        """What was dropped, and what became of control links; the `SimNetwork` counts the rest."""
+        """Return the control lane's counters."""
         return {
             "control_dropped": self.control_dropped_count,
             "control_links_dialled": self._dialled_count,
@@ -254,7 +245,7 @@ class SimTransport:
         }
 
     def link_records(self) -> list[LinkRecord]:
-        """How each outgoing link of both lanes is."""
+        """Describe each outgoing link."""
         return [
             LinkRecord(peer, lane, self._state_of(link), link.outbox.pending_bytes)
             for lane, links in self._links.items()
@@ -264,17 +255,17 @@ class SimTransport:
     def _state_of(self, link: Link) -> str:
         if link.target is not None:
             return "up"
-        return "failing" if self._pace_of(link).failures else "dialling"
+        return "failing" if self._backoff_of(link).failures else "dialling"
 
     def close_links(self, peer: NodeId) -> None:
-        """Forget the outgoing links to `peer`; no `link_lost` follows, the next send dials anew."""
+        """Close the outgoing links to `peer` without `link_lost`. The next send redials."""
         self._kept = tuple(kept for kept in self._kept if kept != peer)
         for links in self._links.values():
             if peer in links:
                 self._end(links[peer])
 
     async def dial(self, host: str, port: int, timeout_s: float) -> DialOutcome:
-        """Whether a process listens there, as far as its kernel says so in time."""
+        """Probe whether a process listens at the address."""
         outcome: asyncio.Future[DialOutcome] = self._loop.create_future()
 
         def settle(answer: DialOutcome) -> None:
@@ -289,7 +280,7 @@ class SimTransport:
             timer.cancel()
 
     async def flush(self, timeout_s: float) -> None:
-        """Wait until nothing queued waits for a link, at most `timeout_s`."""
+        """Wait up to `timeout_s` until all queues are empty."""
         self._flush_dirty()
         with suppress(TimeoutError):
             async with asyncio.timeout(timeout_s):
@@ -299,22 +290,22 @@ class SimTransport:
                     await waiter
 
     async def close(self) -> None:
-        """Close all sockets; what was handed over still arrives, peers see their links end."""
+        """Close all sockets. Frames already sent still arrive."""
         if not self.ended:
             for links in self._links.values():
                 for link in list(links.values()):
                     self._end(link)
             self.end_process()
 
-    # -- what the world and the network call
+    # -- called by the world and the network
 
     @property
     def resumes_at(self) -> float:
-        """The instant from which on the process runs; inf when it never will."""
+        """The world time at which the process resumes; inf if it is dead."""
         return self._loop.resume_at
 
     def end_process(self, *, silent: bool = False) -> None:
-        """The process is gone: nothing is sent, delivered or reported any more."""
+        """Stop sending, delivering and reporting."""
         self.ended = True
         for links in self._links.values():
             for link in list(links.values()):
@@ -323,11 +314,11 @@ class SimTransport:
         self.network.end_process(self, silent=silent)
 
     def interrupt(self, callback: Callable[..., object], *args: object) -> None:
-        """Run a callback on the node's loop as the kernel does: at once, if it is not stopped."""
+        """Run a callback on the node's loop, at once unless the process is paused."""
         self._loop.interrupt(callback, *args)
 
     def receive(self, link: Link, frame: bytes) -> None:
-        """Read one frame from the socket of an incoming link; runs on the node's loop."""
+        """Read one frame from an incoming link. Runs on the node's loop."""
         if self.ended:
             return
         inbox, self_id = self._inbox, self._self_id
@@ -355,7 +346,7 @@ class SimTransport:
             inbox.turn_end()
 
     def _introduce(self, link: Link, self_id: NodeId, inbox: Inbox) -> bool:
-        """Accept the first frame of a link, or refuse every frame on it."""
+        """Validate a link at its first frame. A refused link delivers no frames."""
         sender, meant = link.introduced_as, link.peer.uid
         if meant not in (0, self_id.uid):
             detail = f"{sender} means uid {meant:016x}, this is {self_id.uid:016x}"
@@ -371,9 +362,9 @@ class SimTransport:
         self._introduced[sender, meant, link.lane_name] = link
         data_port = link.owner.data_port
         self._heard[sender] = (data_port, link.owner.versions[1])
-        # Who listens there lives: no need to wait any longer before dialling it.
-        self._paces.pop((sender.host, sender.port), None)
-        self._paces.pop((sender.host, data_port), None)
+        # The sender is alive, so reset its redial backoff.
+        self._backoffs.pop((sender.host, sender.port), None)
+        self._backoffs.pop((sender.host, data_port), None)
         for links in self._links.values():
             waiting = links.get(sender)
             if waiting and waiting.target is None and waiting not in waiting.path.dialling:
@@ -381,7 +372,7 @@ class SimTransport:
         return True
 
     def established(self, link: Link, target: SimTransport) -> None:
-        """A dialled link was accepted; runs on the node's loop."""
+        """Handle an accepted dial. Runs on the node's loop."""
         if link.ended or link.target is not None:
             return
         if target.ended:
@@ -394,25 +385,24 @@ class SimTransport:
         link.target = target
         target.incoming[link] = None
         link.path.links[link] = None
-        self._pace_of(link).failures = 0
+        self._backoff_of(link).failures = 0
         link.outbox.unbar()
-        link.sent_at = self._loop.time()  # the introduction
+        link.sent_at = self._loop.time()  # counts the handshake
         self._flush(link)
         if link.lane is Lane.CONTROL:
             link.has_heartbeat = link.peer in self._kept
             self._make_room()
             if self._idle_timer is None:
-                self._look_for_idle()
+                self._close_idle()
 
     def refused(self, link: Link) -> None:
-        """The kernel there has no such listener. A certain process is gone then; whoever is meant
-        to be there may still come."""
+        """Handle a refused dial: give up on a specific uid, and keep retrying an address."""
         if link.ended or link.target is not None:
             return
-        pace = self._pace_of(link)
-        pause_s = min(REDIAL_MAX_S, REDIAL_MIN_S * 2.0 ** min(pace.failures, 16))
-        pace.failures += 1
-        pace.next_at = self._loop.time() + pause_s
+        backoff = self._backoff_of(link)
+        pause_s = min(REDIAL_MAX_S, REDIAL_MIN_S * 2.0 ** min(backoff.failures, 16))
+        backoff.failures += 1
+        backoff.next_at = self._loop.time() + pause_s
         if link.peer.uid != 0:
             self._end(link)
         else:
@@ -420,12 +410,12 @@ class SimTransport:
             self._dial_when_allowed(link)
 
     def lose(self, link: Link) -> None:
-        """An established link has ended; runs on the node's loop."""
+        """Handle the end of an established link. Runs on the node's loop."""
         if not link.ended and self._inbox is not None:
             self._end(link)
             self._inbox.link_lost(link.peer, link.lane)
 
-    # -- links that nobody uses
+    # -- idle links
 
     def _is_quiet(self, link: Link) -> bool:
         return (
@@ -454,7 +444,7 @@ class SimTransport:
                 self._close_quietly(link)
                 excess -= 1
 
-    def _look_for_idle(self) -> None:
+    def _close_idle(self) -> None:
         self._idle_timer = None
         now = self._loop.time()
         next_at = math.inf
@@ -467,9 +457,9 @@ class SimTransport:
             else:
                 next_at = min(next_at, max(due_at, now + 1.0))
         if next_at < math.inf and not self.ended:
-            self._idle_timer = self._loop.call_at(next_at, self._look_for_idle)
+            self._idle_timer = self._loop.call_at(next_at, self._close_idle)
 
-    # -- inside
+    # -- internals
 
     def _call_soon(self, callback: Callable[..., object], *args: object) -> None:
         self._loop.call_soon(callback, *args, context=self._loop.io_context)
@@ -480,18 +470,18 @@ class SimTransport:
         link = Link(self, to, lane, port)
         link.outbox = self._make_outbox(link)
         self._links[lane][to] = link
-        pace = self._pace_of(link)
-        if pace.failures and self._loop.time() < pace.next_at + FAILING_S:
+        backoff = self._backoff_of(link)
+        if backoff.failures and self._loop.time() < backoff.next_at + FAILING_S:
             link.outbox.bar()
         self._loop.call_later(ESTABLISH_S, self._give_up, link)
         self._dial_when_allowed(link)
         return link
 
-    def _pace_of(self, link: Link) -> _Pace:
-        return self._paces.setdefault((link.peer.host, link.port), _Pace())
+    def _backoff_of(self, link: Link) -> _Backoff:
+        return self._backoffs.setdefault((link.peer.host, link.port), _Backoff())
 
     def _dial_when_allowed(self, link: Link) -> None:
-        wait_s = self._pace_of(link).next_at - self._loop.time()
+        wait_s = self._backoff_of(link).next_at - self._loop.time()
         if wait_s > 0:
             self._loop.call_later(wait_s, self._dial, link)
         else:
@@ -499,18 +489,18 @@ class SimTransport:
 
     def _dial(self, link: Link) -> None:
         if not link.ended and link.target is None:
-            self._pace_of(link).next_at = self._loop.time() + REDIAL_MIN_S
+            self._backoff_of(link).next_at = self._loop.time() + REDIAL_MIN_S
             self.network.knock(link)
 
     def _give_up(self, link: Link) -> None:
         if not link.ended and link.target is None:
-            pace = self._pace_of(link)
-            pace.failures += 1
-            pace.next_at = max(pace.next_at, self._loop.time())
+            backoff = self._backoff_of(link)
+            backoff.failures += 1
+            backoff.next_at = max(backoff.next_at, self._loop.time())
             self._end(link)
 
-    def _woken(self, link: Link) -> None:
-        """There is something new in its queue."""
+    def _on_queued(self, link: Link) -> None:
+        """Schedule a flush for a link that has new messages."""
         if link.target is None or link.ended:
             return
         if link.dirty:
@@ -529,8 +519,7 @@ class SimTransport:
                 self._flush(link)
 
     def _flush(self, link: Link, *, full_only: bool = False) -> None:
-        """Hand what is queued to the network, in the same frames as the real ones; a data link
-        that the reader does not empty takes no more than it would from a socket."""
+        """Send queued messages in the real transport's frames, up to the socket's capacity."""
         outbox = link.outbox
         while link.flying <= FLYING_BYTES_MAX:
             frame = outbox.next_frame(full_only=full_only)
@@ -549,7 +538,7 @@ class SimTransport:
             self._wake_idle()
 
     def arrived(self, link: Link) -> None:
-        """The reader of a link has taken a frame out of its socket; runs on the owner's loop."""
+        """Resume sending after the reader consumed a frame. Runs on the owner's loop."""
         if not link.ended and link.target is not None and link.outbox.is_dirty:
             self._flush(link)
 
@@ -558,7 +547,7 @@ class SimTransport:
         assert inbox is not None
 
         def wake() -> None:
-            self._woken(link)
+            self._on_queued(link)
 
         if link.lane is Lane.CONTROL:
             return ControlOutbox(
@@ -570,7 +559,7 @@ class SimTransport:
         )
 
     def _forget(self, link: Link) -> list[object]:
-        """Take the link out everywhere; returns what was queued."""
+        """Remove the link and return its queued messages."""
         link.ended = True
         link.path.dialling.pop(link, None)
         link.path.links.pop(link, None)

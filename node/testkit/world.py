@@ -1,9 +1,4 @@
-"""A whole cluster in one thread and in virtual time: actors on a `Stage`.
-
-Decides how a simulated node is built (the production `ActorSystem` over a simulated environment)
-and what a test asks of it. Faults, clocks and time are the `Stage`'s. Called by tests of users, by
-stories and by `simulate`.
-"""
+"""`World`: production actor systems on a simulated `Stage`."""
 
 from __future__ import annotations
 
@@ -22,6 +17,7 @@ from node.actors.ref import ActorRef
 from node.actors.supervision import Supervision
 from node.entity_stores.store import EntityStore, MemoryEntityStore
 from node.environment.interface import Environment, open_entity_store
+from node.exit_codes import BUG
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
 from node.testkit.checkers import view_differences
@@ -32,36 +28,28 @@ from node.testkit.stores import SimStore
 from node.testkit.timeline import WorldError
 
 SEEDS_MAX = 3
-BUG = 70  # the exit code of a node whose machine failed
 OPEN_WITHIN_S = 60.0
 Setup = Callable[[ActorSystem], object]
 
 
 def build_system(settings: Settings, environment: Environment) -> ActorSystem:
-    """The production system in a simulated environment; the one place where the two meet."""
+    """Build a production system in a simulated environment."""
     return ActorSystem(settings, environment=environment)
 
 
 class World(Stage):
-    """Actors in virtual time. `World(seed=1)` is one node without a cluster, for testing actors;
-    `World(seed=1, nodes=5)` or `nodes="a b c"` is a cluster.
+    """Actors in virtual time.
 
-        with World(seed=1) as world:
-            probe = world.probe()
-            world.spawn(Reminder, probe.ref).tell(RemindIn(3600.0))
-            world.run_for(s=3599)
-            assert probe.messages == []
+    `World(seed=1)` is one node without a cluster; `nodes=5` or `nodes="a b c"` makes a cluster.
+    Time advances only inside calls such as `run_for`, which also raise the nodes' errors. Actor
+    failures go to supervision as usual; `failures` and `dead_letters` collect those events.
 
-    Nothing happens between the `run…` calls; an error in a node surfaces out of the one during
-    which it was raised (errors of actors are a matter of their supervision, as ever).
+    - settings: shared by all nodes; each gets its own name, host, port and seeds.
+    - seeds: the names of the seed nodes; by default the first three that are not absent.
+    - seeds_by_name: use DNS names as seeds, which follow `change_address`.
+    - setup: a plain or async function called with each system before it joins.
 
-    `dead_letters` and `failures` have every `DeadLetter` and `ActorFailed` of all nodes, in order.
-
-    settings: of all nodes; each gets its own name, host, port and the seeds.
-    seeds: names of the seed nodes; default the first three that are not absent.
-    seeds_by_name: give the seeds as DNS names, which follow `change_address`.
-    setup: called with each system once its sockets are bound, before it joins; plain or async.
-    The other arguments are those of `Stage`.
+    See `Stage` for the other arguments.
     """
 
     def __init__(
@@ -82,7 +70,7 @@ class World(Stage):
         super().__init__(
             seed,
             nodes,
-            boot=self._live_on,
+            boot=self._run_system,
             one_host=one_host,
             into_cut=into_cut,
             start_spread_s=start_spread_s,
@@ -102,7 +90,7 @@ class World(Stage):
     # -- nodes
 
     def settings_of(self, where: Where) -> Settings:
-        """What a node is started with. Override it to start nodes with different ones."""
+        """Return a node's settings. Override it to vary them between nodes."""
         node = self[where]
         if not self.has_network:
             return self.settings
@@ -119,18 +107,15 @@ class World(Stage):
         )
 
     def system(self, where: Where = 0) -> ActorSystem:
-        """The system on a node, once it has started (time goes by until it has).
-
-        Raises WorldError when it does not run, or its start failed.
-        """
+        """Advance time until a node has started and return its system, or raise `WorldError`."""
         node = self._started(where)
         self.timeline.run(self.now + OPEN_WITHIN_S, lambda: node.opened or not node.running)
         if not node.opened:
-            why = node.error or "its setup is not done"
+            why = node.error or "its setup has not finished"
             raise WorldError(self.timeline.report(f"{node.name} did not start: {why}"))
         return node.system
 
-    async def _live_on(self, node: SimNode) -> None:
+    async def _run_system(self, node: SimNode) -> None:
         node.environment.open_store = lambda url: self._open_store(node, url)
         node.environment.open_entity_store = self._open_entity_store
         system = build_system(self.settings_of(node), node.environment)
@@ -204,8 +189,7 @@ class World(Stage):
         stash_max: int | None = None,
         node: Where = 0,
     ) -> ActorRef[Any]:
-        """Make an actor `cls(*args)` on a node; the other arguments are those of
-        `ActorSystem.spawn`, and so is what it raises."""
+        """Spawn `cls(*args)` on a node, like `ActorSystem.spawn`."""
         return self[node].call(
             self.system(node).runtime.spawn,
             cls,
@@ -218,20 +202,19 @@ class World(Stage):
         )
 
     def stop(self, ref: ActorRef[Any], *, node: Where = 0) -> None:
-        """Order an actor of a node to stop, as `ActorSystem.stop` does."""
+        """Stop an actor on a node, like `ActorSystem.stop`."""
         self[node].call(self.system(node).stop, ref)
 
     def probe(self, name: str | None = None, *, node: Where = 0) -> Probe:
-        """An actor that keeps what it gets, under `/user/name`; see `Probe`."""
+        """Spawn a `Probe` at `/user/name`."""
         return Probe(self, lambda cls, *args: self.spawn(cls, *args, name=name, node=node))
 
     # -- the cluster
 
     def until_all_up(self, *, within_s: float = 30.0) -> World:
-        """Let time go by until all nodes that run or are due to start see exactly each other, up
-        and reachable.
+        """Advance time until all running or starting nodes see each other as up and reachable.
 
-        Raises WorldError, with what is amiss, when they do not `within_s`.
+        Raises `WorldError`, listing the differences, after `within_s`.
         """
         seen: list[MembershipView | None] = []
 
@@ -251,7 +234,7 @@ class World(Stage):
         return self
 
     def leave(self, where: Where, *, within_s: float = WITHIN_S) -> Terminated:
-        """Let a node leave in order; returns how it ended."""
+        """Make a node leave gracefully, wait until it exits and return its termination."""
         node = self[where]
         system = self.system(node)
         node.call(lambda: node.loop.create_task(system.leave(), name="leave"))
