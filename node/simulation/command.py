@@ -1,9 +1,6 @@
-"""`python -m node simulate`: many random runs of a cluster in virtual time, and what they found.
+"""`python -m node simulate`: run many seeded simulations and report their violations.
 
-Decides how seeds are spread over processes, what is reported, and the exit code: 0 when nothing was
-found (or a planted fault was), 1 otherwise. Does not decide what a run is: that is
-`node.simulation.partition`, for entities `node.simulation.sharded`.
-Called by the command line.
+The exit code is 0 if there is no violation, or if an injected bug is detected, and 1 otherwise.
 """
 
 from __future__ import annotations
@@ -24,14 +21,14 @@ from typing import Any
 
 from downing.strategies import LeaseMajority
 from node.errors import SettingsError
+from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
 from node.simulation import sharded
 from node.simulation.partition import Run, run_partition
 from node.simulation.sabotage import OF_SHARDING, SABOTAGES, UNDER_A_LEASE, sabotage
 from node.simulation.sharded import run_sharded
 
-FOUND = 1
-NODES_MIN, NODES_MAX = 3, 24  # two more join in the course of a run
+NODES_MIN, NODES_MAX = 3, 24  # two more may join during a run
 COVERED = (
     "takeover", "suspension", "heal near a decision", "minority host", "restart", "one-way",
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
@@ -44,49 +41,43 @@ VIOLATIONS_SHOWN_MAX = 10
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """Its flags."""
+    """Add the command's flags."""
     parser.add_argument(
-        "--scenario", choices=("partition",), default="partition", help="what happens (partition)"
+        "--scenario", choices=("partition",), default="partition", help="scenario (partition)"
     )
     parser.add_argument(
         "--subject",
         choices=SUBJECTS,
-        help="what is to be in one place: a singleton, or each entity of a sharded type "
-        "(singleton, or what a planted fault is in)",
+        help="check a singleton or sharded entities (singleton, or what --sabotage needs)",
     )
+    parser.add_argument("--nodes", type=_nodes, metavar="N", help="3 to 24 members (3 to 7)")
     parser.add_argument(
-        "--nodes", type=_nodes, metavar="N", help="members, 3 to 24 (3 to 7, by the seed)"
-    )
-    parser.add_argument(
-        "--downing",
-        default="keep-majority",
-        metavar="STRATEGY",
-        help="as of a member (keep-majority)",
+        "--downing", default="keep-majority", metavar="STRATEGY", help="strategy (keep-majority)"
     )
     parser.add_argument(
         "--protection",
         choices=LEVELS,
-        help="downing, or downing+lease with a store that has troubles of its own (downing, or "
-        "what a planted fault needs); none, with sharding only, where two may act and are counted",
+        help="protection level (downing, or what --sabotage needs); downing+lease adds lease "
+        "store faults; none needs --subject sharding and only counts overlaps",
     )
-    parser.add_argument("--preset", default="lan", help="timings, as of a member (lan)")
-    parser.add_argument("--seeds", type=_count, default=100, metavar="K", help="so many runs (100)")
+    parser.add_argument("--preset", default="lan", help="timing preset (lan)")
+    parser.add_argument("--seeds", type=_count, default=100, metavar="K", help="run count (100)")
     parser.add_argument("--first", type=int, default=0, metavar="SEED", help="the first seed (0)")
     parser.add_argument(
         "--sabotage",
         choices=tuple(SABOTAGES),
         metavar="NAME",
-        help="take a rule out, which must be found: "
+        help="inject a bug that the checks must detect: "
         + "; ".join(f"{name}: {text}" for name, (text, _) in SABOTAGES.items()),
     )
-    parser.add_argument("--jobs", type=_count, metavar="J", help="processes (one for each core)")
+    parser.add_argument("--jobs", type=_count, metavar="J", help="processes (one per core)")
     parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
 
 
 def _count(text: str) -> int:
     value = int(text) if text.isdecimal() else 0
     if not 0 < value <= 10_000_000:
-        raise argparse.ArgumentTypeError(f"{text!r} is no whole number above 0")
+        raise argparse.ArgumentTypeError(f"{text!r}: expected an integer from 1 to 10000000")
     return value
 
 
@@ -94,18 +85,18 @@ def _nodes(text: str) -> int:
     value = int(text) if text.isdecimal() else 0
     if not NODES_MIN <= value <= NODES_MAX:
         raise argparse.ArgumentTypeError(
-            f"{text!r}: give {NODES_MIN} to {NODES_MAX} members; of fewer no side is a majority"
+            f"{text!r}: expected {NODES_MIN} to {NODES_MAX}; with fewer, no side is a majority"
         )
     return value
 
 
 def main(argv: Sequence[str]) -> int:
-    """Run it; returns the exit code. argparse exits with 2 by itself."""
+    """Run the command and return its exit code. argparse may raise `SystemExit`."""
     parser = argparse.ArgumentParser(
         prog="python -m node simulate",
-        description="Random faults in virtual time: two acting at once, a step beyond a lease, an "
-        "end of who should live, nobody acting soon enough, or no one view in the end, is a "
-        "violation. The same seed gives the same run.",
+        description="Inject random faults in virtual time and report violations: overlapping "
+        "instances, a step after lease expiry, a wrongly downed member, slow recovery or views "
+        "that do not converge. The same seed gives the same run.",
         allow_abbrev=False,
     )
     add_arguments(parser)
@@ -119,7 +110,7 @@ def main(argv: Sequence[str]) -> int:
         settings = _settings(arguments)
     except SettingsError as error:
         print(f"tenure: {error}", file=sys.stderr)
-        return 2
+        return USAGE
     begun = time.monotonic()
     runs = run_all(
         settings,
@@ -135,15 +126,15 @@ def main(argv: Sequence[str]) -> int:
         arguments.json.write_text(json.dumps(result, indent=2) + "\n")
     _show(runs, result)
     found = result["violations"] > 0
-    return 0 if found is (arguments.sabotage is not None) else FOUND
+    return OK if found is (arguments.sabotage is not None) else FAILED
 
 
 def _settings(arguments: argparse.Namespace) -> Settings:
     if arguments.protection == LEVELS[0]:
         if arguments.subject != SUBJECTS[1]:
             raise SettingsError(
-                "protection='none' is simulated with --subject sharding only: of a singleton at "
-                "this level two may act as long as a split lasts"
+                "protection='none' needs --subject sharding: at this level two instances of a "
+                "singleton may run throughout a partition"
             )
         arguments.downing = "none"
         return Settings(downing="none", preset=arguments.preset)
@@ -153,18 +144,16 @@ def _settings(arguments: argparse.Namespace) -> Settings:
 
 
 def _check(settings: Settings) -> None:
-    """Raises `SettingsError` for what these runs cannot show."""
+    """Raise `SettingsError` for a strategy that cannot be simulated."""
     strategy = settings.strategy()
     if strategy is None or isinstance(strategy, LeaseMajority):
         raise SettingsError(
-            f"downing={settings.downing!r} is not simulated, for there is no store of leases and "
-            f"level none decides nothing: take keep-majority, keep-oldest, keep-referee, "
-            f"static-quorum or down-all"
+            f"downing={settings.downing!r} is not simulated: use keep-majority, keep-oldest, "
+            "keep-referee, static-quorum or down-all"
         )
     if getattr(strategy, "role", ""):
         raise SettingsError(
-            f"downing={settings.downing!r}: simulated members have no roles of your choice, so "
-            f"leave the role out"
+            f"downing={settings.downing!r}: simulated members have no custom roles; omit the role"
         )
 
 
@@ -178,7 +167,7 @@ def run_all(
     leased: bool = False,
     subject: str = SUBJECTS[0],
 ) -> list[Run]:
-    """All runs, by seed; with a planted fault it ends soon after the first run that found it."""
+    """Run the seeds. With an injected bug (`planted`), stop once a run detects it."""
     play = run_sharded if subject == SUBJECTS[1] else run_partition
     work = functools.partial(
         _run_one, play=play, settings=settings, nodes=nodes, planted=planted, leased=leased
@@ -190,7 +179,7 @@ def run_all(
             if planted is not None and runs[-1].violations:
                 break
         return runs
-    # Forked children would share locks that a thread may hold just now.
+    # A forked child could inherit a lock that another thread holds.
     with multiprocessing.get_context("spawn").Pool(jobs) as pool:
         for run in pool.imap(work, seeds, chunksize=1 if planted else 8):
             runs.append(run)
@@ -209,7 +198,7 @@ def _run_one(
     planted: str | None,
     leased: bool,
 ) -> Run:
-    logging.disable(logging.CRITICAL)  # what the simulated nodes say is no news here
+    logging.disable(logging.CRITICAL)
     try:
         if planted is None:
             return play(seed, settings, nodes, leased=leased)
@@ -220,7 +209,7 @@ def _run_one(
 
 
 def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -> dict[str, Any]:
-    """What was run and found, as one object for a person, a plot and a check alike."""
+    """Summarize the runs as the object that `--json` writes."""
     bad = [run for run in runs if run.violations]
     covered = Counter(what for run in runs for what in run.covered)
     takeovers = [at_s for run in runs for at_s in run.takeovers_s[:1]]
@@ -264,12 +253,12 @@ def _to_cover(arguments: argparse.Namespace) -> Sequence[str]:
 
 def _show(runs: Sequence[Run], result: dict[str, Any]) -> None:
     settings = result["settings"]
-    planted = f", sabotage {settings['sabotage']}" if settings["sabotage"] else ""
+    planted = f", injected bug {settings['sabotage']}" if settings["sabotage"] else ""
     print(
         f"{result['scenario']}, {result['subject']}: {result['runs']} runs of "
         f"{settings['nodes']} members, {settings['downing']}, preset "
         f"{settings['preset']}{planted}: {result['violations']} with "
-        f"a violation, {result['empty']} ended empty, in {result['took_s']:.0f} s"
+        f"a violation, {result['empty']} with no member left, in {result['took_s']:.0f} s"
     )
     for found in result["found"]:
         print(f"  seed {found['seed']} ({found['kind']}, {found['nodes']} members): "
@@ -283,7 +272,7 @@ def _show(runs: Sequence[Run], result: dict[str, Any]) -> None:
     if settings["sabotage"] is None and len(runs) >= 1 / COVERED_SHARE_MIN:
         for key, value in result.items():
             if key.startswith("coverage_") and value < COVERED_SHARE_MIN:
-                print(f"  hardly covered: {key.removeprefix('coverage_')}")
+                print(f"  rarely covered: {key.removeprefix('coverage_')}")
     if settings["sabotage"] is not None:
         seed = result["first_bad_seed"]
-        print("  the planted fault was NOT found" if seed is None else f"  found by seed {seed}")
+        print("  the injected bug was NOT found" if seed is None else f"  found by seed {seed}")

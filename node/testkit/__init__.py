@@ -21,7 +21,8 @@ from node.testkit.checkers import (
     overlaps,
 )
 from node.testkit.probe import Probe
-from node.testkit.stage import SimNode, Stage
+from node.testkit.sim_node import SimNode
+from node.testkit.stage import Stage
 from node.testkit.subject import Subject
 from node.testkit.timeline import LivelockError, WorldError
 from node.testkit.world import World

@@ -211,7 +211,9 @@ def _flaws(view: MembershipView, running: set[NodeId]) -> list[str]:
     ]
     problems += [f"{node} is unreachable" for node in sorted(view.unreachable)]
     # Duplicate up numbers are valid: two leaders may assign them during a partition.
-    problems += [f"{member.id} has no up number" for member in view.members if member.up_number == 0]
+    problems += [
+        f"{member.id} has no up number" for member in view.members if member.up_number == 0
+    ]
     return problems
 
 

@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from node.testkit.stage import SimNode, Where
+    from node.testkit.sim_node import SimNode
+    from node.testkit.stage import Where
 
 DOMAIN = "test"
 

@@ -18,7 +18,8 @@ from node.testkit.timeline import Timeline
 from node.transport.interface import Lane
 
 if TYPE_CHECKING:
-    from node.testkit.transport import Link, SimTransport
+    from node.testkit.link import Link
+    from node.testkit.transport import SimTransport
 
 IntoCut = Literal["held", "lost"]
 

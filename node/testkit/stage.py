@@ -11,20 +11,18 @@ from asyncio import events
 from collections.abc import Callable, Coroutine, Iterable, Iterator
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Self, TypeVar
+from typing import Any, Self, TypeVar
 
 from gossip.membership import MembershipView
 from node.environment.interface import Environment
 from node.errors import TenureError
-from node.testkit.dns import DOMAIN, SimDns
-from node.testkit.host import SimHost, SimProcessWatch, SimStateStore
+from node.testkit.dns import SimDns
+from node.testkit.host import SimHost, SimProcessWatch
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.network import IntoCut, SimNetwork
+from node.testkit.sim_node import SimNode
 from node.testkit.timeline import Timeline, Trace, WorldError
 from node.testkit.transport import SimTransport
-
-if TYPE_CHECKING:
-    from node.system.actor_system import ActorSystem, Terminated
 
 _T = TypeVar("_T")
 
@@ -33,68 +31,6 @@ WITHIN_S = 3600.0
 WALL_CLOCK_START_S = 1_750_000_000.0
 _CLOCK_START_S = 1000.0
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
-
-
-class SimNode:
-    """A simulated node: a name, an address, a state directory and its current process.
-
-    `loop`, `environment` and `transport` belong to the latest process. `is_due` is set while a
-    start is scheduled, and `error` if one failed. `built` is the process's actor system, if any;
-    `opened` is set once it is usable, and `ended` once it has terminated.
-    """
-
-    def __init__(self, name: str, index: int, host: SimHost, port: int) -> None:
-        self.name = name
-        self.index = index
-        self.host = host
-        self.port = port
-        self.state = SimStateStore()
-        self.starts = 0
-        self.is_due = False
-        self.running = False
-        self.error: TenureError | None = None
-        self.loop: SimLoop
-        self.environment: Environment
-        self.transport: SimTransport | None = None
-        self.read_view: Callable[[], MembershipView | None] = _no_view
-        self.built: ActorSystem | None = None
-        self.opened = False
-        self.ended: Terminated | None = None
-
-    @property
-    def system(self) -> ActorSystem:
-        """The node's actor system. Raises `WorldError` if it has not been built."""
-        if self.built is None:
-            raise WorldError(f"{self.name} has no actor system: advance time until it has started")
-        return self.built
-
-    @property
-    def view(self) -> MembershipView | None:
-        """The latest published view; None without a cluster or before the join."""
-        return self.read_view()
-
-    @property
-    def address(self) -> str:
-        """The node's `host:port`."""
-        return f"{self.host.address}:{self.port}"
-
-    @property
-    def dns_name(self) -> str:
-        """The name that resolves to this node's current address."""
-        return f"{self.name}.{DOMAIN}"
-
-    @property
-    def paused(self) -> bool:
-        """Whether the process is paused."""
-        return self.running and self.loop.paused
-
-    def call(self, function: Callable[..., _T], *args: Any, **kwargs: Any) -> _T:
-        """Call a function on this node's loop. Raises `RuntimeError` if it is paused or dead."""
-        return self.loop.call_now(lambda: function(*args, **kwargs))
-
-    def __repr__(self) -> str:
-        state = "paused" if self.paused else "running" if self.running else "not running"
-        return f"<SimNode {self.name} {self.address} {state}>"
 
 
 # A node, its name or its index. For a group, a string may list names separated by spaces.
@@ -286,7 +222,7 @@ class Stage:
             loop = node.loop = SimLoop(self.timeline, node.host.clock, node.name)
             loop.look_up = partial(self.dns.look_up, node.name)
             self._loops.append(loop)
-            node.read_view = _no_view
+            node.read_view = lambda: None
             node.built = None
             node.opened = False
             node.ended = None
@@ -530,15 +466,13 @@ class Stage:
     ) -> None:
         if error is not None:
             has_trace = isinstance(error, WorldError)
-            error.add_note(self.timeline.report(f"world of seed {self.seed}", 0 if has_trace else 40))
+            error.add_note(
+                self.timeline.report(f"world of seed {self.seed}", 0 if has_trace else 40)
+            )
         self.close()
 
     def _note(self, node: SimNode, kind: str, *details: float | int | str) -> None:
         self.trace.note(self.now, node.name, kind, *details)
-
-
-def _no_view() -> MembershipView | None:
-    return None
 
 
 def _names(nodes: int | str | None) -> list[str]:

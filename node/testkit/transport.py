@@ -13,6 +13,7 @@ from contextlib import suppress
 
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
+from node.testkit.link import Link, PieceFrame
 from node.testkit.loop import SimLoop
 from node.testkit.network import SimNetwork
 from node.transport.interface import DataLink, Inbox, Lane, LinkMemory, LinkRecord
@@ -32,62 +33,6 @@ FAILING_S = 5.0
 CONTROL_LINKS_MAX = 64  # established links that are not kept
 LINK_IDLE_S = 30.0
 KEEP_DELAY_S = 0.5
-
-
-class PieceFrame(bytes):
-    """A two-part frame joined into one; the second part begins at `half`."""
-
-    half: int
-
-
-class Link:
-    """A one-way connection. `target` is the process that accepted it."""
-
-    __slots__ = (
-        "accepted",
-        "dirty",
-        "ended",
-        "flying",
-        "has_heartbeat",
-        "introduced_as",
-        "is_broken",
-        "lane",
-        "lane_name",
-        "last_arrival",
-        "memory",
-        "number",
-        "outbox",
-        "owner",
-        "path",
-        "peer",
-        "port",
-        "sent_at",
-        "target",
-        "unacked_since",
-    )
-
-    outbox: ControlOutbox | DataOutbox
-
-    def __init__(self, owner: SimTransport, peer: NodeId, lane: Lane, port: int) -> None:
-        self.owner = owner
-        self.peer = peer
-        self.lane = lane
-        self.lane_name = lane.value
-        self.port = port
-        self.path = owner.network.path_to(owner.place, peer.host, port)
-        self.introduced_as = peer  # the owner's id, once established
-        self.number = 0
-        self.is_broken = False
-        self.accepted = False  # the target accepted it as the owner's latest link
-        self.target: SimTransport | None = None
-        self.memory = LinkMemory(DATA_MESSAGE_BYTES_MAX)  # the reader's state
-        self.flying = 0  # bytes sent but not yet read
-        self.last_arrival = 0.0
-        self.has_heartbeat = False
-        self.sent_at = 0.0  # on the owner's clock
-        self.unacked_since = math.inf  # when the first undelivered frame was sent
-        self.dirty = False
-        self.ended = False
 
 
 class _Backoff:
@@ -467,7 +412,7 @@ class SimTransport:
     def _dial_new(self, to: NodeId, lane: Lane, port: int) -> Link:
         assert self._self_id is not None, "open comes before send"
         self._dialled_count += lane is Lane.CONTROL
-        link = Link(self, to, lane, port)
+        link = Link(self, to, lane, port, LinkMemory(DATA_MESSAGE_BYTES_MAX))
         link.outbox = self._make_outbox(link)
         self._links[lane][to] = link
         backoff = self._backoff_of(link)

@@ -23,7 +23,8 @@ from node.system.actor_system import ActorSystem, Terminated
 from node.testkit.checkers import view_differences
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe
-from node.testkit.stage import WITHIN_S, SimNode, Stage, Where
+from node.testkit.sim_node import SimNode
+from node.testkit.stage import WITHIN_S, Stage, Where
 from node.testkit.stores import SimStore
 from node.testkit.timeline import WorldError
 
