@@ -1,4 +1,4 @@
-"""docs/testing.md: each Python block runs, in order, and is well typed; its text is real output."""
+"""The examples in docs/testing.md run and are well typed, and its sample output is real."""
 
 from __future__ import annotations
 
@@ -27,7 +27,8 @@ def page() -> Iterator[dict[str, Any]]:
     module = types.ModuleType("testing_page")
     sys.modules[module.__name__] = module
     for block in BLOCKS:
-        lines_before = PAGE[: PAGE.index(block)].count("\n")  # so that a traceback tells the line
+        # gives tracebacks the page's line numbers
+        lines_before = PAGE[: PAGE.index(block)].count("\n")
         exec(compile("\n" * lines_before + block, "docs/testing.md", "exec"), module.__dict__)
     yield module.__dict__
     del sys.modules[module.__name__]
@@ -37,13 +38,12 @@ TESTS = re.findall(r"^def (test_\w+)\(", "\n".join(BLOCKS), re.MULTILINE)
 
 
 @pytest.mark.parametrize("name", TESTS)
-def test_the_tests_of_the_page_pass(page: dict[str, Any], name: str) -> None:
+def test_examples_pass(page: dict[str, Any], name: str) -> None:
     test: Callable[[], None] = page[name]
     test()
 
 
-def test_each_block_is_used() -> None:
-    """A block without a test, the actor's own apart, would be a mere claim."""
+def test_every_block_after_the_actor_has_a_test() -> None:
     assert len(TESTS) == 7
     assert all("def test_" in block for block in BLOCKS[1:])
 
@@ -65,7 +65,6 @@ def test_a_failed_expectation_reads_as_shown(page: dict[str, Any]) -> None:
 
 
 def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
-    """mypy --strict, with the project's configuration."""
     program = tmp_path / "testing_page.py"
     program.write_text("\n".join(BLOCKS))
     result = subprocess.run(
@@ -82,8 +81,7 @@ def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
     assert result.returncode == 0, result.stdout
 
 
-def test_what_a_world_does_not_have_is_refused_where_the_page_says_so() -> None:
-    """A thread by way of the loop is refused; one that goes past it is not noticed."""
+def test_threads_are_refused_only_through_the_loop() -> None:
 
     async def by_the_loop() -> None:
         await asyncio.to_thread(print)

@@ -1,7 +1,6 @@
-"""Random splits, pauses, crashes, joins, moves and orders, many seeds, judged from outside.
+"""Seeded campaigns of the singleton simulation, and the `simulate` command.
 
-`make test-all` runs 100 seeds, `make test-long` 5,000, and 10,000 under a lease; `python -m node
-simulate` runs the same ones.
+`make test-all` runs 100 seeds; `make test-long` runs 5,000, and 10,000 under a lease.
 """
 
 from __future__ import annotations
@@ -19,8 +18,8 @@ PARTS = 8
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS))
-def test_no_split_lets_two_act_and_all_is_one_in_the_end(part: int, how_many: HowMany) -> None:
-    """A part of the seeds, so that all cores can work."""
+def test_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
+    """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=100, long=5_000), PARTS)
     settings = Settings(downing="keep-majority")
     runs = simulate.run_all(settings, seeds, nodes=None, planted=None, jobs=1)
@@ -31,17 +30,14 @@ def test_no_split_lets_two_act_and_all_is_one_in_the_end(part: int, how_many: Ho
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["keep-oldest", "static-quorum:quorum_size=3", "down-all"])
-def test_the_other_strategies_are_as_safe(strategy: str, how_many: HowMany) -> None:
-    """Of five members each."""
+def test_other_strategies_cause_no_violation(strategy: str, how_many: HowMany) -> None:
     seeds = range(how_many(short=5, long=500))
     runs = simulate.run_all(Settings(downing=strategy), seeds, nodes=5, planted=None, jobs=1)
     assert [(run.seed, run.violations) for run in runs if run.violations] == []
 
 
 @pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
-def test_under_a_lease_whose_store_has_troubles_two_never_act(part: int, how_many: HowMany) -> None:
-    """Outages, ways cut for one, lost answers, writes that land much later. Tokens
-    grow, and one acts in the end."""
+def test_lease_store_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     seeds = range(part, how_many(short=40, long=10_000), PARTS)
     settings = Settings(downing="keep-majority")
     runs = simulate.run_all(settings, seeds, nodes=5, planted=None, jobs=1, leased=True)
@@ -65,13 +61,12 @@ FOUND_BY = {
     "rebuild-without-report": 12,
     "term-from-up-number": 54,
 }
-"""The first seed that finds it. Another kind of run moves them all: then simulate tells the new."""
+"""The first seed that detects each bug. After changing the scenarios, rerun `simulate`."""
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", SABOTAGES)
-def test_each_planted_fault_is_found(fault: str, capsys: pytest.CaptureFixture[str]) -> None:
-    """By the command as it stands in docs/downing.md; what needs a lease or entities gets them."""
+def test_each_injected_bug_is_detected(fault: str, capsys: pytest.CaptureFixture[str]) -> None:
     seed = FOUND_BY[fault]
     assert simulate.main([f"--sabotage={fault}", f"--first={seed}", "--seeds=1", "--jobs=1"]) == 0
     assert f"found by seed {seed}" in capsys.readouterr().out
@@ -81,17 +76,16 @@ def test_each_planted_fault_is_found(fault: str, capsys: pytest.CaptureFixture[s
 @pytest.mark.parametrize(
     ("flags", "word"),
     [
-        (["--downing", "lease-majority"], "no store of leases"),
-        (["--downing", "none"], "decides nothing"),
-        (["--downing", "keep-majority:role=core"], "leave the role out"),
+        (["--downing", "lease-majority"], "downing='lease-majority' is not simulated"),
+        (["--downing", "none"], "downing='none' is not simulated"),
+        (["--downing", "keep-majority:role=core"], "omit the role"),
         (["--nodes", "2"], "no side is a majority"),
-        (["--seeds", "0"], "no whole number above 0"),
+        (["--seeds", "0"], "'0': expected an integer from 1"),
     ],
 )
-def test_what_can_not_be_shown_is_refused(
+def test_unsupported_options_exit_with_2(
     flags: list[str], word: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Exit code 2, and why."""
     try:
         code = simulate.main(flags)
     except SystemExit as ended:

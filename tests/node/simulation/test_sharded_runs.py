@@ -1,7 +1,6 @@
-"""Random faults against sharded entities, many seeds, judged from outside.
+"""Seeded campaigns of the sharding simulation. Injected bugs are in `test_partition_runs.py`.
 
-`make test-all` runs 24 seeds, `make test-long` 5,000 at each level of downing; `python -m node
-simulate --subject sharding` runs the same ones. Planted faults: `test_partition_runs.py`.
+`make test-all` runs 24 seeds; `make test-long` runs 5,000 at each level of downing.
 """
 
 from __future__ import annotations
@@ -19,10 +18,8 @@ DOWNING = Settings(downing="keep-majority")
 
 
 @pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
-def test_no_entity_acts_in_two_places_and_all_answer_in_the_end(
-    part: int, how_many: HowMany
-) -> None:
-    """A part of the seeds, so that all cores can work."""
+def test_sharding_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
+    """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=24, long=5_000), PARTS)
     runs = simulate.run_all(DOWNING, seeds, nodes=None, planted=None, jobs=1, subject="sharding")
     bad = [f"seed {run.seed} ({run.kind}): {run.violations}" for run in runs if run.violations]
@@ -31,7 +28,7 @@ def test_no_entity_acts_in_two_places_and_all_answer_in_the_end(
 
 
 class Graceful(ShardedWorld):
-    """Leaves, joins, rebalances, moves of the coordinator, and no fault."""
+    """Draws only scenarios without faults."""
 
     kinds = GRACEFUL
 
@@ -47,9 +44,7 @@ def test_without_a_fault_each_message_is_handled_once_and_in_order(how_many: How
 
 
 @pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
-def test_nor_where_the_coordinator_has_a_lease_whose_store_has_troubles(
-    part: int, how_many: HowMany
-) -> None:
+def test_coordinator_lease_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     seeds = range(part, how_many(short=8, long=5_000), PARTS)
     runs = simulate.run_all(
         DOWNING, seeds, nodes=None, planted=None, jobs=1, leased=True, subject="sharding"
@@ -58,8 +53,7 @@ def test_nor_where_the_coordinator_has_a_lease_whose_store_has_troubles(
 
 
 @pytest.mark.slow
-def test_at_level_none_all_is_one_again_in_the_end(how_many: HowMany) -> None:
-    """Two may act as long as a split lasts: shown, not hidden."""
+def test_level_none_overlaps_and_then_converges(how_many: HowMany) -> None:
     seeds = range(how_many(short=8, long=1_000))
     runs = simulate.run_all(
         Settings(downing="none"), seeds, nodes=None, planted=None, jobs=1, subject="sharding"
@@ -68,8 +62,7 @@ def test_at_level_none_all_is_one_again_in_the_end(how_many: HowMany) -> None:
     assert any("overlap" in run.covered for run in runs)
 
 
-def test_a_run_is_a_function_of_its_seed() -> None:
-    """Another process, whose hashes differ, is asked elsewhere: sets of nodes are sorted."""
+def test_equal_seeds_give_equal_traces() -> None:
     hashes = []
     for _ in range(2):
         with ShardedWorld(8, DOWNING) as world:
@@ -87,6 +80,5 @@ def test_a_run_is_a_function_of_its_seed() -> None:
         (["--sabotage", "no-gate", "--subject", "sharding", "--seeds", "40", "--jobs", "1"], 0),
     ],
 )
-def test_the_command_knows_the_subject(flags: list[str], code: int) -> None:
-    """Level none is for sharding alone; other faults than its own are found with it as well."""
+def test_command_accepts_the_sharding_subject(flags: list[str], code: int) -> None:
     assert simulate.main(flags) == code

@@ -1,4 +1,4 @@
-"""Nodes without actors: a transport and a recorder on it, to test the world itself."""
+"""Nodes that have only a transport and a recording inbox, for testing the simulator."""
 
 from __future__ import annotations
 
@@ -9,14 +9,15 @@ from collections.abc import Iterable
 
 from gossip.membership import NodeId
 from node.testkit.network import IntoCut
-from node.testkit.stage import SimNode, Stage
+from node.testkit.sim_node import SimNode
+from node.testkit.stage import Stage
 from node.testkit.transport import SimTransport
 from node.transport.chunking import Whole
 from node.transport.interface import Lane, LinkMemory, Transport
 
 
 class Recorder:
-    """An inbox that writes down what it is told, and when by the world's clock."""
+    """An inbox that records each call with the world's time."""
 
     def __init__(self, world: Stage) -> None:
         self.world = world
@@ -59,17 +60,17 @@ class Recorder:
             self.large.append(whole)
 
     def turn_begin(self) -> None:
-        """Nothing waits for it here."""
+        """Do nothing."""
 
     def turn_end(self) -> None:
-        """Nothing waits for it here."""
+        """Do nothing."""
 
     def data_dropped(self, peer: NodeId, item: object) -> None:
         self.dropped.append((peer, item))
 
 
 def send_data(transport: Transport, to: NodeId, payload: bytes) -> bool:
-    """Queue a payload that is its own item; False when it was not taken."""
+    """Queue a payload and return whether it was accepted."""
     link = transport.data_link(to)
     if link is None or link.is_full:
         return False
@@ -78,7 +79,7 @@ def send_data(transport: Transport, to: NodeId, payload: bytes) -> bool:
 
 
 class Bare:
-    """A world of nodes that only have sockets. All of them know all data ports."""
+    """A world of nodes that have only sockets and know each other's data ports."""
 
     def __init__(
         self,
@@ -126,7 +127,7 @@ class Bare:
         self.world[source].call(self.transport(source).keep_links, peers)
 
     def control_links(self, source: str) -> dict[str, str]:
-        """Target → state of each control link of `source`."""
+        """Return the state of each control link of `source`, by target."""
         names = {peer: name for name, peer in self.ids.items()}
         return {
             names[record.peer]: record.state
@@ -136,7 +137,7 @@ class Bare:
 
 
 def run_script(script: str, hash_seed: str) -> str:
-    """What a script prints in a process of its own, under this PYTHONHASHSEED."""
+    """Run a script in a new process with this PYTHONHASHSEED and return its output."""
     return subprocess.run(
         [sys.executable, "-c", script],
         env={**os.environ, "PYTHONHASHSEED": hash_seed},

@@ -1,4 +1,4 @@
-"""Each checker finds a planted fault, and stays silent on a history without it."""
+"""Each checker detects an injected violation and accepts a correct history."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.node.testkit.bare import Bare
 
 
 def _history(text: str) -> list[Step]:
-    """`"1a 2b 1a!"`: instance 1 steps on a, 2 on b, 1 runs its clean-up; one step a second."""
+    """In `"1a 2b 1a!"`, instance 1 steps on a, 2 steps on b and 1 stops, one second apart."""
     return [
         Step(number, float(number), "s", int(word[0]), word[1], "stop" if "!" in word else "tick")
         for number, word in enumerate(text.split())
@@ -37,7 +37,7 @@ def _history(text: str) -> list[Step]:
     ("history", "found"),
     [
         ("1a 1a 1a! 2b 2b", []),
-        ("1a 1a 2b 2b 1a!", []),  # clean-up after the loss is no act
+        ("1a 1a 2b 2b 1a!", []),  # stopping does not count as acting
         ("1a 2b 1a 2b", [(1, 2, 1.0, 2.0)]),
         ("1a 2b 2b 2b 1a", [(1, 2, 1.0, 3.0)]),
         ("1a 2b 1a 3c 2b", [(1, 2, 1.0, 2.0), (2, 3, 3.0, 3.0)]),
@@ -62,7 +62,7 @@ def test_instances_of_different_subjects_never_overlap() -> None:
     ("history", "most"),
     [("", 0), ("1a", 1), ("1a 2b", 1), ("1a 2b 1a", 2), ("1a 2b 1a 3c 2b", 2), ("1a 2b 3c 1a", 2)],
 )
-def test_the_greatest_number_acting_at_once(history: str, most: int) -> None:
+def test_acting_max_counts_concurrent_instances(history: str, most: int) -> None:
     """I-152."""
     assert acting_max(_history(history)) == most
 
@@ -96,37 +96,37 @@ def _with_status(view: MembershipView, status: Status) -> MembershipView:
         (_view(3), ""),
         (None, "c has no view"),
         (_view(3, "1 3"), "2 is missing"),
-        (_view(3, "1 2 3 4"), "4 does not run any more"),
+        (_view(3, "1 2 3 4"), "4 no longer runs"),
         (_view(3, cluster_id=8), "different values of cluster"),
         (_view(3, leader=None), "different values of leader"),
         (_view(3, unreachable=frozenset({NodeId("10.0.0.1", 25520, 1)})), "1 is unreachable"),
         (_with_status(_view(3), Status.LEAVING), "3 is leaving"),
-        (_aged(_view(3), 0, 1, 2), "1 has no age"),
-        (_aged(_view(3), 1, 1, 2), "disagree about the age"),
-        (_aged(_view(3), 2, 1, 3), "disagree about the age"),
+        (_aged(_view(3), 0, 1, 2), "1 has no up number"),
+        (_aged(_view(3), 1, 1, 2), "disagree about a member's up number"),
+        (_aged(_view(3), 2, 1, 3), "disagree about a member's up number"),
     ],
 )
-def test_one_view_names_what_differs(third: MembershipView | None, words: str) -> None:
+def test_view_differences_are_described(third: MembershipView | None, words: str) -> None:
     flaws = "; ".join(view_differences({"a": _view(1), "b": _view(2), "c": third}))
     assert words in flaws
     assert bool(flaws) == bool(words)
 
 
-def test_check_one_view_looks_at_the_running_nodes_of_a_world() -> None:
+def test_check_one_view_considers_running_nodes() -> None:
     bare = Bare(3)
     for number, node in enumerate(bare.world):
         node.read_view = functools.partial(_view, number + 1)
     check_one_view(bare.world)
     bare.world.crash("c")
-    with pytest.raises(CheckFailedError, match="3 does not run any more"):
+    with pytest.raises(CheckFailedError, match="3 no longer runs"):
         check_one_view(bare.world)
 
 
 # -- two instances only while the views differ
 
 
-class _Judge:
-    """Feeds the checker a script: time, number of instances, whether the views are one."""
+class _Script:
+    """Feeds the checker a script of times, instance counts and whether the views agree."""
 
     def __init__(self) -> None:
         self.checker = TwoOnlyWhileViewsDiffer(grace_s=3.0)
@@ -143,22 +143,22 @@ class _Judge:
 
 def test_a_second_instance_while_the_views_differ_is_allowed() -> None:
     script = [(0.0, 1, True), (5.0, 1, False), (15.0, 2, False), (60.0, 2, False), (61.0, 1, True)]
-    assert _Judge().flaws(script) == []
+    assert _Script().flaws(script) == []
 
 
 def test_the_younger_host_has_three_seconds_after_the_heal() -> None:
     before = [(0.0, 1, True), (5.0, 1, False), (15.0, 2, False), (60.0, 2, True)]
-    assert _Judge().flaws([*before, (62.9, 2, True), (63.0, 1, True)]) == []
-    flaws = _Judge().flaws([*before, (63.1, 2, True), (64.0, 2, True)])
+    assert _Script().flaws([*before, (62.9, 2, True), (63.0, 1, True)]) == []
+    flaws = _Script().flaws([*before, (63.1, 2, True), (64.0, 2, True)])
     assert len(flaws) == 1
     assert "two instances 3.0 s after" in flaws[0]
 
 
-def test_a_second_instance_that_begins_while_the_views_are_one_is_flagged() -> None:
-    (flaw,) = _Judge().flaws([(0.0, 1, True), (5.0, 2, True), (5.1, 1, True)])
-    assert "a second instance began" in flaw
+def test_second_instance_while_views_agree_is_flagged() -> None:
+    (flaw,) = _Script().flaws([(0.0, 1, True), (5.0, 2, True), (5.1, 1, True)])
+    assert "a second instance started" in flaw
     again = [(0.0, 2, True), (1.0, 1, True), (2.0, 2, True), (3.0, 3, True), (9.0, 1, True)]
-    assert len(_Judge().flaws(again)) == 1
+    assert len(_Script().flaws(again)) == 1
 
 
 def test_the_attached_checker_sees_instances_and_views_of_a_world() -> None:
@@ -185,7 +185,7 @@ def test_the_attached_checker_sees_instances_and_views_of_a_world() -> None:
     assert [instance.node for instance in log.running("s")] == ["b"]
     world.run_for(s=1.0)
     world.after(1.0, world["b"].loop.call_soon, log.begin, "s")
-    with pytest.raises(CheckFailedError, match="a second instance began"):
+    with pytest.raises(CheckFailedError, match="a second instance started"):
         world.run_for(s=2.0)
 
 
@@ -198,7 +198,7 @@ def test_view_keys_differ_when_reachability_does() -> None:
 # -- the log
 
 
-def test_the_log_knows_when_and_where_each_step_was() -> None:
+def test_log_records_time_and_node_of_each_step() -> None:
     bare = Bare(2)
     world = bare.world
     log = StepLog(world)
@@ -225,7 +225,7 @@ def test_the_log_knows_when_and_where_each_step_was() -> None:
     assert log.running() == [], "its process is gone, though it never said so"
 
 
-def test_the_log_is_written_on_a_node_and_not_after_the_end() -> None:
+def test_log_needs_a_current_node_and_ignores_steps_after_close() -> None:
     bare = Bare(1)
     log = StepLog(bare.world)
     with pytest.raises(WorldError, match="no node is stepping"):

@@ -32,7 +32,7 @@ class One:
         self.timeline.run(2.0)
 
 
-def test_sleeps_end_in_the_order_of_their_instants_and_take_virtual_time_only() -> None:
+def test_sleeps_end_in_order_in_virtual_time() -> None:
     one = One()
     log: list[tuple[str, float]] = []
 
@@ -74,7 +74,7 @@ def _turns(order: list[str]) -> Callable[[], Coroutine[Any, Any, None]]:
     return main
 
 
-def test_callbacks_come_in_the_same_turns_as_on_asyncios_own_loop() -> None:
+def test_callback_order_matches_asyncio() -> None:
     theirs: list[str] = []
     asyncio.run(_turns(theirs)())
     ours: list[str] = []
@@ -83,7 +83,7 @@ def test_callbacks_come_in_the_same_turns_as_on_asyncios_own_loop() -> None:
     assert len(ours) == 12
 
 
-def test_timers_of_one_instant_fire_in_call_order_and_cancelled_ones_never() -> None:
+def test_simultaneous_timers_fire_in_call_order_unless_cancelled() -> None:
     one = One()
     log: list[int] = []
     timers = [one.loop.call_at(5.0, log.append, number) for number in range(20)]
@@ -96,7 +96,7 @@ def test_timers_of_one_instant_fire_in_call_order_and_cancelled_ones_never() -> 
     assert timers[1].when() == 5.0
 
 
-def test_a_timer_never_sees_a_clock_that_is_before_its_instant() -> None:
+def test_timer_never_fires_early() -> None:
     one = One(SimClock(offset_s=1000.1, rate=1.0 / 3.0))
     early: list[float] = []
 
@@ -111,7 +111,7 @@ def test_a_timer_never_sees_a_clock_that_is_before_its_instant() -> None:
     assert early == []
 
 
-def test_timeouts_cancel_and_nested_timeouts_keep_apart() -> None:
+def test_nested_timeouts_cancel_independently() -> None:
     one = One()
 
     async def main() -> list[str]:
@@ -236,7 +236,7 @@ def test_an_error_in_a_callback_surfaces_with_the_last_steps() -> None:
     assert "on node a" in notes
 
 
-def test_an_error_nobody_fetched_surfaces_and_a_handler_takes_it_instead() -> None:
+def test_unretrieved_error_fails_the_world_unless_handled() -> None:
     one = One()
 
     async def fail() -> None:
@@ -262,7 +262,7 @@ def test_an_error_nobody_fetched_surfaces_and_a_handler_takes_it_instead() -> No
         one.timeline.run(4.0)
 
 
-def test_a_task_that_is_lost_while_it_waits_fails_the_world() -> None:
+def test_garbage_collected_pending_task_fails_the_world() -> None:
     one = One()
 
     async def wait_for_nobody() -> None:
@@ -301,7 +301,7 @@ def test_entries_that_call_each_other_at_one_instant_are_a_livelock(
         timeline.run(2.0)
 
 
-def test_a_pause_makes_a_timeout_fire_late_and_then_what_came_meanwhile_was_read_first() -> None:
+def test_paused_loop_reads_input_before_overdue_timers() -> None:
     one = One()
     log: list[str] = []
 
@@ -396,7 +396,7 @@ def test_many_cancelled_timers_do_not_pile_up() -> None:
     assert len(one.loop._timers) < 500
 
 
-def test_what_a_simulated_process_does_not_have_is_refused_in_words() -> None:
+def test_unsupported_operations_raise_with_advice() -> None:
     one = One()
     loop = one.loop
     refused: list[tuple[Callable[[], object], str]] = [
@@ -405,7 +405,7 @@ def test_what_a_simulated_process_does_not_have_is_refused_in_words() -> None:
         (lambda: loop.create_server(asyncio.Protocol), "no descriptors"),
         (lambda: loop.add_signal_handler(15, print), "world.crash"),
         (loop.run_forever, "world.run"),
-        (lambda: loop.subprocess_exec(asyncio.SubprocessProtocol, "ls"), "its nodes"),
+        (lambda: loop.subprocess_exec(asyncio.SubprocessProtocol, "ls"), "pass the actor a fake"),
     ]
     for call, words in refused:
         with pytest.raises(NotImplementedError, match=words):
@@ -456,7 +456,7 @@ def test_a_closing_callback_and_debug_mode() -> None:
     one.run(nothing())
 
 
-def test_a_generator_left_half_way_is_closed_on_its_own_loop() -> None:
+def test_unfinished_generator_is_closed_on_its_loop() -> None:
     one = One()
     log: list[str] = []
 
@@ -499,7 +499,7 @@ def test_the_running_loop_is_gone_after_a_step_that_raised() -> None:
         asyncio.get_running_loop()
 
 
-def test_awaiting_what_is_done_already_takes_no_turn() -> None:
+def test_awaiting_a_done_future_does_not_yield() -> None:
     one = One()
 
     async def main() -> int:

@@ -10,7 +10,8 @@ import pytest
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.errors import AddressInUseError
-from node.testkit.stage import SimNode, Stage
+from node.testkit.sim_node import SimNode
+from node.testkit.stage import Stage
 from node.testkit.transport import CONTROL_LINKS_MAX, SimTransport
 from node.transport.interface import Lane
 from node.transport.outbox import ITEM_BYTES
@@ -41,7 +42,7 @@ def test_a_frame_arrives_once_after_a_delay_with_the_sender_of_its_connection() 
     assert 0.0002 <= inbox.at[1] - sent_at <= 0.001, "the link is there now"
 
 
-def test_what_one_turn_sends_on_a_link_is_one_frame_behind_one_head() -> None:
+def test_messages_of_one_iteration_share_a_frame() -> None:
     bare = Bare(3)
     for lane, head in ((Lane.CONTROL, b"<"), (Lane.DATA, b"[")):
         for peer in "bc":
@@ -127,7 +128,7 @@ def test_loss_and_duplicates_come_at_their_rate_and_one_way_only() -> None:
     assert arrived == sorted(arrived), "a duplicate keeps the order of its link"
 
 
-def test_what_comes_between_bind_and_open_is_delivered_at_open() -> None:
+def test_frames_between_bind_and_open_are_delivered_at_open() -> None:
     async def late(node: SimNode) -> None:
         transport = node.transport
         assert transport is not None
@@ -164,7 +165,7 @@ def test_a_frame_meant_for_another_uid_is_dropped_and_counted_there() -> None:
     assert inbox.control == [b"<anybody"]
 
 
-def test_frames_of_an_earlier_connection_are_refused_once_a_later_one_spoke() -> None:
+def test_superseded_connection_is_refused() -> None:
     bare = Bare()
     bare.send("a", "b", b"0")
     bare.world.run_for(s=0.1)
@@ -179,7 +180,7 @@ def test_frames_of_an_earlier_connection_are_refused_once_a_later_one_spoke() ->
     assert bare.inboxes["b"].refused == [(Lane.CONTROL, "superseded")]
 
 
-def test_a_peer_meant_as_itself_and_as_whoever_is_there_has_two_links_that_both_go_on() -> None:
+def test_links_to_a_uid_and_to_its_address_coexist() -> None:
     bare = Bare()
     known = bare.ids["b"]
     for number in range(3):
@@ -202,7 +203,7 @@ def test_opening_again_under_another_uid_introduces_it_on_new_links() -> None:
     assert bare.inboxes["b"].senders == [bare.ids["a"], renamed]
 
 
-def test_the_data_port_of_whoever_spoke_is_known() -> None:
+def test_data_port_is_learned_from_the_handshake() -> None:
     bare = Bare()
     a, b = bare.ids["a"], bare.ids["b"]
     transport = bare.transport("b")
@@ -237,7 +238,7 @@ def test_a_crash_ends_the_links_of_the_others_within_two_milliseconds() -> None:
         assert all(0.0005 <= at - crashed_at <= 0.002 for _, _, at in lost)
 
 
-def test_closing_tells_the_peers_as_a_crash_does_and_what_was_sent_arrives() -> None:
+def test_close_notifies_peers_and_delivers_sent_frames() -> None:
     bare = Bare()
     bare.send("a", "b", b"x")
     bare.send("b", "a", b"x")
@@ -259,7 +260,7 @@ def test_closing_tells_the_peers_as_a_crash_does_and_what_was_sent_arrives() -> 
     assert bare.transport("a").control_dropped_count == 1
 
 
-def test_a_silent_crash_tells_nobody_until_the_host_is_back_and_resets() -> None:
+def test_silent_crash_is_unreported_until_the_host_returns() -> None:
     bare = Bare()
     bare.send("a", "b", b"x")
     bare.world.run_for(s=0.1)
@@ -314,7 +315,7 @@ def test_heartbeats_end_kept_links_over_a_cut_to_a_stopped_process_or_to_a_dead_
 
 
 def test_other_control_links_end_when_a_frame_is_not_acknowledged() -> None:
-    """Not over a cut on which nothing is sent, nor to a stopped process, whose kernel lives."""
+    """An idle link survives a cut, and a paused process's kernel still acknowledges."""
     bare = Bare(5)
     for target in "bcde":
         bare.send("a", target, b"x")
@@ -330,10 +331,10 @@ def test_other_control_links_end_when_a_frame_is_not_acknowledged() -> None:
     assert {peer for peer, _, _ in bare.inboxes["a"].lost} == {bare.ids["b"], bare.ids["c"]}
 
 
-# -- links that are kept, and those that nobody uses
+# -- kept and idle links
 
 
-def test_a_kept_link_is_dialled_without_a_word_and_again_when_it_ends() -> None:
+def test_kept_link_is_dialled_without_traffic_and_redialled() -> None:
     bare = Bare(3)
     bare.keep("a", "bc")
     bare.world.run_for(s=1.0)
@@ -347,7 +348,7 @@ def test_a_kept_link_is_dialled_without_a_word_and_again_when_it_ends() -> None:
     assert bare.inboxes["c"].control == []
 
 
-def test_an_idle_link_is_closed_in_silence_and_dialled_by_the_next_frame() -> None:
+def test_idle_link_is_closed_silently_and_redialled_on_send() -> None:
     bare = Bare(3)
     bare.keep("a", "c")
     for target in "bc":
@@ -366,7 +367,7 @@ def test_an_idle_link_is_closed_in_silence_and_dialled_by_the_next_frame() -> No
     assert bare.inboxes["b"].refused == []
 
 
-def test_the_least_recently_used_link_gives_way_and_nothing_is_lost() -> None:
+def test_least_recently_used_link_is_evicted_without_loss() -> None:
     count = CONTROL_LINKS_MAX + 8
     bare = Bare(count)
     names = [node.name for node in bare.world.nodes]
@@ -418,7 +419,7 @@ def test_frames_into_a_cut_are_held_and_come_in_order_after_the_heal() -> None:
     assert bare.inboxes["b"].control[4:] == [b"<4"]
 
 
-def test_frames_into_a_cut_are_lost_where_the_world_says_so() -> None:
+def test_frames_into_a_cut_can_be_lost() -> None:
     bare = Bare(into_cut="lost")
     bare.send("a", "b", b"0")
     bare.world.run_for(s=0.1)
@@ -432,7 +433,7 @@ def test_frames_into_a_cut_are_lost_where_the_world_says_so() -> None:
     assert bare.world.network.frames_lost == 1
 
 
-def test_a_one_way_cut_lets_the_other_direction_live() -> None:
+def test_one_way_cut_spares_the_other_direction() -> None:
     bare = Bare(3)
     bare.world.cut("a", to="b")
     for source, target in ("ab", "ba", "ac", "cb"):
@@ -446,7 +447,7 @@ def test_a_one_way_cut_lets_the_other_direction_live() -> None:
     assert bare.inboxes["b"].control == [b"<c", b"<a"], "the dial goes on after the heal"
 
 
-def test_held_frames_of_a_crashed_process_still_come_those_of_a_vanished_host_do_not() -> None:
+def test_held_frames_survive_a_crash_but_not_host_loss() -> None:
     bare = Bare(3)
     for source in "ab":
         bare.send(source, "c", b"0")
@@ -516,7 +517,7 @@ def test_data_into_a_cut_or_to_a_dead_host_comes_back_after_two_seconds() -> Non
     assert [payload for _, payload in bare.inboxes["a"].dropped] == [b"b", b"c"]
 
 
-def test_whoever_is_meant_to_come_is_dialled_again_until_it_listens() -> None:
+def test_address_is_redialled_until_it_listens() -> None:
     bare = Bare()
     bare.world.crash("b")
     bare.ids["b"] = bare.ids["b"]._replace(uid=0)
@@ -526,7 +527,7 @@ def test_whoever_is_meant_to_come_is_dialled_again_until_it_listens() -> None:
     assert bare.inboxes["b"].control == [b"<anybody"]
 
 
-def test_a_stopped_process_shakes_hands_when_it_wakes() -> None:
+def test_paused_process_completes_the_handshake_on_resume() -> None:
     bare = Bare()
     bare.world.pause("b", s=1.0)
     bare.send("a", "b", b"x", Lane.DATA)
@@ -541,8 +542,7 @@ def test_a_stopped_process_shakes_hands_when_it_wakes() -> None:
     assert bare.inboxes["a"].dropped == [(bare.ids["b"], b"y")]
 
 
-def test_a_full_buffer_is_a_drop_not_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    """What the network holds is bounded, and so is what waits behind it."""
+def test_full_buffer_drops_messages(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("node.testkit.transport.FLYING_BYTES_MAX", 1000)
     monkeypatch.setattr("node.testkit.transport.DATA_PENDING_BYTES_MAX", 2 * (300 + ITEM_BYTES))
     monkeypatch.setattr("node.testkit.transport.CONTROL_PENDING_BYTES_MAX", 1000)
@@ -604,7 +604,7 @@ def test_flush_waits_for_links_and_gives_up_in_time() -> None:
 # -- dials
 
 
-def test_dial_tells_listening_refused_and_unknown_apart() -> None:
+def test_dial_distinguishes_listening_refused_and_unknown() -> None:
     bare = Bare(4)
     host_b, data_port = bare.ids["b"].host, bare.transport("b").data_port
     assert _dial(bare, "a", host_b, 25520) is DialOutcome.ANSWERED
@@ -637,7 +637,7 @@ def test_a_port_is_bound_once_and_free_again_after_a_crash() -> None:
     bare = Bare()
     world, b = bare.world, bare.world["b"]
     second = SimTransport(world.network, b.loop, "b", b.host.address, b.port)
-    with pytest.raises(AddressInUseError, match=r"10\.0\.0\.2:25520 is taken"):
+    with pytest.raises(AddressInUseError, match=r"10\.0\.0\.2:25520 is in use"):
         world.run(second.bind(), node="a")
     world.crash("b")
     world.run(second.bind(), node="a")

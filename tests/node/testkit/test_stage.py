@@ -1,4 +1,4 @@
-"""The world itself: processes, faults, clocks, running, and its determinism."""
+"""The stage: processes, faults, clocks, advancing time and determinism."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ import functools
 import pytest
 
 from node.errors import AddressInUseError
-from node.testkit.stage import SimNode, Stage
+from node.testkit.sim_node import SimNode
+from node.testkit.stage import Stage
 from node.testkit.timeline import Trace, WorldError
 from tests.node.testkit.bare import Bare, run_script
 
@@ -79,7 +80,7 @@ def test_nodes_have_names_addresses_clocks_and_hosts_of_their_own() -> None:
     with pytest.raises(KeyError, match="it has x y z"):
         world["a"]
     for nodes in (0, "", "a a"):
-        with pytest.raises(ValueError, match="each once"):
+        with pytest.raises(ValueError, match="distinct names"):
             Bare(nodes)
     assert [node.name for node in Bare(30).world][-1] == "n30"
 
@@ -95,7 +96,7 @@ def test_nodes_on_one_host_share_its_kernel_and_clock() -> None:
         world.crash("a", silent=True)
 
 
-def test_a_restart_is_a_new_process_at_the_same_address_with_the_same_memory() -> None:
+def test_restart_keeps_the_address_and_state_directory() -> None:
     bare = Bare(2)
     world, node = bare.world, bare.world["b"]
     facts, uid, loop = node.environment.host, bare.ids["b"].uid, node.loop
@@ -116,20 +117,20 @@ def test_a_restart_is_a_new_process_at_the_same_address_with_the_same_memory() -
     assert node.environment.host.boot_id != facts.boot_id, "a host that was gone has rebooted"
 
 
-def test_absent_nodes_start_when_they_are_told_to() -> None:
+def test_absent_nodes_start_on_request() -> None:
     bare = Bare("a b c", absent="b c")
     world = bare.world
     assert world.running == [world["a"]]
     world.start("c")
     world.run_for(s=0.1)
     assert set(bare.ids) == {"a", "c"}
-    with pytest.raises(WorldError, match="runs already"):
+    with pytest.raises(WorldError, match="is already running"):
         world.start("c")
-    with pytest.raises(WorldError, match="b does not run"):
+    with pytest.raises(WorldError, match="b is not running"):
         world.crash("b")
 
 
-def test_a_start_that_fails_on_purpose_is_kept_and_a_bug_in_it_surfaces() -> None:
+def test_startup_error_is_recorded_and_a_bug_is_raised() -> None:
     async def refused(_node: SimNode) -> None:
         raise AddressInUseError("taken")
 
@@ -155,10 +156,10 @@ def test_exit_ends_a_process_from_outside() -> None:
     assert [peer for peer, _, _ in bare.inboxes["a"].lost] == [bare.ids["b"]]
 
 
-# -- the kernel's word
+# -- process watches
 
 
-def test_the_kernel_tells_watchers_on_its_host_that_a_process_ended() -> None:
+def test_kernel_notifies_local_watchers_of_an_exit() -> None:
     bare = Bare(3, one_host=True)
     world = bare.world
     told: list[tuple[str, float]] = []
@@ -196,7 +197,7 @@ def test_the_kernel_tells_watchers_on_its_host_that_a_process_ended() -> None:
     assert told[1][0] == "late"
 
 
-def test_a_pid_used_again_is_another_process_and_closing_ends_all_watches() -> None:
+def test_reused_pid_is_another_process_and_close_ends_watches() -> None:
     bare = Bare(2, one_host=True)
     world = bare.world
     told: list[str] = []
@@ -263,7 +264,7 @@ def test_run_returns_and_raises_what_the_coroutine_does() -> None:
 
     with pytest.raises(KeyError, match="inside"):
         world.run(fail())
-    with pytest.raises(WorldError, match=r"sleep_and_tell was not done within 5\.0 s"):
+    with pytest.raises(WorldError, match=r"sleep_and_tell did not finish within 5\.0 s"):
         world.run(sleep_and_tell(), within_s=5.0)
     world.close()
 
@@ -335,7 +336,7 @@ def test_cut_takes_both_ways_or_one_but_not_both() -> None:
         Bare(2).world.cut("a", from_="b", to="b")
 
 
-def test_closing_a_world_ends_what_waits_without_a_word() -> None:
+def test_closing_a_world_ends_pending_tasks_silently() -> None:
     bare = Bare(2)
     log: list[str] = []
 

@@ -1,4 +1,4 @@
-"""The world as users meet it: their actors on one node, in virtual time."""
+"""The public `World` and `Probe` API."""
 
 from __future__ import annotations
 
@@ -57,7 +57,6 @@ class Reminder(Actor):
 
 
 def test_reminder_comes_after_an_hour() -> None:
-    """The snippet of the API page, as users write it."""
     with World(seed=1) as world:
         probe = world.probe()
         reminder = world.spawn(Reminder, probe.ref)
@@ -79,19 +78,23 @@ def test_a_probe_expects_message_by_message() -> None:
         assert world.now == 1.0
         assert probe.expect(Reminded()) == Reminded()
         probe.expect_none(within_s=27.9)
-        with pytest.raises(WorldError, match=r"expected no message .* Reminded\(\) came, at 30\."):
+        with pytest.raises(
+            WorldError, match=r"expected no message .* received Reminded\(\) at 30\."
+        ):
             probe.expect_none(within_s=1.0)
         assert world.now == 30.0
         with pytest.raises(WorldError, match=r"expected a RemindIn, and Reminded\(\) came"):
             probe.expect(RemindIn)
         assert probe.expect(Reminded) == Reminded()
-        with pytest.raises(WorldError, match=r"expected a Reminded within 5 s, and nothing came"):
+        with pytest.raises(
+            WorldError, match=r"expected a Reminded within 5 s, but received nothing"
+        ):
             probe.expect(Reminded)
         assert len(probe.messages) == 3
 
 
 class Clerk(Actor):
-    """Asks `desk` and tells it; what comes back goes to `listener`."""
+    """Asks and tells `desk`, and forwards the replies to `listener`."""
 
     def __init__(self, desk: ActorRef[object], listener: ActorRef[object]) -> None:
         self.desk = desk
@@ -111,7 +114,7 @@ class Clerk(Actor):
 
 
 def test_a_probe_replies_to_asks_and_to_senders() -> None:
-    """It takes further messages meanwhile, and the answer may come late."""
+    """The probe keeps receiving while an ask is open."""
     with World(seed=1) as world:
         desk, listener = world.probe("desk"), world.probe("listener")
         first = world.spawn(Clerk, desk.ref, listener.ref)
@@ -123,7 +126,7 @@ def test_a_probe_replies_to_asks_and_to_senders() -> None:
         world.run_for(s=50.0)
         desk.reply(2)
         assert listener.expect(int) == 2
-        with pytest.raises(WorldError, match=r"/user/desk has replied to Pending\(\) already"):
+        with pytest.raises(WorldError, match=r"/user/desk has already replied to Pending\(\)"):
             desk.reply(3)
         world.run_for(s=20.0)
         assert [failure.type_name for failure in world.failures] == ["AskTimeoutError"]
@@ -133,7 +136,7 @@ def test_a_probe_replies_to_asks_and_to_senders() -> None:
         assert desk.expect(Reminded) == Reminded()
         desk.ref.tell(Reminded())
         desk.expect(Reminded)
-        with pytest.raises(WorldError, match="told without sender=, and is no Ask"):
+        with pytest.raises(WorldError, match="not an Ask and has no sender="):
             desk.reply(Reminded())
         with pytest.raises(
             WorldError, match=r"/user/listener .* has replied|/user/listener cannot"
@@ -143,7 +146,7 @@ def test_a_probe_replies_to_asks_and_to_senders() -> None:
             world.probe().reply(1)
 
 
-def test_a_failed_expectation_tells_what_came_and_what_went_wrong() -> None:
+def test_failed_expectation_lists_messages_and_failures() -> None:
     with World(seed=1) as world:
         probe = world.probe("probe")
         clerk = world.spawn(Clerk, probe.ref, probe.ref, name="clerk")
@@ -157,8 +160,9 @@ def test_a_failed_expectation_tells_what_came_and_what_went_wrong() -> None:
             probe.expect(Reminded(), within_s=2.0)
         lines = str(caught.value).splitlines()
         assert lines[:7] == [
-            "/user/probe expected Reminded() within 2 s, and nothing came (at 3.000000 virtual s)",
-            "  it had accepted:",
+            "/user/probe expected Reminded() within 2 s, but received nothing "
+            "(at 3.000000 virtual s)",
+            "  earlier messages:",
             "    0.000000 s: Reminded()",
             "  dead letters:",
             "    Reminded() to local:0/user/clerk: the actor is stopped or stopping",
@@ -187,7 +191,7 @@ def test_the_world_keeps_dead_letters_and_failures_of_all_nodes() -> None:
         ]
 
 
-def test_a_probe_watches_actors_end() -> None:
+def test_probe_receives_terminated() -> None:
     with World(seed=1) as world:
         probe = world.probe()
         reminder = world.spawn(Reminder, probe.ref)
@@ -197,7 +201,7 @@ def test_a_probe_watches_actors_end() -> None:
         assert probe.expect(Terminated).ref == reminder
 
 
-def test_the_subject_writes_down_every_kind_of_step() -> None:
+def test_subject_records_every_kind_of_step() -> None:
     with World(seed=1) as world:
         log = StepLog(world)
         subject = world.spawn(Subject, log)
@@ -229,7 +233,7 @@ def test_setup_is_called_with_the_system_of_each_start() -> None:
         world.run_for(s=2.0)
         assert len(made) == 2
         world.crash("a")
-        with pytest.raises(WorldError, match="does not run"):
+        with pytest.raises(WorldError, match="is not running"):
             world.spawn(Reminder, None)
 
 
@@ -245,7 +249,7 @@ def test_a_node_that_leaves_ends_its_process() -> None:
         assert world["a"].ended is ended
 
 
-def test_a_failing_test_is_told_seed_and_steps() -> None:
+def test_failing_test_reports_seed_and_trace() -> None:
     def fail() -> None:
         with World(seed=77) as world:
             world.probe()
@@ -329,7 +333,7 @@ def test_a_leave_moves_the_instance_and_ends_the_process_with_a_reason() -> None
         assert log.overlaps() == []
 
 
-def test_every_node_has_its_own_settings_and_actors_of_others_answer() -> None:
+def test_nodes_have_their_own_settings_and_reach_remote_actors() -> None:
     with World(2, "a b c d", settings=Settings(roles=("web",)), seeds="b") as world:
         world.until_all_up()
         assert {world.settings_of(node).name for node in world} == set("abcd")
@@ -342,17 +346,17 @@ def test_every_node_has_its_own_settings_and_actors_of_others_answer() -> None:
         assert world.run(far.ask(Pending()), node="a") == 0
 
 
-def test_not_all_up_says_what_is_amiss() -> None:
+def test_until_all_up_reports_view_differences() -> None:
     with World(1, "a b c") as world:
         world.partition("a b | c")
         with pytest.raises(WorldError, match=r"not all up within 20\.0 s:\n  "):
             world.until_all_up(within_s=20.0)
 
 
-def test_a_node_that_is_absent_or_cannot_start_is_told_apart() -> None:
+def test_absent_and_failed_nodes_get_different_errors() -> None:
     with World(1, "a b c", absent="c") as world:
         world.until_all_up()
-        with pytest.raises(WorldError, match="c does not run, start it first"):
+        with pytest.raises(WorldError, match="c is not running, start it first"):
             world.system("c")
         world.start("c")
         world.until_all_up()

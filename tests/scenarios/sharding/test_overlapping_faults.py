@@ -11,6 +11,7 @@ import pytest
 
 from node.settings.model import Settings
 from node.simulation.partition import PartitionWorld
+from node.simulation.scenarios import SCENARIOS
 from tests.conftest import HowMany
 
 
@@ -18,23 +19,24 @@ class Storm(PartitionWorld):
     """A split, and some more faults while it is being decided."""
 
     kinds = ("storm",)
+    scenarios = SCENARIOS | {"storm": lambda world: world.play()}
 
-    def _do_storm(self) -> None:
+    def play(self) -> None:
         dice = self.dice
         self._split_anew()
         self.run_for(s=dice.uniform(0.0, 8.0))
         for _ in range(dice.randint(1, 5)):
-            if len(running := self._others()) < 2:
+            if len(running := self.others()) < 2:
                 break
             self._strike(*dice.sample(running, 2))
             self.run_for(s=dice.choice([0.01, 0.3, 2.0, 6.0]) * dice.random())
-        self._wait(0.0, dice.choice([1.0, 20.0]))
-        self._take_seats()
+        self.wait(0.0, dice.choice([1.0, 20.0]))
+        self.try_start(*self.core)
 
     def _split_anew(self) -> None:
-        self._side = self._some(1, len(self.core) // 2, self.core)
+        self._side = self.sample(1, len(self.core) // 2, self.core)
         self.heal_all()
-        self._split(self._side)
+        self.split(self._side)
 
     def _strike(self, one: str, other: str) -> None:
         dice = self.dice
@@ -42,19 +44,19 @@ class Storm(PartitionWorld):
             case "blink":
                 self.heal_all()
                 self.run_for(s=dice.choice([0.01, 0.05, 0.2, 0.5]))
-                self._split(self._side)
+                self.split(self._side)
             case "split":
                 self._split_anew()
             case "orders":
-                self._order_down(one, other)
+                self.request_down(one, other)
                 if dice.random() < 0.5:
-                    self._order_down(other, one)
+                    self.request_down(other, one)
             case "leave":
-                self._leave(one)
+                self.begin_leave(one)
             case "crash":
-                self._crash_yet(one)
+                self.try_crash(one)
             case "pause":
-                self._pause(one, dice.choice([0.6, 2.0, 4.0, 8.0]))
+                self.try_pause(one, dice.choice([0.6, 2.0, 4.0, 8.0]))
 
 
 @pytest.mark.slow
