@@ -173,7 +173,7 @@ async def test_missing_process_or_reused_pid_counts_as_exited() -> None:
 @on_both_loops
 async def test_unwatched_process_is_not_reported() -> None:
     loop = asyncio.get_running_loop()
-    watch, ended, told = PidfdWatch(loop), Ends(), Ends()
+    watch, ended, reported = PidfdWatch(loop), Ends(), Ends()
     before = open_descriptors()
     with child() as process:
         start_ticks = ticks(process)
@@ -183,15 +183,15 @@ async def test_unwatched_process_is_not_reported() -> None:
         watch.unwatch(PEER)
         watch.unwatch(PEER)
         watch.watch(PEER, process.pid, start_ticks, ended)
-        watch.watch(PEER, process.pid, start_ticks, told)  # replaces the one before
+        watch.watch(PEER, process.pid, start_ticks, reported)  # replaces the one before
         process.kill()
-        await told.wait()
+        await reported.wait()
         await asyncio.sleep(0)
         watch.watch(PEER, os.getpid(), host_facts().start_ticks, ended)
         watch.watch(PEER._replace(uid=8), process.pid, start_ticks, ended)
         watch.close()
         await asyncio.sleep(0)
-    assert (ended.count, told.count) == (0, 1)
+    assert (ended.count, reported.count) == (0, 1)
     assert open_descriptors() == before
 
 

@@ -171,7 +171,7 @@ def test_revoked_member_is_isolated(members: Members) -> None:
     keys.trust(1, [0])
     for member in (a, b):
         members.wait(f"{member.name} is cut off from c", partial(unreachable, member, c))
-    members.wait("c is told", lambda: "key not trusted by" in c.log())
+    members.wait("c logs the refusal", lambda: "key not trusted by" in c.log())
     assert not unreachable(a, b)
     assert not unreachable(b, a)
 

@@ -219,7 +219,7 @@ async def test_dead_data_lane_fails_sends_immediately_and_is_reported() -> None:
         await a.inbox.until(lambda: a.inbox.dropped)
         for number in range(20):
             send_data(a.transport, b.id, b"%d" % number)
-            assert len(a.inbox.dropped) == number + 2, "told within the call"
+            assert len(a.inbox.dropped) == number + 2, "reported within the call"
             await asyncio.sleep(0.005)
         states = {(r.lane, r.state) for r in a.transport.link_records()}
         assert (Lane.CONTROL, "up") in states
@@ -473,13 +473,13 @@ async def test_close_links_drops_the_queue_silently_and_the_next_send_redials() 
         send_data(a.transport, b.id, b"four")
         a.transport.close_links(b.id)
         assert a.inbox.dropped == [(b.id, b"three"), (b.id, b"four")]
-        send_data(a.transport, b.id, b"anew")
-        await b.inbox.until(lambda: (a.id, DATA_HEAD + b"anew") in b.inbox.data)
+        send_data(a.transport, b.id, b"again")
+        await b.inbox.until(lambda: (a.id, DATA_HEAD + b"again") in b.inbox.data)
         arrived = [frame for _, frame in b.inbox.data]
         # The first payload may or may not have been delivered.
         assert [frame for frame in arrived if frame != DATA_HEAD + b"two"] == [
             DATA_HEAD + b"one",
-            DATA_HEAD + b"anew",
+            DATA_HEAD + b"again",
         ]
         assert not a.inbox.lost
         assert not b.inbox.refused
