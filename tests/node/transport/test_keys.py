@@ -14,8 +14,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from zmq.utils import z85
 
-from node.cli.entry import WRONG_USAGE, main
+from node.cli.entry import main
 from node.errors import SettingsError
+from node.exit_codes import USAGE
 from node.settings.loader import load_settings
 from node.settings.model import Settings
 from node.transport.keys import (
@@ -61,7 +62,7 @@ def test_keygen_creates_a_usable_directory(
     assert keys.pair.public == z85.decode(zmq.curve_public(z85.encode(keys.pair.secret)))
     output = capsys.readouterr()
     assert output.err == ""
-    for words in (line, "stays on this node", f"--keys {directory}", "removed revokes"):
+    for words in (line, "keep it on this host", f"--keys {directory}", "removing a line revokes"):
         assert words in output.out
     assert keys.pair.secret.hex() not in output.out
 
@@ -79,7 +80,7 @@ def test_keygen_overwrites_nothing(
     tmp_path: Path, file: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / file).write_text("precious")
-    assert keygen(tmp_path) == WRONG_USAGE
+    assert keygen(tmp_path) == USAGE
     assert [path.name for path in tmp_path.iterdir()] == [file]
     assert (tmp_path / file).read_text() == "precious"
     assert f"{tmp_path / file} exists" in capsys.readouterr().err
@@ -99,7 +100,7 @@ def test_keygen_overwrites_nothing(
 def test_keygen_rejects_an_invalid_address_or_name(
     tmp_path: Path, arguments: list[str], words: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert keygen(tmp_path / "keys", *arguments) == WRONG_USAGE
+    assert keygen(tmp_path / "keys", *arguments) == USAGE
     error = capsys.readouterr().err
     assert words in error
     assert error.count("\n") == 1
@@ -111,7 +112,7 @@ def test_keygen_reports_an_unwritable_directory(
 ) -> None:
     """The path is a file."""
     (tmp_path / "file").touch()
-    assert keygen(tmp_path / "file" / "keys") == WRONG_USAGE
+    assert keygen(tmp_path / "file" / "keys") == USAGE
     assert "cannot write keys" in capsys.readouterr().err
 
 
@@ -288,7 +289,9 @@ def test_invalid_file_keeps_the_previous_list(
 
 
 def test_keys_and_insecure_contradict_each_other() -> None:
-    with pytest.raises(SettingsError, match=r"keys='k' together with insecure.*--keys.*--insecure"):
+    with pytest.raises(
+        SettingsError, match=r"keys='k' conflicts with insecure.*--keys.*--insecure"
+    ):
         Settings(keys="k", insecure=True)
 
 
@@ -300,7 +303,7 @@ def test_keys_can_be_set_by_flag_environment_or_toml(tmp_path: Path) -> None:
         "from-environment"
     )
     assert load_settings({}, {}, str(config)).keys == "from-file"
-    with pytest.raises(SettingsError, match="keys='' names nothing"):
+    with pytest.raises(SettingsError, match="keys='' is empty"):
         Settings(keys="")
 
 
