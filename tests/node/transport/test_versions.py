@@ -36,7 +36,7 @@ class Spy:
     def __init__(self, system: ActorSystem) -> None:
         self.versions: set[int] = set()
         self._read = system.daemon.data_frame
-        listener = system._transport._listeners  # type: ignore[union-attr]
+        listener = system._node.transport._listeners  # type: ignore[union-attr]
         self._inbox = system.daemon
         for each in listener.values():
             each._inbox = self
