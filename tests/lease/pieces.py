@@ -1,4 +1,4 @@
-"""Small means to write lease tests in: a machine that is spoken to in facts, and records."""
+"""Helpers for lease tests: records, and a machine whose store is played by the test."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ DRAIN_S = 2.5
 
 
 def settings(**fields: Any) -> LeaseSettings:
-    """What is not named is as in `TTL_S`, `VALID_S`, `RENEWAL_S`."""
+    """Return settings. The defaults match `TTL_S`, `VALID_S` and `RENEWAL_S`."""
     return LeaseSettings(**dict[str, Any](name=NAME, owner="me", ttl_s=TTL_S) | fields)
 
 
 def record(version: str, holder: str = "other#1", **fields: Any) -> LeaseRecord:
-    """A record of another holder, unless named otherwise."""
+    """Return a record, by default another holder's."""
     plain = LeaseRecord(
         name=NAME,
         holder=holder,
@@ -45,7 +45,7 @@ def record(version: str, holder: str = "other#1", **fields: Any) -> LeaseRecord:
 
 
 class Desk:
-    """A machine, and the store played by hand. `out` is what the last fact led to."""
+    """A machine whose store is played by the test. `out` holds the last step's output."""
 
     def __init__(self, **fields: Any) -> None:
         self.machine = LeaseMachine(settings(**fields), nonce="n1")
@@ -55,12 +55,11 @@ class Desk:
         self.health: list[StoreAnswers] = []
 
     def tell(self, event: object, now: float) -> list[object]:
-        """Feed a fact; returns the facts that came out, without orders to the store and what is
-        said of its health."""
+        """Feed an event. Returns the emitted events, without store requests and health changes."""
         return self._take(self.machine.handle(event, now))
 
     def tick(self, now: float) -> list[object]:
-        """Let it do what is due."""
+        """Tick the machine."""
         return self._take(self.machine.tick(now))
 
     def want(self, now: float) -> list[object]:
@@ -70,16 +69,16 @@ class Desk:
         return self.tell(ReleaseWanted(NAME), now)
 
     def read(self, found: LeaseRecord | None, now: float, **fields: Any) -> list[object]:
-        """Answer the read under way."""
+        """Answer the pending read."""
         assert isinstance(self.order, ReadStore)
         return self.tell(RecordRead(NAME, self.order.attempt, found, **fields), now)
 
     def written(self, version: str, now: float) -> list[object]:
-        """Confirm the write under way; a new token is the version."""
+        """Confirm the pending write. A new token equals the version."""
         return self.tell(RecordWritten(NAME, self.write().attempt, self.stored(version)), now)
 
     def stored(self, version: str, order: WriteStore | None = None) -> LeaseRecord:
-        """What the store would keep of a write."""
+        """Return the record that the store would keep for a write."""
         order = order or self.write()
         token = order.record.token
         return replace(
@@ -87,16 +86,16 @@ class Desk:
         )
 
     def refused(self, current: LeaseRecord | None, now: float) -> list[object]:
-        """Answer the write under way with a conflict."""
+        """Answer the pending write with a conflict."""
         return self.tell(WriteRefused(NAME, self.write().attempt, current), now)
 
     def failed(self, now: float, why: str = "down") -> list[object]:
-        """Answer whatever is under way with "unknown"."""
+        """Fail the pending request."""
         assert self.order is not None
         return self.tell(StoreFailed(NAME, self.order.attempt, why), now)
 
     def hold(self, now: float = 0.0, version: str = "7") -> Desk:
-        """Acquire it at once; the token is the version."""
+        """Acquire the lease. The token equals the version."""
         self.want(now)
         self.read(None, now)
         self.written(version, now)
@@ -105,11 +104,11 @@ class Desk:
 
     @property
     def is_asking(self) -> bool:
-        """A request is under way."""
+        """Whether a request is pending."""
         return self.machine._request is not None
 
     def write(self) -> WriteStore:
-        """The write under way."""
+        """The pending write."""
         assert isinstance(self.order, WriteStore)
         return self.order
 

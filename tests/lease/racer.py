@@ -1,8 +1,9 @@
-"""A process of its own with a lease in an SQLite file; run by `test_sqlite`.
+"""A child process for `test_sqlite` that contends for a lease in an SQLite file.
 
-`race FILE NUMBER ROUNDS`: acquires until all rounds are won by somebody, and prints what it won;
-the round is told by a counter that only the holder touches. `hold FILE STEPS`: acquires, and notes
-each step that it takes under the lease until it lost it.
+`race FILE NUMBER ROUNDS` competes until all rounds are won, and prints its wins. Rounds are counted
+in a file that only the holder touches.
+
+`hold FILE STEPS` acquires the lease and records each step until it loses the lease.
 """
 
 from __future__ import annotations

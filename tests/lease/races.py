@@ -1,4 +1,4 @@
-"""How large the races of the contract are in our own tests."""
+"""The size of the contract's races in this project's tests."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ RACERS, ROUNDS = 8, 40
 
 
 def small_or_whole(contract: T) -> T:
-    """The numbers of the contract with `--long`; smaller ones without."""
+    """Use the contract's full counts with `--long`, and smaller ones otherwise."""
 
     @pytest.fixture(autouse=True)
     def _sized(self: LeaseStoreContract, request: pytest.FixtureRequest) -> None:

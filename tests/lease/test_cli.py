@@ -1,4 +1,4 @@
-"""`python -m lease`, as an operator types it."""
+"""`python -m lease`, run as a subprocess."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ import pytest
 
 
 class Shell:
-    """Runs commands on one store; ends what it started."""
+    """Runs commands on one store, and kills the processes that it started."""
 
     def __init__(self, folder: Path) -> None:
         self.url = f"sqlite://{folder / 'leases.db'}"
@@ -60,7 +60,7 @@ def line(process: subprocess.Popen[str]) -> str:
     return process.stdout.readline().strip()
 
 
-def test_held_until_interrupted_and_shown(shell: Shell) -> None:
+def test_acquire_holds_until_interrupted_and_show_reports_it(shell: Shell) -> None:
     code, _, err = shell.run("show", "demo")
     assert (code, "there is no lease store" in err) == (2, True), "and none is made by looking"
     holder = shell.start("acquire", "demo", "--owner", "ops", "--ttl-s", "5")
@@ -80,7 +80,7 @@ def test_held_until_interrupted_and_shown(shell: Shell) -> None:
     assert shell.show()["held"] is False
 
 
-def test_a_command_runs_while_it_is_held(shell: Shell) -> None:
+def test_command_runs_while_the_lease_is_held(shell: Shell) -> None:
     see = f"{sys.executable} -m lease show {shell.url} demo --json"
     code, out, _ = shell.run(
         "acquire", "demo", "--", "sh", "-c", f"echo $TENURE_LEASE_TOKEN; {see}; exit 7"
@@ -96,8 +96,8 @@ def test_a_command_runs_while_it_is_held(shell: Shell) -> None:
     assert shell.show()["held"] is False
 
 
-def test_a_command_is_killed_when_the_lease_is_lost(shell: Shell, tmp_path: Path) -> None:
-    """With all that it started; and the loss is the exit code."""
+def test_command_is_killed_when_the_lease_is_lost(shell: Shell, tmp_path: Path) -> None:
+    """Its children are killed too, and the exit code reports the loss."""
     beats = tmp_path / "beats"
     loop = f"while true; do date >> {beats}; sleep 0.02; done"
     holder = shell.start("acquire", "demo", "--ttl-s", "1.2", "--", "sh", "-c", f"{loop} & wait")
@@ -106,7 +106,7 @@ def test_a_command_is_killed_when_the_lease_is_lost(shell: Shell, tmp_path: Path
         time.sleep(0.02)
     found = shell.show()
     code, out, _ = shell.run("release", "demo", "--token", str(found["token"]))
-    if code == 1:  # it was renewed at this very moment
+    if code == 1:  # a renewal raced with the release
         code, out, _ = shell.run("release", "demo", "--token", str(found["token"]))
     assert (code, out.strip()) == (0, f"demo is free; its holder was {found['owner']}")
     assert holder.wait(timeout=30) == 1
@@ -119,7 +119,7 @@ def test_a_command_is_killed_when_the_lease_is_lost(shell: Shell, tmp_path: Path
         assert beats.stat().st_size == size
 
 
-def test_only_the_lease_that_is_named_is_released(shell: Shell) -> None:
+def test_release_requires_the_current_token(shell: Shell) -> None:
     assert shell.run("acquire", "other", "--", "true")[0] == 0
     assert shell.run("release", "demo", "--token", "5")[:2] == (0, "demo is already free\n")
     holder = shell.start("acquire", "demo")
@@ -130,7 +130,7 @@ def test_only_the_lease_that_is_named_is_released(shell: Shell) -> None:
     assert shell.show()["held"] is True
 
 
-def test_who_waits_gets_it(shell: Shell) -> None:
+def test_waiting_contender_acquires_after_release(shell: Shell) -> None:
     holder = shell.start("acquire", "demo")
     line(holder)
     waiting = shell.start("acquire", "demo", "--owner", "next", "--wait-s", "60")
@@ -139,7 +139,7 @@ def test_who_waits_gets_it(shell: Shell) -> None:
     assert shell.show()["owner"] == "next"
 
 
-def test_changes_are_watched(shell: Shell) -> None:
+def test_watch_prints_changes(shell: Shell) -> None:
     assert shell.run("acquire", "other", "--", "true")[0] == 0
     watch = shell.start("watch", "demo")
     assert line(watch).endswith("there is no record")
@@ -169,14 +169,14 @@ def test_changes_are_watched(shell: Shell) -> None:
         (["acquire", "demo", "--ttl-s", "0.01"], "ttl_s=0.01 must be at least 0.1"),
     ],
 )
-def test_a_wrong_call_is_one_line_and_exit_code2(shell: Shell, words: list[str], says: str) -> None:
+def test_usage_error_is_one_line_and_exit_code_2(shell: Shell, words: list[str], says: str) -> None:
     code, out, err = shell.run(*words)
     assert (code, out) == (2, "")
     assert says in err
     assert len(err.splitlines()) == 1
 
 
-def test_a_store_that_does_not_answer_is_exit_code69(tmp_path: Path) -> None:
+def test_unavailable_store_is_exit_code_69(tmp_path: Path) -> None:
     file = tmp_path / "leases.db"
     with contextlib.closing(sqlite3.connect(file)) as hand, hand:
         hand.execute("CREATE TABLE tenure_lease_sequence (format INTEGER)")
@@ -203,10 +203,9 @@ def wait_for(fact: Callable[[], object], what: str) -> None:
         time.sleep(0.02)
 
 
-def test_a_command_that_ignores_the_signal_is_still_killed_when_the_lease_is_lost(
+def test_command_that_ignores_sigterm_is_killed_when_the_lease_is_lost(
     shell: Shell, tmp_path: Path
 ) -> None:
-    """A signal that was passed on must not be the last thing that is heard."""
     file = tmp_path / "beats"
     command = ("sh", "-c", BEATS.format(file=file))
     holder = shell.start("acquire", "demo", "--ttl-s", "1.2", "--", *command)
@@ -228,10 +227,10 @@ def test_a_command_that_ignores_the_signal_is_still_killed_when_the_lease_is_los
 
 
 @pytest.mark.parametrize("number", [signal.SIGKILL, signal.SIGHUP])
-def test_a_command_does_not_outlive_who_holds_its_lease(
+def test_command_does_not_outlive_the_acquire_process(
     number: signal.Signals, shell: Shell, tmp_path: Path
 ) -> None:
-    """Killed by the kernel with us; a hang-up is passed on."""
+    """The kernel kills it after SIGKILL, and SIGHUP is forwarded."""
     file = tmp_path / "beats"
     loop = BEATS.format(file=file).replace("trap '' TERM; ", "")
     holder = shell.start("acquire", "demo", "--ttl-s", "5", "--", "sh", "-c", loop)
@@ -242,7 +241,7 @@ def test_a_command_does_not_outlive_who_holds_its_lease(
     assert shell.show()["held"] is (number == signal.SIGKILL), "a hang-up releases it"
 
 
-def test_what_a_command_leaves_behind_ends_with_it(shell: Shell, tmp_path: Path) -> None:
+def test_leftover_children_are_killed_when_the_command_exits(shell: Shell, tmp_path: Path) -> None:
     file = tmp_path / "beats"
     loop = BEATS.format(file=file)
     code, _, _ = shell.run("acquire", "demo", "--", "sh", "-c", f"({loop}) & sleep 0.3; exit 3")
@@ -250,9 +249,7 @@ def test_what_a_command_leaves_behind_ends_with_it(shell: Shell, tmp_path: Path)
     wait_for(lambda: time.time() - beats(file)[-1] > 0.3, "it has ended")
 
 
-def test_its_end_is_the_exit_code_also_when_the_store_can_not_be_told(
-    shell: Shell, tmp_path: Path
-) -> None:
+def test_failed_release_keeps_the_commands_exit_code(shell: Shell, tmp_path: Path) -> None:
     program = tmp_path / "lock.py"
     program.write_text(
         "import os, sqlite3, sys, time\n"
@@ -270,7 +267,7 @@ def test_its_end_is_the_exit_code_also_when_the_store_can_not_be_told(
     assert "could not be released: others wait for its ttl of 9 s" in err
 
 
-def test_told_to_stop_while_it_waits_it_runs_nothing(shell: Shell, tmp_path: Path) -> None:
+def test_signal_while_waiting_runs_no_command(shell: Shell, tmp_path: Path) -> None:
     holder = shell.start("acquire", "demo")
     line(holder)
     ran = tmp_path / "ran"
@@ -283,7 +280,7 @@ def test_told_to_stop_while_it_waits_it_runs_nothing(shell: Shell, tmp_path: Pat
 
 
 def _sleeps(pid: int) -> bool:
-    """It has caught SIGTERM: bit 14 of the mask."""
+    """Return whether the process has a SIGTERM handler (bit 14 of the mask)."""
     status = Path(f"/proc/{pid}/status").read_text()
     caught = int(next(x for x in status.splitlines() if x.startswith("SigCgt")).split()[1], 16)
     return bool(caught >> 14 & 1)

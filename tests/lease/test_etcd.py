@@ -1,4 +1,4 @@
-"""The store in etcd, against real servers: the contract, and what happens to servers."""
+"""The etcd store against real servers: the contract, and server failures."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.etcd
 
 URL = "TENURE_TEST_ETCD"
 TTL_S = 6.0
-"""Long enough that the election of a leader (measured: up to 2.8 s) fits into it."""
+"""Long enough to outlast a leader election."""
 
 
 @pytest.fixture(scope="module")
@@ -58,7 +58,7 @@ class TestEtcdStore(LeaseStoreContract):
         )
 
     async def raw(self, path: str, body: dict[str, object]) -> dict[str, object]:
-        """As somebody with etcdctl would."""
+        """Call etcd directly, as etcdctl would."""
         async with (
             aiohttp.ClientSession() as session,
             session.post(f"{self.cluster.servers[0].url}/v3/{path}", json=body) as response,
@@ -76,10 +76,9 @@ def contender(url: str, owner: str, ttl_s: float = TTL_S) -> Contender:
     return Contender(from_url(url), LeaseSettings(name="demo", owner=owner, ttl_s=ttl_s))
 
 
-async def test_a_guarded_write_is_refused_once_the_holder_is_another_one(
+async def test_fenced_write_is_refused_after_release_or_takeover(
     etcd: EtcdCluster,
 ) -> None:
-    """The fence in etcd's own transaction: over release and takeover."""
     url = etcd.store_url
     store = from_url(url)
     assert isinstance(store, EtcdStore)
@@ -107,7 +106,7 @@ async def test_a_guarded_write_is_refused_once_the_holder_is_another_one(
     await store.close()
 
 
-async def test_closed_it_is_unavailable(etcd: EtcdCluster) -> None:
+async def test_closed_store_is_unavailable(etcd: EtcdCluster) -> None:
     store = from_url(etcd.store_url)
     await store.read("demo")
     await store.close()
@@ -116,8 +115,8 @@ async def test_closed_it_is_unavailable(etcd: EtcdCluster) -> None:
 
 
 @pytest.mark.parametrize("fault", ["killed", "stopped"])
-async def test_the_leader_of_three_goes_and_the_holder_keeps_it(fault: str, tmp_path: Path) -> None:
-    """Endpoints are failed over; an election costs nothing that fits into the ttl."""
+async def test_holder_survives_loss_of_the_etcd_leader(fault: str, tmp_path: Path) -> None:
+    """The store fails over to another endpoint within the ttl."""
     with EtcdCluster(tmp_path, 3) as cluster:
         a, b = contender(cluster.store_url, "a"), contender(cluster.store_url, "b")
         token = await a.hold()
@@ -143,8 +142,8 @@ async def test_the_leader_of_three_goes_and_the_holder_keeps_it(fault: str, tmp_
             await each.connection.store.close()
 
 
-async def test_without_a_majority_nobody_can_tell(tmp_path: Path) -> None:
-    """Reads are linearizable: an old answer is none."""
+async def test_store_without_a_quorum_is_unavailable(tmp_path: Path) -> None:
+    """Reads are linearizable, so no stale reply is accepted."""
     with EtcdCluster(tmp_path, 3) as cluster:
         a = contender(cluster.store_url, "a", ttl_s=3.0)
         await a.hold()
@@ -162,10 +161,9 @@ async def test_without_a_majority_nobody_can_tell(tmp_path: Path) -> None:
         await a.connection.store.close()
 
 
-async def test_what_a_whole_cluster_left_behind_is_gone_when_it_comes_back(
+async def test_server_lease_removes_records_of_a_stopped_cluster(
     etcd: EtcdCluster,
 ) -> None:
-    """The server lease under a record: nobody has to wait for it."""
     a = contender(etcd.store_url, "a", ttl_s=1.0)
     await a.hold()
     await a.lease.close()
@@ -176,7 +174,7 @@ async def test_what_a_whole_cluster_left_behind_is_gone_when_it_comes_back(
     await store.close()
 
 
-async def test_a_server_lease_that_was_revoked_by_hand_is_granted_anew(etcd: EtcdCluster) -> None:
+async def test_revoked_server_lease_is_granted_again(etcd: EtcdCluster) -> None:
     a = contender(etcd.store_url, "a", ttl_s=3.0)
     first = await a.hold()
     store = a.connection.store
@@ -184,7 +182,7 @@ async def test_a_server_lease_that_was_revoked_by_hand_is_granted_anew(etcd: Etc
     (lease,) = store._server_leases.values()
     await store._client.call("lease/revoke", {"ID": lease.id})
     async with asyncio.timeout(10.0):
-        while not a.lost:  # its record went with it
+        while not a.lost:  # its record was deleted with the server lease
             await asyncio.sleep(0.02)
     assert await a.hold() > first
     await a.lease.release()
@@ -193,7 +191,7 @@ async def test_a_server_lease_that_was_revoked_by_hand_is_granted_anew(etcd: Etc
 
 
 async def test_user_and_password(etcd: EtcdCluster) -> None:
-    """A wrong one is unknown, with the mend; one that is right works on when its token is old."""
+    """A wrong password fails with a hint. An expired token causes a new login."""
     store = from_url(etcd.store_url)
     assert isinstance(store, EtcdStore)
     await store._client.call("auth/user/add", {"name": "root", "password": "secret"})

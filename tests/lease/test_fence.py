@@ -1,4 +1,4 @@
-"""The guard of a resource: older tokens are refused, and nothing else is."""
+"""`Fence` refuses older tokens and accepts all others."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_an_older_token_is_refused_and_the_same_one_passes() -> None:
     fence.check("other", 1)
 
 
-def test_it_goes_on_from_what_was_stored() -> None:
+def test_fence_starts_from_stored_tokens() -> None:
     fence = Fence({"printer": 7})
     with pytest.raises(StaleTokenError):
         fence.check("printer", 6)
@@ -28,8 +28,8 @@ def test_it_goes_on_from_what_was_stored() -> None:
 
 
 @pytest.mark.parametrize("token", ["10", 9.5, True, b"9"])
-def test_what_is_no_number_is_refused(token: Any) -> None:
-    """Texts compare letter by letter: "10" would be older than "9"."""
+def test_non_integer_token_is_refused(token: Any) -> None:
+    """As strings, "10" would be older than "9"."""
     with pytest.raises(TypeError, match="is not an integer"):
         Fence().check("printer", token)
 

@@ -1,4 +1,4 @@
-"""The keeper: a real machine, a real store, on a real loop and on simulated ones."""
+"""The keeper with a real machine and store, on real and simulated loops."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ LAST_ACT_S = TTL_S - TTL_S / 6
 
 
 class WeakStore(LeaseStore):
-    """A real store behind a bad way: what it does can be slow, refused, or done and not told."""
+    """A real store behind a connection that can be slow, refuse requests or lose replies."""
 
     def __init__(self, clock: Callable[[], float] | None = None) -> None:
         self.inner = MemoryStore(clock)
@@ -134,7 +134,7 @@ def of_kind(facts: list[object], kind: type) -> list[Any]:
     return [fact for fact in facts if isinstance(fact, kind)]
 
 
-# -- acquire and release, as the contract has them
+# -- acquire and release
 
 
 def test_acquired_renewed_and_released(sim: Sim) -> None:
@@ -156,8 +156,8 @@ def test_acquired_renewed_and_released(sim: Sim) -> None:
     assert sim.store.requests == after
 
 
-def test_acquired_while_it_is_being_released(sim: Sim) -> None:
-    """I-4: first the one, then the other; both are answered."""
+def test_acquire_during_a_release_waits_for_it(sim: Sim) -> None:
+    """I-4: both calls return, in order."""
     sim.acquire("a")
     token = sim.keepers["a"].token
     sim.store.delay_s = 0.5
@@ -171,8 +171,8 @@ def test_acquired_while_it_is_being_released(sim: Sim) -> None:
     assert (sim.keepers["a"].token or 0) > (token or 0)
 
 
-def test_another_one_is_told_that_it_is_held(sim: Sim) -> None:
-    """Once that is certain; it is not wanted afterwards."""
+def test_second_contender_is_denied(sim: Sim) -> None:
+    """Only once the holder is known to be alive. The contender then stops trying."""
     sim.acquire("a")
     began_at = sim.world.now
     assert sim.acquire("b") is False
@@ -182,8 +182,8 @@ def test_another_one_is_told_that_it_is_held(sim: Sim) -> None:
     assert sim.keepers["b"].state is State.IDLE
 
 
-def test_after_a_crash_the_ttl_frees_it(sim: Sim) -> None:
-    """A record of which nobody knows is watched for its ttl, then taken."""
+def test_ttl_frees_the_lease_after_a_crash(sim: Sim) -> None:
+    """A record of unknown age is watched for its ttl, then taken over."""
     sim.acquire("a")
     token = sim.keepers["a"].token
     sim.world.crash("a")
@@ -193,7 +193,7 @@ def test_after_a_crash_the_ttl_frees_it(sim: Sim) -> None:
     assert (sim.keepers["b"].token or 0) > (token or 0)
 
 
-def test_who_watched_from_the_start_takes_it_at_its_expiry(sim: Sim) -> None:
+def test_early_watcher_takes_over_at_expiry(sim: Sim) -> None:
     sim.acquire("a")
     sim.tell("b", sim.keepers["b"].watch)
     sim.world.run_for(s=21)
@@ -204,8 +204,8 @@ def test_who_watched_from_the_start_takes_it_at_its_expiry(sim: Sim) -> None:
     assert TTL_S - TTL_S / 3 - 0.5 <= took_s <= TTL_S + 0.1
 
 
-def test_a_release_wakes_who_waits(sim: Sim) -> None:
-    """Not the retry interval."""
+def test_release_wakes_a_waiting_contender(sim: Sim) -> None:
+    """It does not wait for the retry interval."""
     sim.acquire("a")
     sim.tell("b", sim.keepers["b"].want)
     sim.world.run_for(s=1)
@@ -213,8 +213,8 @@ def test_a_release_wakes_who_waits(sim: Sim) -> None:
     assert sim.until(lambda: sim.alive("b")) <= 0.05
 
 
-def test_it_is_lost_once_and_to_all_who_listen(sim: Sim) -> None:
-    """I-24: by the deadline; only another acquire brings it back, with another token."""
+def test_loss_is_reported_once_to_every_listener(sim: Sim) -> None:
+    """I-24. Only a new acquire brings the lease back, with a new token."""
     sim.acquire("a")
     token = sim.keepers["a"].token
     sim.store.down = True
@@ -229,8 +229,8 @@ def test_it_is_lost_once_and_to_all_who_listen(sim: Sim) -> None:
     assert (sim.keepers["a"].token or 0) > (token or 0)
 
 
-def test_a_store_that_is_down_is_unknown_and_nothing_is_wanted_after(sim: Sim) -> None:
-    """Raised; I-3: what a late write wins is given back."""
+def test_acquire_raises_and_gives_up_when_the_store_is_down(sim: Sim) -> None:
+    """I-3: a write that lands late is undone."""
     sim.store.down = True
     with pytest.raises(LeaseUnavailableError, match="the store is down"):
         sim.acquire("a")
@@ -243,8 +243,7 @@ def test_a_store_that_is_down_is_unknown_and_nothing_is_wanted_after(sim: Sim) -
     assert sim.acquire("b") is True
 
 
-def test_wanted_it_is_asked_for_until_the_store_returns(sim: Sim) -> None:
-    """Unknown is neither yes nor no: it is told, and asked again."""
+def test_want_retries_until_the_store_recovers(sim: Sim) -> None:
     sim.store.down = True
     sim.tell("a", sim.keepers["a"].want)
     sim.world.run_for(s=30)
@@ -254,8 +253,8 @@ def test_wanted_it_is_asked_for_until_the_store_returns(sim: Sim) -> None:
 
 
 @pytest.mark.parametrize("fault", ["down", "answers_lost", "slow"])
-def test_an_outage_that_is_short_enough_costs_nothing(sim: Sim, fault: str) -> None:
-    """I-11: shorter than ttl - margin - one renewal interval - 1 s, whenever it begins."""
+def test_short_outage_does_not_cost_the_lease(sim: Sim, fault: str) -> None:
+    """I-11: any outage shorter than ttl - margin - renewal interval - 1 s."""
     sim.acquire("a")
     for number in range(10):
         sim.world.run_for(s=5.0 + 0.5 * number)
@@ -278,8 +277,8 @@ def test_at_most_four_requests_per_ttl(sim: Sim) -> None:
     assert sim.store.requests - before <= 40
 
 
-def test_a_pause_longer_than_the_ttl_ends_it_before_anything_is_done(sim: Sim) -> None:
-    """I-8: the first look after the pause says no, though no event told so yet."""
+def test_pause_longer_than_the_ttl_fails_the_first_check(sim: Sim) -> None:
+    """I-8: `check_alive` is False before any event has reported the loss."""
     sim.acquire("a")
     looks: list[tuple[float, bool]] = []
     loop = sim.world["a"].loop
@@ -301,8 +300,8 @@ def test_a_pause_longer_than_the_ttl_ends_it_before_anything_is_done(sim: Sim) -
     acting.cancel()
 
 
-def test_a_release_that_cannot_be_told_is_an_error(sim: Sim) -> None:
-    """I-2: surfaced, and not held meanwhile; the ttl frees it."""
+def test_unconfirmed_release_raises(sim: Sim) -> None:
+    """I-2: the lease is not held meanwhile, and then expires."""
     sim.acquire("a")
     sim.store.down = True
     with pytest.raises(LeaseUnavailableError, match="could not be released: the store is down"):
@@ -312,8 +311,8 @@ def test_a_release_that_cannot_be_told_is_an_error(sim: Sim) -> None:
     assert sim.acquire("b") is True
 
 
-def test_a_wall_clock_that_ran_ahead_closes_it_until_it_is_proven(sim: Sim) -> None:
-    """A machine that was frozen: its boot clock stood still. One round trip, no loss."""
+def test_wall_clock_jump_suspends_the_lease_until_renewed(sim: Sim) -> None:
+    """A frozen VM's boot clock stands still. One round trip resumes the lease."""
     sim.acquire("a")
     sim.world.run_for(s=1)
     sim.wall_ahead_s["a"] += 3600.0
@@ -330,8 +329,8 @@ def test_a_wall_clock_that_ran_ahead_closes_it_until_it_is_proven(sim: Sim) -> N
     assert of_kind(sim.told["a"], LeaseLost) == []
 
 
-def test_a_freeze_between_question_and_answer_is_seen(sim: Sim) -> None:
-    """What counts is the wall clock when the write was sent."""
+def test_freeze_between_request_and_reply_is_detected(sim: Sim) -> None:
+    """The reference is the wall clock when the write was sent."""
     sim.store.delay_s = 1.0
     sim.tell("a", sim.keepers["a"].want)
     sim.world.run_for(s=1.5)
@@ -345,7 +344,7 @@ def test_a_freeze_between_question_and_answer_is_seen(sim: Sim) -> None:
     assert len(of_kind(sim.told["a"], LeaseGranted)) == 1
 
 
-def test_what_is_told_may_want_something_at_once(sim: Sim) -> None:
+def test_event_handler_may_issue_commands(sim: Sim) -> None:
     facts: list[object] = []
 
     def told(fact: object) -> None:
@@ -368,7 +367,7 @@ def test_what_is_told_may_want_something_at_once(sim: Sim) -> None:
     assert [type(fact) for fact in facts] == [StoreAnswers, LeaseGranted, LeaseReleased]
 
 
-def test_a_store_that_breaks_its_contract_is_unknown(
+def test_unexpected_store_exception_counts_as_unknown(
     sim: Sim, caplog: pytest.LogCaptureFixture
 ) -> None:
     sim.store.error = ZeroDivisionError("a bug")
@@ -377,7 +376,7 @@ def test_a_store_that_breaks_its_contract_is_unknown(
     assert [each.levelno for each in caplog.records] == [logging.ERROR]
 
 
-def test_the_same_seed_gives_the_same_facts() -> None:
+def test_same_seed_gives_the_same_events() -> None:
     runs = []
     for _ in range(2):
         with World(seed=4, nodes="a b c") as world:
@@ -394,7 +393,7 @@ def test_the_same_seed_gives_the_same_facts() -> None:
     assert runs[0] == runs[1]
 
 
-# -- on the loop of this run
+# -- on a real loop
 
 
 def real_keeper(store: LeaseStore, owner: str, told: list[object], ttl_s: float) -> LeaseKeeper:
@@ -409,7 +408,7 @@ def real_keeper(store: LeaseStore, owner: str, told: list[object], ttl_s: float)
     )
 
 
-async def test_on_a_real_loop_it_is_renewed_lost_and_taken_over() -> None:
+async def test_renewal_loss_and_takeover_on_a_real_loop() -> None:
     store, facts = WeakStore(boot_time_s), list[object]()
     first = real_keeper(store, "a", facts, 0.9)
     assert await first.acquire()
@@ -432,8 +431,8 @@ async def test_on_a_real_loop_it_is_renewed_lost_and_taken_over() -> None:
 
 
 @pytest.mark.parametrize("requests", [0, 1, 2])
-async def test_an_acquire_that_is_cancelled_leaves_nothing_behind(requests: int) -> None:
-    """I-3: neither before its read, nor under it, nor when its win is on its way."""
+async def test_cancelled_acquire_leaves_nothing_held(requests: int) -> None:
+    """I-3: cancelled before the read, during it, or while the write is in flight."""
     store = WeakStore()
     store.delay_s = 0.05
     keeper = real_keeper(store, "a", [], 15.0)
@@ -453,8 +452,8 @@ async def test_an_acquire_that_is_cancelled_leaves_nothing_behind(requests: int)
     await keeper.close()
 
 
-async def test_an_acquire_that_is_cancelled_in_the_turn_of_its_win_leaves_nothing_behind() -> None:
-    """I-3: nobody was told that it is held, so nobody would release it."""
+async def test_acquire_cancelled_as_it_wins_leaves_nothing_held() -> None:
+    """I-3: the caller never learns of the grant, so it would not release."""
 
     def told(fact: object) -> None:
         if isinstance(fact, LeaseGranted):
@@ -482,7 +481,7 @@ async def test_an_acquire_that_is_cancelled_in_the_turn_of_its_win_leaves_nothin
     await keeper.close()
 
 
-async def test_closed_it_asks_nothing_and_answers_who_waits() -> None:
+async def test_close_stops_requests_and_fails_waiters() -> None:
     store = WeakStore()
     store.delay_s = 60.0
     keeper = real_keeper(store, "a", [], 15.0)
@@ -497,8 +496,7 @@ async def test_closed_it_asks_nothing_and_answers_who_waits() -> None:
     assert store.requests == before
 
 
-async def test_denied_is_certain() -> None:
-    """With a clock of the store, at the first look."""
+async def test_store_clock_allows_an_immediate_denial() -> None:
     store, facts = MemoryStore(boot_time_s), list[object]()
     first, second = real_keeper(store, "a", [], 15.0), real_keeper(store, "b", facts, 15.0)
     assert await first.acquire()

@@ -1,5 +1,6 @@
-"""The store in Kubernetes: the contract against a real API server and against the small one that
-the fast tests use, and what servers answer when they do not do what they were asked for."""
+"""The Kubernetes store: the contract against a real API server and the in-process fake, and error
+replies.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +43,7 @@ class TestKubernetesStore(_Contract):
 
     @pytest.fixture(autouse=True)
     def _real(self, server: ApiServer, monkeypatch: pytest.MonkeyPatch) -> None:
-        """With the token and the role of a pod."""
+        """Connect with a pod's token and role."""
         self.server = server
         token_file = server.token_file("tenure", server.service_token())
         monkeypatch.setenv(URL, server.store_url(token_file))
@@ -69,7 +70,7 @@ class TestKubernetesStore(_Contract):
 
 
 class TestFakeKubernetesStore(_Contract):
-    """As fast as it gets: three processes race, since one process serves all."""
+    """Only three processes race, because one process serves them all."""
 
     ttl_s = 3.0  # a renewal times out after an eighth of this, and may need a TLS handshake
     racers = 3
@@ -82,7 +83,7 @@ class TestFakeKubernetesStore(_Contract):
         monkeypatch.setenv(URL, fake.store_url)
 
     async def restart_server(self) -> None:
-        """All connections are gone; the port may be another one, so it is kept running."""
+        """Drop all connections. The server keeps running, so that its port stays the same."""
 
     async def delete_record(self, name: str) -> None:
         await self.fake.delete(name)
@@ -95,11 +96,11 @@ class TestFakeKubernetesStore(_Contract):
         found["metadata"]["resourceVersion"] = str(self.fake.revision)
 
 
-# -- what both servers answer, asked with plain requests
+# -- both servers, with plain requests
 
 
 class Raw:
-    """A client that sends what it is told."""
+    """A plain HTTP client."""
 
     def __init__(self, url: str, token: str) -> None:
         self._url = url
@@ -136,8 +137,7 @@ def lease_object(name: str, **spec: Any) -> dict[str, Any]:
     }
 
 
-async def test_the_small_server_answers_as_the_real_one(raw: Raw) -> None:
-    """Each of these was the trap of somebody."""
+async def test_fake_server_replies_like_the_real_one(raw: Raw) -> None:
     name = f"both-{time.time_ns()}"
     status, created = await raw("POST", body=lease_object(name))
     assert status == 201
@@ -182,7 +182,7 @@ async def test_the_small_server_answers_as_the_real_one(raw: Raw) -> None:
     assert (await raw("DELETE", name))[0] == 200
 
 
-# -- answers that are no records
+# -- error replies
 
 
 def wish(number: int = 1, **fields: Any) -> LeaseRecord:
@@ -211,8 +211,8 @@ def answering(status: int, body: str = "", **headers: str) -> fake_apiserver.Fau
         (504, "HTTP 504"),
     ],
 )
-async def test_what_is_no_answer_is_unknown(fake: FakeApiServer, status: int, says: str) -> None:
-    """Never "somebody else holds it", whatever the body is."""
+async def test_error_reply_is_unavailable(fake: FakeApiServer, status: int, says: str) -> None:
+    """No reply body may be taken for another holder."""
     store = from_url(fake.store_url)
     written = await store.write(wish(), if_version=None)
     for body in ("not json", '{"message": "of the server"}', ""):
@@ -226,7 +226,7 @@ async def test_what_is_no_answer_is_unknown(fake: FakeApiServer, status: int, sa
     await store.close()
 
 
-async def test_a_namespace_that_is_missing_is_unknown_with_the_mend(fake: FakeApiServer) -> None:
+async def test_missing_namespace_is_unavailable_with_a_hint(fake: FakeApiServer) -> None:
     store = from_url(fake.store_url.replace(fake_apiserver.NAMESPACE, "elsewhere"))
     with pytest.raises(LeaseUnavailableError, match="create the namespace elsewhere"):
         await store.write(wish(), if_version=None)
@@ -245,8 +245,8 @@ async def test_retry_after_is_reported_and_the_request_is_not_repeated(
     await store.close()
 
 
-async def test_a_token_that_was_replaced_is_read_again(fake: FakeApiServer) -> None:
-    """I-16: when its file changes, and when the server refuses it."""
+async def test_replaced_token_is_read_again(fake: FakeApiServer) -> None:
+    """I-16: when its file changes, and when the server rejects it."""
     store = from_url(fake.store_url)
     await store.read("demo")
     fake.tokens = {"second"}
@@ -262,8 +262,8 @@ async def test_a_token_that_was_replaced_is_read_again(fake: FakeApiServer) -> N
     await store.close()
 
 
-async def test_credentials_are_whole_or_none(fake: FakeApiServer) -> None:
-    """I-15: a token is not sent to a server that it was not made for."""
+async def test_partial_credentials_are_refused(fake: FakeApiServer) -> None:
+    """I-15: a token is never sent to the wrong server."""
     place = {"server": fake.url, "token_file": fake.token_file, "ca_file": fake.ca_file}
     for left_out in place:
         some = {name: value for name, value in place.items() if name != left_out}
@@ -272,7 +272,7 @@ async def test_credentials_are_whole_or_none(fake: FakeApiServer) -> None:
 
 
 async def test_times_have_six_digits(fake: FakeApiServer) -> None:
-    """I-22: also when the microsecond is 0; the small server refuses others as the real one."""
+    """I-22: also for zero microseconds. The fake is as strict as the real server."""
     store = from_url(fake.store_url)
     await store.write(wish(), if_version=None)
     spec = fake.objects["demo"]["spec"]
@@ -281,8 +281,7 @@ async def test_times_have_six_digits(fake: FakeApiServer) -> None:
     await store.close()
 
 
-async def test_what_others_put_on_the_object_stays(fake: FakeApiServer) -> None:
-    """Labels, owners, annotations of somebody else."""
+async def test_metadata_of_other_writers_is_kept(fake: FakeApiServer) -> None:
     store = from_url(fake.store_url)
     first = await store.write(wish(), if_version=None)
     found = fake.objects["demo"]
@@ -297,7 +296,7 @@ async def test_what_others_put_on_the_object_stays(fake: FakeApiServer) -> None:
     await store.close()
 
 
-async def test_transitions_count_for_people(fake: FakeApiServer) -> None:
+async def test_lease_transitions_are_counted(fake: FakeApiServer) -> None:
     store = from_url(fake.store_url)
     one = await store.write(wish(1), if_version=None)
     free = await store.write(wish(2, token=one.token, holder=""), if_version=one.version)
@@ -307,8 +306,8 @@ async def test_transitions_count_for_people(fake: FakeApiServer) -> None:
     await store.close()
 
 
-async def test_a_version_that_is_no_number_makes_no_token(fake: FakeApiServer) -> None:
-    """Kubernetes promises no order of versions: what cannot grow is refused."""
+async def test_non_numeric_resource_version_is_refused(fake: FakeApiServer) -> None:
+    """Kubernetes does not promise ordered versions, and tokens must increase."""
     store = from_url(fake.store_url)
     opaque = {"metadata": {"name": "demo", "uid": "u", "resourceVersion": "x9"},
               "spec": {"holderIdentity": "o#n", "leaseDurationSeconds": 15}}  # fmt: skip
@@ -319,7 +318,7 @@ async def test_a_version_that_is_no_number_makes_no_token(fake: FakeApiServer) -
 
 
 async def test_a_lease_of_another_client_is_respected(fake: FakeApiServer) -> None:
-    """One that is elected by other means, under the same name: its seconds count."""
+    """Its `leaseDurationSeconds` applies."""
     store = from_url(fake.store_url)
     raw = Raw(fake.url, fake_apiserver.TOKEN)
     await raw("POST", body=lease_object("demo", leaseDurationSeconds=15))
@@ -329,7 +328,7 @@ async def test_a_lease_of_another_client_is_respected(fake: FakeApiServer) -> No
     await store.close()
 
 
-async def test_where_no_watch_is_allowed_it_is_polled(fake: FakeApiServer) -> None:
+async def test_store_polls_when_watching_is_forbidden(fake: FakeApiServer) -> None:
     fake.may_watch = False
     store = from_url(fake.store_url)
     first = await store.write(wish(1), if_version=None)
@@ -352,7 +351,7 @@ async def test_a_watch_that_ends_at_once_is_not_reopened_at_once(fake: FakeApiSe
     await store.close()
 
 
-async def test_closed_it_is_unavailable(fake: FakeApiServer) -> None:
+async def test_closed_store_is_unavailable(fake: FakeApiServer) -> None:
     store = from_url(fake.store_url)
     await store.read("demo")
     await store.close()
@@ -373,8 +372,8 @@ def contender(url: str, owner: str, ttl_s: float) -> Contender:
 
 
 @pytest.mark.kubernetes
-async def test_a_server_that_stands_still_and_goes_on(server: ApiServer) -> None:
-    """A request sent meanwhile is carried out after SIGCONT: it counts from when it was sent."""
+async def test_paused_server_applies_a_request_late(server: ApiServer) -> None:
+    """The write lands after SIGCONT, and counts from when it was sent."""
     url = server.store_url(server.token_file("tenure", server.service_token()))
     a, b = contender(url, "a", 3.0), contender(url, "b", 3.0)
     token = await a.hold()
@@ -395,8 +394,7 @@ async def test_a_server_that_stands_still_and_goes_on(server: ApiServer) -> None
 
 
 @pytest.mark.kubernetes
-async def test_the_role_is_enough_and_is_the_least(server: ApiServer) -> None:
-    """The manifest: all that a store does works with it, and each verb is needed for something."""
+async def test_example_role_is_sufficient_and_minimal(server: ApiServer) -> None:
     token_file = server.token_file("tenure", server.service_token())
     store = from_url(server.store_url(token_file))
     assert isinstance(store, KubernetesStore)

@@ -1,4 +1,4 @@
-"""The lease machine, a transition at a time: facts in, orders and facts out."""
+"""The lease machine, one transition at a time."""
 
 from __future__ import annotations
 
@@ -32,21 +32,21 @@ from tests.lease.pieces import DRAIN_S, NAME, RENEWAL_S, TTL_S, VALID_S, Desk, r
 # -- idle → acquiring
 
 
-def test_it_begins_idle_and_asks_for_nothing() -> None:
+def test_machine_starts_idle() -> None:
     desk = Desk()
     assert desk.machine.deadline == math.inf
     assert desk.tick(1e9) == []
     assert desk.order is None
 
 
-def test_wanted_it_reads_before_it_writes() -> None:
+def test_acquisition_reads_before_it_writes() -> None:
     desk = Desk()
     assert desk.want(1.0) == []
     assert isinstance(desk.order, ReadStore)
     assert desk.machine.state is State.ACQUIRING
 
 
-def test_what_nobody_has_is_written_where_nothing_is() -> None:
+def test_missing_record_is_created() -> None:
     desk = Desk()
     desk.want(1.0)
     desk.read(None, 1.1)
@@ -55,7 +55,7 @@ def test_what_nobody_has_is_written_where_nothing_is() -> None:
     assert desk.write().record.holder == "me#n1"
 
 
-def test_what_was_released_is_written_on_its_version() -> None:
+def test_free_record_is_replaced_on_its_version() -> None:
     desk = Desk()
     desk.want(1.0)
     desk.read(record("4", holder=""), 1.1)
@@ -65,8 +65,8 @@ def test_what_was_released_is_written_on_its_version() -> None:
 # -- acquiring → held
 
 
-def test_it_counts_from_the_sending_of_the_write() -> None:
-    """I-8: a late answer is worth less."""
+def test_validity_counts_from_when_the_write_was_sent() -> None:
+    """I-8."""
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 1.0)
@@ -75,8 +75,8 @@ def test_it_counts_from_the_sending_of_the_write() -> None:
     assert not desk.machine.held(1.0 + VALID_S)
 
 
-def test_an_answer_that_comes_too_late_is_worth_nothing() -> None:
-    """I-8, I-19: the write landed, its time is over; another one asks for another token."""
+def test_reply_after_the_validity_grants_nothing() -> None:
+    """I-8, I-19: the next write asks for a new token."""
     desk = Desk(ttl_s=60.0)
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -89,8 +89,8 @@ def test_an_answer_that_comes_too_late_is_worth_nothing() -> None:
     assert desk.write().if_version == "7"
 
 
-def test_a_lost_answer_is_read_back() -> None:
-    """The write is recognised by its own id and counts from when it was sent."""
+def test_lost_reply_is_recovered_by_a_read() -> None:
+    """The write is recognized by its id and counts from when it was sent."""
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 1.0)
@@ -101,7 +101,7 @@ def test_a_lost_answer_is_read_back() -> None:
 
 
 def test_retries_keep_the_base_of_a_write_that_may_still_land() -> None:
-    """Only one of the two can land, and that one is recognised whichever it is."""
+    """Only one of the two can land, and either is recognized."""
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4", holder=""), 1.0)
@@ -115,7 +115,7 @@ def test_retries_keep_the_base_of_a_write_that_may_still_land() -> None:
     assert desk.refused(desk.stored("7", first), 3.5) == [LeaseGranted(NAME, 7, 1.0 + VALID_S)]
 
 
-def test_no_answer_in_time_is_unknown() -> None:
+def test_timeout_is_unknown() -> None:
     desk = Desk()
     desk.want(0.0)
     (unknown,) = desk.tick(desk.machine.deadline)
@@ -126,8 +126,8 @@ def test_no_answer_in_time_is_unknown() -> None:
     assert desk.order.attempt == 2
 
 
-def test_an_answer_to_a_request_that_was_given_up_changes_nothing() -> None:
-    """I-5: told apart by its attempt."""
+def test_reply_to_an_abandoned_request_is_ignored() -> None:
+    """I-5: the attempt number identifies it."""
     desk = Desk()
     desk.want(0.0)
     late = desk.order
@@ -139,17 +139,17 @@ def test_an_answer_to_a_request_that_was_given_up_changes_nothing() -> None:
     assert desk.machine.counts["late-answers"] == 1
 
 
-# -- acquiring, and somebody else has it
+# -- acquiring while another holder has it
 
 
-def test_a_record_that_was_merely_found_is_awaited_not_denied() -> None:
+def test_record_of_unknown_age_is_awaited() -> None:
     desk = Desk()
     desk.want(0.0)
     assert desk.read(record("4"), 1.0) == [LeaseAwaited(NAME, "other", TTL_S)]
     assert desk.watched == "4"
 
 
-def test_a_record_that_changed_under_our_eyes_is_denied() -> None:
+def test_record_seen_to_change_is_denied() -> None:
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4"), 1.0)
@@ -158,8 +158,8 @@ def test_a_record_that_changed_under_our_eyes_is_denied() -> None:
     assert desk.watched == "5"
 
 
-def test_a_change_proves_life_for_a_ttl_from_the_look_before_it() -> None:
-    """Seen at 0 and changed by 20: it may have been written at 0, its holder may be gone."""
+def test_change_proves_liveness_for_a_ttl_from_the_previous_read() -> None:
+    """Read at 0 and changed by 20: it may have been written at 0 by a dead holder."""
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4", ttl_s=30.0), 0.0)
@@ -167,8 +167,8 @@ def test_a_change_proves_life_for_a_ttl_from_the_look_before_it() -> None:
     assert desk.read(record("5"), 20.0) == [LeaseAwaited(NAME, "other", TTL_S)]
 
 
-def test_a_look_proves_nothing_of_the_time_after_it_was_sent() -> None:
-    """Sent at 0, received at 4: the change may be of any instant from 0 on."""
+def test_read_is_evidence_only_for_its_send_time() -> None:
+    """Sent at 0 and received at 4: the change may have happened at any time from 0."""
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4", ttl_s=30.0), 4.0)
@@ -176,7 +176,7 @@ def test_a_look_proves_nothing_of_the_time_after_it_was_sent() -> None:
     assert desk.read(record("5"), 16.0) == [LeaseAwaited(NAME, "other", TTL_S)]
 
 
-def test_what_the_clock_of_the_store_says_is_certain() -> None:
+def test_store_clock_is_trusted() -> None:
     desk = Desk()
     desk.want(0.0)
     assert desk.read(record("4"), 1.0, remaining_s=3.0) == [LeaseDenied(NAME, "other", 3.0)]
@@ -186,14 +186,14 @@ def test_what_the_clock_of_the_store_says_is_certain() -> None:
 
 
 def test_the_store_cannot_prolong_a_record_beyond_its_ttl() -> None:
-    """I-12: a far-future stamp is not believed."""
+    """I-12: a timestamp far in the future is ignored."""
     desk = Desk()
     desk.want(0.0)
     assert desk.read(record("4"), 1.0, remaining_s=1e9) == [LeaseDenied(NAME, "other", TTL_S)]
 
 
 def test_lost_races_are_retried_and_then_denied() -> None:
-    """Another contender is quicker each time, and gives it back at once."""
+    """Another contender wins each time and releases immediately."""
     desk = Desk(acquire_retries=2)
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -205,15 +205,15 @@ def test_lost_races_are_retried_and_then_denied() -> None:
     ]
 
 
-def test_the_winner_of_a_race_is_known_to_live() -> None:
+def test_winner_of_a_race_is_known_to_be_alive() -> None:
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 0.0)
     assert desk.refused(record("1"), 0.1) == [LeaseDenied(NAME, "other", TTL_S)]
 
 
-def test_it_is_taken_when_it_was_watched_unchanged_for_its_ttl() -> None:
-    """I-23: from when we received it, on our own clock."""
+def test_record_unchanged_for_its_ttl_is_taken_over() -> None:
+    """I-23: counted from its receipt, on the local clock."""
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4"), 1.0)
@@ -227,7 +227,7 @@ def test_it_is_taken_when_it_was_watched_unchanged_for_its_ttl() -> None:
     assert desk.write().if_version == "4"
 
 
-def test_the_ttl_that_counts_is_that_of_the_record() -> None:
+def test_takeover_uses_the_ttl_in_the_record() -> None:
     """I-14: a challenger with a smaller ttl does not steal from a holder with a larger one."""
     desk = Desk(ttl_s=3.0)
     desk.want(0.0)
@@ -235,8 +235,8 @@ def test_the_ttl_that_counts_is_that_of_the_record() -> None:
 
 
 @pytest.mark.parametrize("ttl_s", [math.nan, math.inf, 0.0, -1.0, 68 * 365 * 86400.0])
-def test_a_duration_that_is_none_counts_as_the_longest(ttl_s: float) -> None:
-    """I-12, I-13: garbage neither frees it nor pins it for ever."""
+def test_invalid_ttl_counts_as_the_maximum(ttl_s: float) -> None:
+    """I-12, I-13: garbage neither frees the lease nor blocks it forever."""
     desk = Desk()
     desk.want(0.0)
     assert desk.read(record("4", ttl_s=ttl_s), 0.0) == [LeaseAwaited(NAME, "other", MAX_TTL_S)]
@@ -264,8 +264,8 @@ def test_a_watch_that_returns_too_early_makes_no_hot_loop() -> None:
     assert 2 <= reads <= 51
 
 
-def test_a_look_that_is_under_way_is_not_watched_beside() -> None:
-    """The version that changed would be told as changed again and again."""
+def test_no_watch_starts_during_a_read() -> None:
+    """It would report the same change repeatedly."""
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4"), 0.0)
@@ -275,7 +275,7 @@ def test_a_look_that_is_under_way_is_not_watched_beside() -> None:
     assert desk.out[-1] == WatchRecord(NAME, "4")
 
 
-def test_a_change_of_what_is_not_watched_any_more_is_nothing() -> None:
+def test_change_from_an_old_watch_is_ignored() -> None:
     desk = Desk()
     desk.want(0.0)
     desk.read(record("5"), 0.0)
@@ -286,8 +286,8 @@ def test_a_change_of_what_is_not_watched_any_more_is_nothing() -> None:
 # -- held
 
 
-def test_it_is_renewed_after_a_third_of_the_ttl() -> None:
-    """I-10: the next one is due after the one before has ended."""
+def test_renewal_follows_a_third_of_the_ttl() -> None:
+    """I-10: renewals do not overlap."""
     desk = Desk().hold()
     assert desk.machine.deadline == RENEWAL_S
     desk.tick(RENEWAL_S)
@@ -298,7 +298,7 @@ def test_it_is_renewed_after_a_third_of_the_ttl() -> None:
 
 
 def test_failed_renewals_are_repeated_until_the_deadline() -> None:
-    """I-11: one error, or twenty, is no loss."""
+    """I-11: errors alone do not end the lease."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     tries, now, facts = 0, RENEWAL_S, list[object]()
@@ -316,14 +316,14 @@ def test_failed_renewals_are_repeated_until_the_deadline() -> None:
     assert tries > 10
 
 
-def test_an_attempt_takes_at_most_a_quarter_of_what_is_left() -> None:
+def test_attempt_takes_at_most_a_quarter_of_the_remaining_time() -> None:
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     assert desk.write().timeout_s == (VALID_S - RENEWAL_S) / 4
 
 
-def test_a_renewal_after_a_lost_one_is_its_read_back() -> None:
-    """The one that landed is credited from its own sending, and renewed when that says so."""
+def test_retry_discovers_an_unconfirmed_renewal() -> None:
+    """The renewal that landed counts from its own send time."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     lost = desk.write()
@@ -335,8 +335,8 @@ def test_a_renewal_after_a_lost_one_is_its_read_back() -> None:
     assert facts == [LeaseRenewed(NAME, 7, RENEWAL_S + VALID_S)]
 
 
-def test_a_write_of_ours_of_unknown_age_is_worth_nothing() -> None:
-    """Ours by its holder alone: the deadline stays, and a renewal on it follows."""
+def test_own_write_of_unknown_age_does_not_extend_the_lease() -> None:
+    """The deadline stays, and a renewal follows."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     unknown = record("8", holder="me#n1", token=7)
@@ -356,7 +356,7 @@ def test_a_write_of_ours_of_unknown_age_is_worth_nothing() -> None:
         (record("9", holder="me#n1", token=9), "its record has token 9, ours is 7"),
     ],
 )
-def test_proof_that_it_is_not_ours_ends_it_at_once(current: LeaseRecord | None, why: str) -> None:
+def test_foreign_record_ends_the_holding_immediately(current: LeaseRecord | None, why: str) -> None:
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     assert desk.refused(current, 5.5) == [LeaseLost(NAME, why)]
@@ -364,8 +364,8 @@ def test_proof_that_it_is_not_ours_ends_it_at_once(current: LeaseRecord | None, 
     assert desk.machine.state is State.IDLE
 
 
-def test_a_process_that_slept_has_lost_it_before_it_looks_at_anything() -> None:
-    """I-8: whatever is told first after the pause, the deadline comes before it."""
+def test_expiry_is_handled_first_after_a_pause() -> None:
+    """I-8: the deadline is checked before any event."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     assert desk.written("8", 40.0) == [
@@ -382,7 +382,7 @@ def test_a_process_that_slept_has_lost_it_before_it_looks_at_anything() -> None:
 
 
 def until_risk(desk: Desk) -> list[object]:
-    """Fail each renewal until it is at risk; returns what was told."""
+    """Fail renewals until the lease is at risk, and return the events."""
     facts = list[object]()
     now = desk.machine.deadline
     while not desk.machine.is_at_risk:
@@ -393,7 +393,7 @@ def until_risk(desk: Desk) -> list[object]:
     return facts
 
 
-def test_without_a_renewal_it_is_at_risk_before_it_ends() -> None:
+def test_unrenewed_lease_is_at_risk_before_it_ends() -> None:
     desk = Desk().hold()
     assert until_risk(desk) == [LeaseAtRisk(NAME, DRAIN_S, "down")]
     assert desk.machine.held(VALID_S - DRAIN_S), "under authority all the same"
@@ -410,8 +410,7 @@ def test_a_renewal_ends_the_risk() -> None:
     assert desk.machine.deadline == now + RENEWAL_S
 
 
-def test_a_renewal_that_is_worth_too_little_leaves_it_at_risk() -> None:
-    """It counts from when it was sent, and that is long ago."""
+def test_late_renewal_leaves_the_lease_at_risk() -> None:
     desk = Desk(ttl_s=60.0).hold()
     desk.tick(20.0)
     late = desk.write()
@@ -429,7 +428,7 @@ def test_a_renewal_that_is_worth_too_little_leaves_it_at_risk() -> None:
     assert desk.machine.counts["at risk"] == 2
 
 
-def test_a_grant_that_is_old_is_at_risk_from_the_start() -> None:
+def test_late_grant_is_at_risk_from_the_start() -> None:
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -443,7 +442,7 @@ def test_a_grant_that_is_old_is_at_risk_from_the_start() -> None:
     ]
 
 
-def test_what_is_lost_or_given_up_is_at_risk_no_more() -> None:
+def test_loss_or_release_clears_the_risk() -> None:
     for is_lost in (True, False):
         desk = Desk().hold()
         until_risk(desk)
@@ -456,10 +455,10 @@ def test_what_is_lost_or_given_up_is_at_risk_no_more() -> None:
         assert not desk.machine.is_at_risk
 
 
-# -- whether the store answers
+# -- store health
 
 
-def test_it_answers_from_its_first_answer_on() -> None:
+def test_store_is_available_after_its_first_reply() -> None:
     desk = Desk()
     desk.want(1.0)
     assert desk.health == []
@@ -469,8 +468,8 @@ def test_it_answers_from_its_first_answer_on() -> None:
     assert desk.health[1:] == [], "it is told when it changes"
 
 
-def test_one_request_without_an_answer_and_it_does_not() -> None:
-    """`heard_at` is when that was asked which it answered last."""
+def test_one_failure_makes_the_store_unavailable() -> None:
+    """`heard_at` is the send time of the last answered request."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     desk.tick(desk.machine.deadline)
@@ -479,15 +478,15 @@ def test_one_request_without_an_answer_and_it_does_not() -> None:
     assert "did not answer within" in told.why
 
 
-def test_one_that_never_answered_is_counted_from_the_first_question() -> None:
+def test_silence_counts_from_the_first_request_if_never_answered() -> None:
     desk = Desk()
     desk.want(3.0)
     desk.failed(3.5)
     assert desk.health == [StoreAnswers(NAME, False, 3.0, "down")]
 
 
-def test_three_answers_in_a_row_and_it_answers_again() -> None:
-    """Watched, it is asked each second once it has answered, and rarely while it fails."""
+def test_three_replies_make_the_store_available_again() -> None:
+    """A standby reads every second during recovery, and less often during the outage."""
     desk = Desk()
     desk.tell(WatchWanted(NAME), 0.0)
     desk.failed(0.0)
@@ -507,7 +506,7 @@ def test_three_answers_in_a_row_and_it_answers_again() -> None:
     assert desk.machine.deadline == now + 5.0
 
 
-def test_who_must_not_ask_says_nothing_of_the_store() -> None:
+def test_withheld_request_does_not_affect_store_health() -> None:
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -517,7 +516,7 @@ def test_who_must_not_ask_says_nothing_of_the_store() -> None:
     assert desk.machine.counts["failures"] == 0
 
 
-def test_a_loss_is_told_once() -> None:
+def test_loss_is_reported_once() -> None:
     """I-24."""
     desk = Desk().hold()
     assert len(desk.tick(VALID_S)) == 1
@@ -525,7 +524,7 @@ def test_a_loss_is_told_once() -> None:
     assert desk.unwant(VALID_S + 2) == [LeaseReleased(NAME, confirmed=True)]
 
 
-def test_what_was_lost_is_not_asked_for_by_itself() -> None:
+def test_lost_lease_is_not_reacquired_automatically() -> None:
     """I-29."""
     desk = Desk().hold()
     desk.tick(VALID_S)
@@ -533,8 +532,8 @@ def test_what_was_lost_is_not_asked_for_by_itself() -> None:
     assert desk.machine.state is State.IDLE
 
 
-def test_after_a_loss_it_is_another_holding_with_another_token() -> None:
-    """I-19: though the renewal landed, and the record is still ours."""
+def test_reacquisition_gets_a_new_token() -> None:
+    """I-19: even though the renewal landed and the record is still ours."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     landed = desk.stored("8")
@@ -545,11 +544,11 @@ def test_after_a_loss_it_is_another_holding_with_another_token() -> None:
     assert desk.written("9", 14.5) == [LeaseGranted(NAME, 9, 14.0 + VALID_S)]
 
 
-def test_a_renewal_under_way_at_the_loss_does_not_bring_it_back() -> None:
-    """I-19: wanted again at once; the late answer is of the former holding."""
+def test_renewal_in_flight_at_a_loss_does_not_restore_the_lease() -> None:
+    """I-19: its late reply belongs to the previous holding."""
     desk = Desk(renewal_s=6.0).hold()
     desk.tick(6.0)
-    for _ in range(40):  # up to a request that is under way when the deadline comes
+    for _ in range(40):  # until a request is in flight at the deadline
         if desk.machine.deadline >= VALID_S:
             break
         desk.tick(desk.machine.deadline)
@@ -561,8 +560,8 @@ def test_a_renewal_under_way_at_the_loss_does_not_bring_it_back() -> None:
     assert not desk.machine.held(VALID_S + 0.01)
 
 
-def test_asked_again_by_its_holder_it_makes_a_round_trip() -> None:
-    """I-21: no second renewal beside the first, and the answer is no memory."""
+def test_acquire_by_the_holder_makes_a_round_trip() -> None:
+    """I-21: the result is not cached, and no second renewal starts."""
     desk = Desk().hold()
     assert desk.want(1.0) == []
     assert desk.write().record.token == 7
@@ -570,7 +569,7 @@ def test_asked_again_by_its_holder_it_makes_a_round_trip() -> None:
     assert desk.machine.deadline == 1.0 + RENEWAL_S
 
 
-def test_a_renewal_that_was_under_way_proves_nothing_of_a_later_question() -> None:
+def test_earlier_renewal_does_not_confirm_a_later_acquire() -> None:
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     desk.want(5.1)
@@ -578,7 +577,7 @@ def test_a_renewal_that_was_under_way_proves_nothing_of_a_later_question() -> No
     assert desk.written("9", 5.3) == [LeaseGranted(NAME, 7, 5.2 + VALID_S)]
 
 
-def test_a_question_that_the_store_does_not_answer_is_unknown_and_costs_nothing() -> None:
+def test_failed_confirmation_is_unknown_and_keeps_the_lease() -> None:
     desk = Desk().hold()
     desk.want(1.0)
     assert desk.failed(1.1) == [LeaseUnknown(NAME, "down")]
@@ -588,8 +587,8 @@ def test_a_question_that_the_store_does_not_answer_is_unknown_and_costs_nothing(
 # -- releasing
 
 
-def test_released_it_is_not_held_before_the_store_knows() -> None:
-    """I-2, I-17: conditional on the version we hold, and the record stays."""
+def test_release_ends_the_holding_before_the_store_replies() -> None:
+    """I-2, I-17: the write is conditional, and the record is not deleted."""
     desk = Desk().hold()
     assert desk.unwant(1.0) == []
     assert not desk.machine.held(1.0)
@@ -600,16 +599,16 @@ def test_released_it_is_not_held_before_the_store_knows() -> None:
     assert desk.machine.deadline == math.inf
 
 
-def test_released_by_who_does_not_hold_it_touches_nothing() -> None:
-    """I-17: the successor has it already."""
+def test_release_by_a_non_holder_writes_nothing() -> None:
+    """I-17: the successor already has the lease."""
     desk = Desk().hold()
     desk.unwant(1.0)
     assert desk.refused(record("9"), 1.1) == [LeaseReleased(NAME, confirmed=True)]
     assert Desk().unwant(0.0) == [LeaseReleased(NAME, confirmed=True)]
 
 
-def test_a_renewal_under_way_is_waited_for() -> None:
-    """I-10: it landed; the release goes on its version."""
+def test_release_waits_for_a_renewal_in_flight() -> None:
+    """I-10: the release is based on the renewal's version."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     desk.unwant(5.1)
@@ -619,8 +618,8 @@ def test_a_renewal_under_way_is_waited_for() -> None:
     assert desk.write().if_version == "8"
 
 
-def test_an_acquire_under_way_is_undone_when_it_wins() -> None:
-    """I-3: a late win is given back, and never held."""
+def test_release_undoes_an_acquisition_in_flight() -> None:
+    """I-3: the lease is never held."""
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -632,8 +631,8 @@ def test_an_acquire_under_way_is_undone_when_it_wins() -> None:
     assert desk.written("8", 0.3) == [LeaseReleased(NAME, confirmed=True)]
 
 
-def test_an_acquire_without_answer_is_overtaken_on_its_own_base() -> None:
-    """I-3, I-4: the free record takes the version that the late write is based on."""
+def test_release_preempts_an_unanswered_acquisition() -> None:
+    """I-3, I-4: the free record replaces the version that the late write is based on."""
     desk = Desk()
     desk.want(0.0)
     desk.read(record("4", holder=""), 0.0)
@@ -647,7 +646,7 @@ def test_an_acquire_without_answer_is_overtaken_on_its_own_base() -> None:
     assert desk.write().if_version == "7"
 
 
-def test_nothing_is_asked_anew_before_the_undoing_is_over() -> None:
+def test_no_acquisition_starts_during_a_release() -> None:
     """I-4, I-6."""
     desk = Desk().hold()
     desk.unwant(1.0)
@@ -661,8 +660,7 @@ def test_nothing_is_asked_anew_before_the_undoing_is_over() -> None:
     assert isinstance(desk.order, ReadStore)
 
 
-def test_what_was_lost_wanted_again_and_given_up_is_given_back() -> None:
-    """The record in our name is still there: nobody else would release it."""
+def test_release_after_a_loss_frees_our_leftover_record() -> None:
     desk = Desk().hold()
     assert isinstance(desk.tick(20.0)[0], LeaseLost)
     desk.want(20.0)
@@ -672,8 +670,8 @@ def test_what_was_lost_wanted_again_and_given_up_is_given_back() -> None:
     assert desk.write().if_version == "7"
 
 
-def test_a_store_that_can_not_be_told_is_told_so() -> None:
-    """I-2: repeated until the record is worth nothing, then owned up to."""
+def test_release_ends_unconfirmed_when_the_store_stays_down() -> None:
+    """I-2: it is retried until the record has expired."""
     desk = Desk().hold()
     desk.unwant(1.0)
     released: list[object] = []
@@ -686,8 +684,8 @@ def test_a_store_that_can_not_be_told_is_told_so() -> None:
     assert TTL_S <= now <= TTL_S + 2.0
 
 
-def test_a_try_that_wrote_nothing_is_over_at_once() -> None:
-    """I-7: whoever retires it need not wait."""
+def test_release_without_a_prior_write_is_immediate() -> None:
+    """I-7."""
     desk = Desk()
     desk.want(0.0)
     assert desk.unwant(0.1) == [LeaseReleased(NAME, confirmed=True)]
@@ -699,7 +697,7 @@ def test_a_try_that_wrote_nothing_is_over_at_once() -> None:
 # -- watching
 
 
-def test_who_watched_takes_over_at_the_expiry_of_what_it_saw() -> None:
+def test_watcher_takes_over_at_expiry() -> None:
     desk = Desk()
     desk.tell(WatchWanted(NAME), 0.0)
     desk.read(record("4"), 0.0)
@@ -711,7 +709,7 @@ def test_who_watched_takes_over_at_the_expiry_of_what_it_saw() -> None:
     assert desk.write().if_version == "4"
 
 
-def test_who_watches_is_told_nothing_and_writes_nothing() -> None:
+def test_watcher_emits_and_writes_nothing() -> None:
     desk = Desk()
     desk.tell(WatchWanted(NAME), 0.0)
     assert desk.read(record("4", holder=""), 0.0) == []
@@ -723,7 +721,7 @@ def test_who_watches_is_told_nothing_and_writes_nothing() -> None:
     assert desk.machine.deadline == math.inf
 
 
-# -- bounds, and what is ours
+# -- bounds and ownership
 
 
 def test_unanswered_writes_are_bounded() -> None:
@@ -739,7 +737,7 @@ def test_unanswered_writes_are_bounded() -> None:
     assert len(desk.machine._pending) <= PENDING_MAX
 
 
-def test_a_refusal_on_the_version_that_is_shown_is_unknown() -> None:
+def test_conflict_on_the_current_version_is_unknown() -> None:
     desk = Desk()
     desk.want(0.0)
     desk.read(None, 0.0)
@@ -748,7 +746,7 @@ def test_a_refusal_on_the_version_that_is_shown_is_unknown() -> None:
     assert 0.35 <= desk.machine.deadline <= 0.6
 
 
-def test_a_store_that_refuses_and_shows_the_same_version_makes_no_hot_loop() -> None:
+def test_repeated_false_conflicts_cause_no_hot_loop() -> None:
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     assert desk.refused(desk.machine.record, 5.1) == []
@@ -756,12 +754,12 @@ def test_a_store_that_refuses_and_shows_the_same_version_makes_no_hot_loop() -> 
     assert desk.machine.held(5.1)
 
 
-def test_a_fact_of_nobody_is_our_bug() -> None:
+def test_unknown_event_is_an_assertion_error() -> None:
     with pytest.raises(AssertionError, match="unexpected event str"):
         LeaseMachine(settings(), "n").handle("nonsense", 0.0)
 
 
-def test_it_explains_itself() -> None:
+def test_explain_describes_each_state() -> None:
     desk = Desk()
     assert desk.machine.explain(0.0) == "not wanted here"
     desk.want(0.0)
@@ -777,7 +775,7 @@ def test_it_explains_itself() -> None:
     assert "being released" in held.machine.explain(3.0)
 
 
-def test_every_write_has_an_id_of_its_own() -> None:
+def test_every_write_has_a_unique_id() -> None:
     desk = Desk().hold()
     seen = {desk.write().record.write_id}
     for number in range(3):
@@ -788,7 +786,7 @@ def test_every_write_has_an_id_of_its_own() -> None:
 
 
 def test_a_write_id_alone_does_not_make_a_record_ours() -> None:
-    """Hostile: our id under another holder's name."""
+    """A hostile record has our write id and another holder."""
     desk = Desk().hold()
     desk.tick(RENEWAL_S)
     forged = replace(desk.stored("8"), holder="other#1")

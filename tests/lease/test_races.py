@@ -1,6 +1,6 @@
-"""Two or three machines on one store in a hostile world: never two that may act, tokens that grow.
+"""Lease machines on one store under random faults: at most one may act, and tokens increase.
 
-Guards I-3, I-4, I-6, I-8, I-10, I-12, I-14, I-17, I-18, I-19 and I-23, by the world's own clock.
+Guards I-3, I-4, I-6, I-8, I-10, I-12, I-14, I-17, I-18, I-19 and I-23, on the simulation's clock.
 """
 
 from __future__ import annotations
@@ -22,12 +22,12 @@ from tests.support.marks import slow
 
 @given(st.randoms(use_true_random=False))
 def test_random_interleavings(rng: random.Random) -> None:
-    """Drawn by hypothesis, so that what breaks is shrunk."""
+    """Hypothesis draws the faults, so that a failure is shrunk."""
     campaign(rng)
 
 
 def test_seeds(how_many: HowMany) -> None:
-    """Many worlds; what can happen in them does happen often enough to count."""
+    """Run many seeds, and check that each kind of event occurs often enough."""
     coverage: Counter[str] = Counter()
     seeds = how_many(short=150, long=10_000)
     for seed in range(seeds):
@@ -46,14 +46,14 @@ def test_seeds(how_many: HowMany) -> None:
 
 
 class CountsFromReceipt(LeaseMachine):
-    """Planted fault: a late answer is worth as much as an early one."""
+    """Injected fault: validity counts from the reply."""
 
     def _credit(self, sent_at: float, now: float) -> None:
         super()._credit(now, now)
 
 
 class KnowsItselfByNonce(LeaseMachine):
-    """Planted fault: any record of ours is taken for the latest write (nonce-per-process)."""
+    """Injected fault: any record of ours is taken for the latest write (nonce-per-process)."""
 
     def _landed(self, record: LeaseRecord | None) -> float | None:
         mine = record is not None and record.holder == self.holder
@@ -61,26 +61,26 @@ class KnowsItselfByNonce(LeaseMachine):
 
 
 class BelievesADurationOfItsOwn(LeaseMachine):
-    """Planted fault: another holder's ttl is cut to twice the own one."""
+    """Injected fault: another holder's ttl is cut to twice our own."""
 
     def _expires_at(self) -> float:
         return min(super()._expires_at(), self._seen_at + 2 * self.settings.ttl_s)
 
 
 class TrustsTheCutOff(LeaseMachine):
-    """Planted fault: holding is a flag that only an answer of the store ends."""
+    """Injected fault: only a reply from the store ends a holding."""
 
     def _expire(self, now: float) -> None:
         pass
 
     @property
     def deadline(self) -> float:
-        """Without the end of the holding."""
+        """Ignore the expiry."""
         request = self._request
         return self._next_at if request is None else request.timeout_at
 
     def held(self, now: float) -> bool:
-        """Without a look at the clock."""
+        """Ignore the clock."""
         return self.token is not None
 
 
@@ -88,8 +88,8 @@ class TrustsTheCutOff(LeaseMachine):
     "fault",
     [slow(CountsFromReceipt), KnowsItselfByNonce, BelievesADurationOfItsOwn, TrustsTheCutOff],
 )
-def test_a_planted_fault_is_found(fault: type[LeaseMachine]) -> None:
-    """The world has teeth: each fault shows within a thousand seeds."""
+def test_injected_fault_is_detected(fault: type[LeaseMachine]) -> None:
+    """Each fault shows within a thousand seeds."""
     for seed in range(1000):
         try:
             campaign(random.Random(seed), fault, store_clock=False, ttls_s=(5.0, 60.0))
@@ -100,8 +100,8 @@ def test_a_planted_fault_is_found(fault: type[LeaseMachine]) -> None:
     pytest.fail(f"{fault.__name__} was not found")
 
 
-def test_a_freeze_that_no_clock_but_the_wall_shows_is_found() -> None:
-    """Planted fault: nobody looks at the wall clock."""
+def test_ignoring_the_wall_clock_is_detected() -> None:
+    """Injected fault: freezes go unnoticed."""
     for seed in range(1000):
         try:
             campaign(random.Random(seed), ttls_s=(5.0, 60.0), watches=math.inf)

@@ -1,4 +1,4 @@
-"""What a lease can not be made of, and what is believed of a record that others wrote."""
+"""Validation of lease settings, and the trust placed in another writer's record."""
 
 from __future__ import annotations
 
@@ -12,20 +12,19 @@ from lease.record import MAX_TTL_S, holder_id, store_remaining_s, trusted_ttl_s
 from tests.lease.pieces import record
 
 
-def test_the_times_follow_the_ttl() -> None:
+def test_default_timings_follow_the_ttl() -> None:
     settings = LeaseSettings(name="n", owner="o", ttl_s=15.0)
     assert (settings.renewal_s, settings.margin_s, settings.valid_s) == (5.0, 2.5, 12.5)
     assert settings.drain_s == 2.5
 
 
-def test_there_is_room_between_a_renewal_and_the_risk() -> None:
-    """Where the margin is wide, what is left is shared."""
+def test_default_drain_leaves_time_for_a_renewal() -> None:
     settings = LeaseSettings(name="n", owner="o", ttl_s=15.0, margin_s=6.0, renewal_s=4.0)
     assert settings.drain_s == 2.5
 
 
 @pytest.mark.parametrize("missing", ["name", "owner", "ttl_s"])
-def test_there_is_no_lease_without_name_owner_and_ttl(missing: str) -> None:
+def test_name_owner_and_ttl_are_required(missing: str) -> None:
     """I-1."""
     fields: dict[str, Any] = {"name": "n", "owner": "o", "ttl_s": 15.0}
     del fields[missing]
@@ -59,8 +58,8 @@ def test_there_is_no_lease_without_name_owner_and_ttl(missing: str) -> None:
         ({"acquire_retries": 1.5}, "acquire_retries"),
     ],
 )
-def test_what_cannot_work_is_refused_by_name(fields: dict[str, Any], named: str) -> None:
-    """I-1, I-12: nothing that never expires, nothing that others would cut short."""
+def test_invalid_setting_is_refused_by_name(fields: dict[str, Any], named: str) -> None:
+    """I-1, I-12."""
     with pytest.raises(ValueError, match=named):
         LeaseSettings(**dict[str, Any](name="n", owner="o", ttl_s=15.0) | fields)
 
@@ -72,7 +71,7 @@ def test_the_owner_is_read_from_the_holder() -> None:
 
 
 @pytest.mark.parametrize("ttl_s", [math.nan, math.inf, -math.inf, 0, -3, 1e12, None, "15", True])
-def test_a_damaged_ttl_is_the_longest(ttl_s: Any) -> None:
+def test_damaged_ttl_counts_as_the_maximum(ttl_s: Any) -> None:
     """I-12, I-13."""
     assert trusted_ttl_s(record("1", ttl_s=ttl_s)) == MAX_TTL_S
 
@@ -84,16 +83,16 @@ def test_a_damaged_ttl_is_the_longest(ttl_s: Any) -> None:
         ({"clock": "ours", "written_at": 80.0}, -5.0),
         ({"clock": "theirs", "written_at": 90.0}, None),
         ({"clock": "", "written_at": 90.0}, None),
-        ({"clock": "ours", "written_at": 101.0}, None),  # has not come yet
+        ({"clock": "ours", "written_at": 101.0}, None),  # in the future
         ({"clock": "ours", "written_at": math.nan}, None),
         ({"clock": "ours", "written_at": -math.inf}, None),
         ({"clock": "ours", "written_at": "90"}, None),
     ],
 )
-def test_only_an_instant_of_our_own_clock_counts(
+def test_only_timestamps_of_our_own_clock_count(
     fields: dict[str, Any], remaining_s: float | None
 ) -> None:
-    """I-23: and one that is none makes nobody's lease old (I-13)."""
+    """I-13, I-23: an invalid timestamp expires no lease."""
     found: LeaseRecord = record("1", **fields)
     assert store_remaining_s(found, "ours", 100.0) == remaining_s
     assert store_remaining_s(found, "", 100.0) is None

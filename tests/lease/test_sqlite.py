@@ -1,4 +1,4 @@
-"""The SQLite store where it is more than a dict: processes, the disk, hands in the file."""
+"""The SQLite store: several processes, durability, batching, and external edits of the file."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ async def store(tmp_path: Path) -> AsyncIterator[SqliteStore]:
 
 @contextlib.contextmanager
 def by_hand(store: SqliteStore) -> Iterator[sqlite3.Connection]:
-    """The file, opened by somebody else."""
+    """Open the file as another program would."""
     connection = sqlite3.connect(store.path)
     try:
         with connection:
@@ -79,7 +79,7 @@ def racer(*arguments: object) -> subprocess.Popen[str]:
 
 @pytest.mark.slow
 def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
-    """I-18: real processes on a file that does not exist yet; tokens are distinct and grow."""
+    """I-18: real processes start on a missing file. Tokens are distinct and increase."""
     file = tmp_path / "leases.db"
     racers = [racer("race", file, number, ROUNDS) for number in range(PROCESSES)]
     try:
@@ -106,8 +106,8 @@ def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
     assert tokens == sorted(set(tokens))
 
 
-async def test_a_stopped_holder_acts_no_more_when_it_goes_on(tmp_path: Path) -> None:
-    """I-8: SIGSTOP for longer than the ttl. It takes no step before it knows."""
+async def test_paused_holder_does_not_act_when_it_resumes(tmp_path: Path) -> None:
+    """I-8: SIGSTOP for longer than the ttl."""
     file = tmp_path / "leases.db"
     steps = tmp_path / "steps"
     holder = racer("hold", file, steps)
@@ -135,11 +135,11 @@ async def test_a_stopped_holder_acts_no_more_when_it_goes_on(tmp_path: Path) -> 
         holder.communicate()
     instants = [float(line) for line in steps.read_text().splitlines()]
     assert instants
-    # The file's last step was begun before the stop; what the kernel was writing may end with it.
+    # The last step began before the pause, and its write may finish after it.
     assert max(instants) <= stopped_at + 0.05
 
 
-# -- hands in the file
+# -- external edits
 
 
 async def test_a_deleted_record_resets_no_token(store: SqliteStore) -> None:
@@ -152,15 +152,15 @@ async def test_a_deleted_record_resets_no_token(store: SqliteStore) -> None:
         connection.execute("DELETE FROM tenure_lease_sequence")
     third = await store.write(wish("3"), if_version=second.version)
     assert (first.token or 0) < (second.token or 0) < (third.token or 0)
-    ahead = 2**50  # of a clock that was wrong then
+    ahead = 2**50  # issued under a wrong clock
     with by_hand(store) as connection:
         connection.execute("DELETE FROM tenure_lease_sequence")
         connection.execute("UPDATE tenure_leases SET token = ?", (ahead,))
     assert ((await store.write(wish("4"), if_version=third.version)).token or 0) > ahead
 
 
-async def test_a_deleted_file_resets_no_token_and_is_not_written_to(store: SqliteStore) -> None:
-    """I-18: the open file that lost its name is nobody's store any more."""
+async def test_deleted_file_resets_no_token_and_is_not_written_to(store: SqliteStore) -> None:
+    """I-18."""
     first = await store.write(wish("1"), if_version=None)
     delete(store)
     assert await store.read(NAME) is None
@@ -173,7 +173,7 @@ async def test_a_deleted_file_resets_no_token_and_is_not_written_to(store: Sqlit
     await other.close()
 
 
-async def test_tokens_survive_a_restart_of_everybody(store: SqliteStore) -> None:
+async def test_tokens_survive_a_restart_of_all_processes(store: SqliteStore) -> None:
     """I-18."""
     first = await store.write(wish("1"), if_version=None)
     await store.close()
@@ -189,10 +189,10 @@ async def test_tokens_survive_a_restart_of_everybody(store: SqliteStore) -> None
     "column", ["holder", "token", "ttl_s", "write_id", "version", "clock", "written_at"]
 )
 @pytest.mark.parametrize("value", ["x", b"\xff\x00", "", -1, float("inf")])
-async def test_a_damaged_field_neither_frees_nor_breaks(
+async def test_damaged_field_neither_frees_nor_blocks_the_lease(
     store: SqliteStore, column: str, value: object
 ) -> None:
-    """I-12, I-13: it is read, it is respected for a bounded time, and then it can be taken."""
+    """I-12, I-13: the record is respected for a bounded time."""
     await store.write(wish("1"), if_version=None)
     with by_hand(store) as connection:
         connection.execute(f"UPDATE tenure_leases SET {column} = ?", (value,))
@@ -207,8 +207,8 @@ async def test_a_damaged_field_neither_frees_nor_breaks(
     assert taken.token is not None
 
 
-async def test_a_spent_sequence_gives_no_smaller_token(store: SqliteStore) -> None:
-    """I-18: rather none at all."""
+async def test_exhausted_sequence_issues_no_token(store: SqliteStore) -> None:
+    """I-18."""
     first = await store.write(wish("1"), if_version=None)
     with by_hand(store) as connection:
         connection.execute("UPDATE tenure_lease_sequence SET last = ?", (2**63 - 1,))
@@ -217,13 +217,13 @@ async def test_a_spent_sequence_gives_no_smaller_token(store: SqliteStore) -> No
     assert await store.read(NAME) == first
 
 
-async def test_after_its_end_a_store_answers_unknown(store: SqliteStore) -> None:
+async def test_closed_store_is_unavailable(store: SqliteStore) -> None:
     await store.close()
     with pytest.raises(LeaseUnavailableError, match="was closed"):
         await store.read(NAME)
 
 
-async def test_a_file_that_is_no_database_is_unavailable(tmp_path: Path) -> None:
+async def test_non_database_file_is_unavailable(tmp_path: Path) -> None:
     store = SqliteStore(tmp_path / "x.db")
     (tmp_path / "x.db").write_bytes(b"no database" * 1000)
     with pytest.raises(LeaseUnavailableError, match="not a database"):
@@ -231,7 +231,7 @@ async def test_a_file_that_is_no_database_is_unavailable(tmp_path: Path) -> None
     await store.close()
 
 
-async def test_a_format_of_tomorrow_is_refused(store: SqliteStore) -> None:
+async def test_newer_format_is_refused(store: SqliteStore) -> None:
     await store.write(wish("1"), if_version=None)
     with by_hand(store) as connection:
         connection.execute("UPDATE tenure_lease_sequence SET format = 2")
@@ -241,8 +241,8 @@ async def test_a_format_of_tomorrow_is_refused(store: SqliteStore) -> None:
     await other.close()
 
 
-async def test_a_user_may_have_tables_of_his_own_there(store: SqliteStore) -> None:
-    """So that what is guarded can be written in one transaction with a look at the token."""
+async def test_file_may_contain_user_tables(store: SqliteStore) -> None:
+    """A guarded write can then check the token in its own transaction."""
     with by_hand(store) as connection:
         connection.execute("CREATE TABLE accounts (id INTEGER PRIMARY KEY, token INTEGER)")
     await store.write(wish("1"), if_version=None)
@@ -252,8 +252,8 @@ async def test_a_user_may_have_tables_of_his_own_there(store: SqliteStore) -> No
 # -- the disk and the lock
 
 
-async def test_a_file_that_another_process_locks_is_unknown_and_returns(tmp_path: Path) -> None:
-    """The event loop goes on meanwhile; what was given up changes nothing later."""
+async def test_locked_file_is_unavailable_until_unlocked(tmp_path: Path) -> None:
+    """The event loop keeps running, and an abandoned write is not applied later."""
     store = SqliteStore(tmp_path / "leases.db", request_timeout_s=0.3)
     first = await store.write(wish("1"), if_version=None)
     connection = sqlite3.connect(store.path, isolation_level=None)
@@ -282,7 +282,7 @@ async def test_a_file_that_another_process_locks_is_unknown_and_returns(tmp_path
 def listen_to(
     store: SqliteStore, monkeypatch: pytest.MonkeyPatch, told: Callable[[str], object]
 ) -> None:
-    """Tell each statement of connections that are opened from now on, before it runs."""
+    """Report each statement of newly opened connections before it runs."""
     prepare = module.prepare
 
     def listen(connection: sqlite3.Connection) -> None:
@@ -295,15 +295,14 @@ def listen_to(
 async def test_a_file_deleted_under_a_write_is_unknown(
     store: SqliteStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Committed, but to what nobody else will ever open."""
+    """The commit went to a file that no other process can open."""
     listen_to(store, monkeypatch, lambda text: delete(store) if text == "COMMIT" else None)
     with pytest.raises(LeaseUnavailableError, match="replaced while it was written"):
         await store.write(wish("1"), if_version=None)
     assert await store.read(NAME) is None
 
 
-async def test_a_file_that_others_are_making_is_waited_for(tmp_path: Path) -> None:
-    """Many processes begin at once, and one of them makes it."""
+async def test_concurrent_file_creation_is_waited_for(tmp_path: Path) -> None:
     file = tmp_path / "leases.db"
     maker = sqlite3.connect(file, isolation_level=None)
     maker.execute("CREATE TABLE anything (x)")
@@ -318,17 +317,16 @@ async def test_a_file_that_others_are_making_is_waited_for(tmp_path: Path) -> No
     await store.close()
 
 
-async def test_acquired_and_released_is_on_the_disk(
+async def test_acquisitions_and_releases_are_synced(
     store: SqliteStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """I-18: a token that was given out is not given out again after a power cut; renewals pay
-    nothing for that."""
-    spoken: list[str] = []
-    listen_to(store, monkeypatch, spoken.append)
+    """I-18: no token is reissued after a power failure. Renewals are not synced."""
+    statements: list[str] = []
+    listen_to(store, monkeypatch, statements.append)
 
     def synchronous() -> list[str]:
-        found = [text.split()[-1] for text in spoken if text.startswith("PRAGMA synchronous")]
-        spoken.clear()
+        found = [text.split()[-1] for text in statements if text.startswith("PRAGMA synchronous")]
+        statements.clear()
         return found
 
     first = await store.write(wish("1"), if_version=None)
@@ -348,10 +346,8 @@ def test_network_file_systems_are_refused(
         SqliteStore(tmp_path / "leases.db")
 
 
-def test_what_can_be_no_file_of_a_store_is_refused(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """What is there is left as it is, and what to do is said."""
+def test_unusable_path_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The path is left unchanged, and the error suggests a fix."""
     with pytest.raises(ValueError, match=r"it is a folder; name a file in it, such as /"):
         SqliteStore(tmp_path)
     with pytest.raises(ValueError, match="it is not a regular file"):
@@ -367,21 +363,15 @@ def test_what_can_be_no_file_of_a_store_is_refused(
     monkeypatch.setattr(
         os, "access", lambda path, how: how == os.F_OK or Path(path) not in locked_out
     )
-    with pytest.raises(
-        ValueError, match=f"this process may not write {tmp_path}; grant"
-    ):
+    with pytest.raises(ValueError, match=f"this process may not write {tmp_path}; grant"):
         SqliteStore(tmp_path / "leases.db")
     locked_out[:] = [odd]
-    with pytest.raises(
-        ValueError, match=r"this process may not write .*50% .*; grant"
-    ):
+    with pytest.raises(ValueError, match=r"this process may not write .*50% .*; grant"):
         SqliteStore(odd)
 
 
 @pytest.mark.parametrize("journal", ["wal", "delete"])
-async def test_a_file_that_is_locked_empty_or_not_there_may_be_a_good_one(
-    journal: str, tmp_path: Path
-) -> None:
+async def test_locked_empty_or_missing_file_is_accepted(journal: str, tmp_path: Path) -> None:
     await SqliteStore(tmp_path / "missing.db").close()
     assert not (tmp_path / "missing.db").exists()
     (tmp_path / "empty.db").touch()
@@ -397,8 +387,8 @@ async def test_a_file_that_is_locked_empty_or_not_there_may_be_a_good_one(
     await store.close()
 
 
-def test_to_check_a_file_gives_up_no_lock_of_this_process(tmp_path: Path) -> None:
-    """Else another process would take itself for the last one and remove the log."""
+def test_checking_a_file_keeps_the_locks_of_this_process(tmp_path: Path) -> None:
+    """Otherwise another process would consider itself the last client and delete the log."""
     file = tmp_path / "leases.db"
     with contextlib.closing(sqlite3.connect(file, isolation_level=None)) as connection:
         connection.execute("PRAGMA journal_mode = WAL")
@@ -417,8 +407,7 @@ def test_the_file_system_is_read_from_the_kernel(tmp_path: Path) -> None:
     assert sqlite_file.file_system_of(tmp_path) not in (None, "proc")
 
 
-def test_an_instant_of_another_boot_or_namespace_is_not_compared() -> None:
-    """The record names its clock; any other than ours means nothing."""
+def test_timestamp_of_another_boot_or_namespace_is_ignored() -> None:
     ours = clock_identity()
     stamped = LeaseRecord(
         name=NAME, holder="o#n", token=1, ttl_s=15.0, write_id="w", version="1", clock=ours
@@ -427,7 +416,7 @@ def test_an_instant_of_another_boot_or_namespace_is_not_compared() -> None:
     assert store_remaining_s(stamped, ours + "x", 5.0) is None
 
 
-# -- one visit for many
+# -- batching
 
 
 async def until(true: Callable[[], bool]) -> None:
@@ -438,7 +427,7 @@ async def until(true: Callable[[], bool]) -> None:
 
 @contextlib.contextmanager
 def thread_busy(store: SqliteStore) -> Iterator[None]:
-    """What is asked meanwhile waits, and is served in one visit afterwards."""
+    """Block the store's thread, so that requests queue up and form one batch."""
     go = threading.Event()
     store._executor.submit(go.wait)
     try:
@@ -450,7 +439,7 @@ def thread_busy(store: SqliteStore) -> Iterator[None]:
 async def at_once(
     store: SqliteStore, *requests: Coroutine[Any, Any, object], given_up: int | None = None
 ) -> list[object]:
-    """Answers of requests that waited together; one of them was cancelled before its turn."""
+    """Return the results of requests served as one batch. `given_up` is cancelled first."""
     with thread_busy(store):
         tasks = [asyncio.create_task(request) for request in requests]
         await until(lambda: len(store._requests) == len(tasks))
@@ -461,8 +450,8 @@ async def at_once(
 
 
 @pytest.fixture
-def spoken(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Each statement of stores that open their file from now on."""
+def statements(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Record each statement of newly opened connections."""
     said: list[str] = []
     prepare = module.prepare
 
@@ -488,13 +477,12 @@ def renewal(of: LeaseRecord, write_id: str) -> LeaseRecord:
         (wish("w", name="c", holder="\ud800"), UnicodeEncodeError),
     ],
 )
-async def test_what_is_wrong_with_one_write_fails_no_other(
-    store: SqliteStore, spoken: list[str], wrong: LeaseRecord, answer: type[Exception]
+async def test_one_bad_write_fails_no_other_in_its_batch(
+    store: SqliteStore, statements: list[str], wrong: LeaseRecord, answer: type[Exception]
 ) -> None:
-    """Each has its own check inside the one transaction, and is answered by itself."""
     a = await store.write(wish("1", name="a"), if_version=None)
     b = await store.write(wish("1", name="b"), if_version=None)
-    spoken.clear()
+    statements.clear()
     first, second, third, fourth = await at_once(
         store,
         store.write(renewal(a, "2"), if_version=a.version),
@@ -507,20 +495,20 @@ async def test_what_is_wrong_with_one_write_fails_no_other(
     assert len({one.version for one in stored}) == len(stored) == 3
     assert [await store.read(one.name) for one in stored] == stored
     assert await store.read("c") is None
-    assert spoken.count("BEGIN IMMEDIATE") == spoken.count("COMMIT") == 1
+    assert statements.count("BEGIN IMMEDIATE") == statements.count("COMMIT") == 1
 
 
-async def test_only_conflicts_write_nothing(store: SqliteStore, spoken: list[str]) -> None:
+async def test_only_conflicts_write_nothing(store: SqliteStore, statements: list[str]) -> None:
     first = await store.write(wish("1"), if_version=None)
-    spoken.clear()
+    statements.clear()
     answers = await at_once(store, *(store.write(wish(n), if_version=None) for n in "23"))
     assert [type(one) for one in answers] == [WriteConflict, WriteConflict]
-    assert "COMMIT" not in spoken
+    assert "COMMIT" not in statements
     assert await store.read(NAME) == first
 
 
 async def test_requests_of_one_name_keep_their_order(store: SqliteStore) -> None:
-    """What comes after a write sees it, in the same visit or the next."""
+    """A request after a write sees it, in the same batch or the next."""
     before, first, between, conflict, other, after = await at_once(
         store,
         store.read(NAME),
@@ -540,46 +528,46 @@ async def test_requests_of_one_name_keep_their_order(store: SqliteStore) -> None
 
 
 async def test_two_writes_of_one_name_in_one_transaction(
-    store: SqliteStore, spoken: list[str]
+    store: SqliteStore, statements: list[str]
 ) -> None:
-    """I-18: the second one is told of the first, and of nothing that was not committed."""
+    """I-18: the second conflicts with the first, which is committed."""
     first, second = await at_once(store, *(store.write(wish(n), if_version=None) for n in "12"))
     assert isinstance(second, WriteConflict)
     assert second.current == first == await store.read(NAME)
-    assert spoken.count("COMMIT") == 1
+    assert statements.count("COMMIT") == 1
 
 
-async def test_one_that_must_last_makes_all_of_them_last(
-    store: SqliteStore, spoken: list[str]
+async def test_one_synced_write_syncs_its_whole_batch(
+    store: SqliteStore, statements: list[str]
 ) -> None:
-    """I-18: and renewals alone still pay nothing."""
+    """I-18. A batch of renewals is not synced."""
     held = [await store.write(wish("1", name=name), if_version=None) for name in "abcd"]
     for renewed, acquired, expected in (held[:2], (), "NORMAL"), (held[2:], ("e",), "FULL"):
-        spoken.clear()
+        statements.clear()
         answers = await at_once(
             store,
             *(store.write(renewal(one, "2"), if_version=one.version) for one in renewed),
             *(store.write(wish("1", name=name), if_version=None) for name in acquired),
         )
         assert all(isinstance(one, LeaseRecord) for one in answers)
-        levels = [text.split()[-1] for text in spoken if text.startswith("PRAGMA synchronous")]
+        levels = [text.split()[-1] for text in statements if text.startswith("PRAGMA synchronous")]
         assert levels == [expected]
 
 
-async def test_a_visit_is_bounded(
-    store: SqliteStore, spoken: list[str], monkeypatch: pytest.MonkeyPatch
+async def test_batch_size_is_bounded(
+    store: SqliteStore, statements: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(module, "BATCH_MAX", 3)
     writes = [store.write(wish("1", name=f"n{number}"), if_version=None) for number in range(7)]
     answers = await at_once(store, *writes)
     assert all(isinstance(one, LeaseRecord) for one in answers)
-    assert spoken.count("COMMIT") == 3
+    assert statements.count("COMMIT") == 3
 
 
-async def test_a_commit_that_fails_is_unknown_to_all_of_it(
+async def test_failed_commit_fails_the_whole_batch(
     store: SqliteStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Also to who had a conflict, for it may have been with what was not committed."""
+    """This includes conflicts, which may be with uncommitted writes."""
     failing = True
     prepare = module.prepare
 
@@ -602,10 +590,10 @@ async def test_a_commit_that_fails_is_unknown_to_all_of_it(
     assert await store.read(NAME) is None
     assert await store.read("other") is None
     with by_hand(store) as connection:
-        connection.execute("BEGIN IMMEDIATE")  # nobody holds the lock any more
+        connection.execute("BEGIN IMMEDIATE")  # the lock was released
 
 
-async def test_what_is_given_up_before_its_turn_is_not_done(store: SqliteStore) -> None:
+async def test_write_cancelled_in_the_queue_is_not_applied(store: SqliteStore) -> None:
     first, second, third = await at_once(
         store,
         *(store.write(wish("1", name=name), if_version=None) for name in "abc"),
@@ -617,10 +605,9 @@ async def test_what_is_given_up_before_its_turn_is_not_done(store: SqliteStore) 
     assert await store.read("b") is None
 
 
-async def test_what_is_given_up_while_the_lock_is_waited_for_is_not_done(
-    store: SqliteStore, spoken: list[str]
+async def test_write_cancelled_while_waiting_for_the_lock_is_not_applied(
+    store: SqliteStore, statements: list[str]
 ) -> None:
-    """It and the others of its visit are not begun before the lock is there."""
     await store.read(NAME)
     with contextlib.closing(sqlite3.connect(store.path, isolation_level=None)) as lock:
         lock.execute("BEGIN IMMEDIATE")
@@ -630,7 +617,7 @@ async def test_what_is_given_up_while_the_lock_is_waited_for_is_not_done(
                 for name in "ab"
             ]
             await until(lambda: len(store._requests) == len(tasks))
-        await until(lambda: "BEGIN IMMEDIATE" in spoken)
+        await until(lambda: "BEGIN IMMEDIATE" in statements)
         tasks[0].cancel()
         await asyncio.wait([tasks[0]])
         lock.execute("ROLLBACK")
@@ -638,8 +625,8 @@ async def test_what_is_given_up_while_the_lock_is_waited_for_is_not_done(
     assert await store.read("a") is None
 
 
-async def test_a_text_that_is_none_is_read_all_the_same(store: SqliteStore) -> None:
-    """I-13: and those who are asked for together with it are not concerned."""
+async def test_invalid_utf8_is_read_as_a_damaged_field(store: SqliteStore) -> None:
+    """I-13: other reads in the batch are unaffected."""
     first = await store.write(wish("1"), if_version=None)
     other = await store.write(wish("1", name="other"), if_version=None)
     watch = asyncio.create_task(store.changed(NAME, first.version))
@@ -656,7 +643,7 @@ async def test_a_text_that_is_none_is_read_all_the_same(store: SqliteStore) -> N
     await store.write(wish("2"), if_version=damaged.version)
 
 
-# -- one poller for all who wait
+# -- the shared poller
 
 
 def is_poll(text: str) -> bool:
@@ -670,7 +657,7 @@ def is_read(text: str) -> bool:
 async def watch_all(
     store: SqliteStore, count: int
 ) -> tuple[list[LeaseRecord], list[asyncio.Task[None]]]:
-    """So many leases and as many who wait for them, all known to the poller."""
+    """Create `count` leases with one watch each, and wait until the poller knows them."""
     records = [
         await store.write(wish("1", name=f"n{number}"), if_version=None) for number in range(count)
     ]
@@ -682,7 +669,7 @@ async def watch_all(
 
 
 async def told(watches: list[asyncio.Task[None]]) -> list[object]:
-    """What each of them was told in the end."""
+    """Return the outcome of each watch."""
     async with asyncio.timeout(20.0):
         return await asyncio.gather(*watches, return_exceptions=True)
 
@@ -693,28 +680,28 @@ async def given_up(watches: list[asyncio.Task[None]]) -> None:
     await asyncio.wait(watches)
 
 
-async def test_many_who_wait_share_one_poller(store: SqliteStore, spoken: list[str]) -> None:
-    """One look a turn, and the records are read only after somebody wrote."""
-    records, watches = await watch_all(store, 700)  # more than SQLite is asked for in one go
-    spoken.clear()
-    await until(lambda: sum(map(is_poll, spoken)) >= 5)
-    assert not any(map(is_read, spoken))
+async def test_watches_share_one_poller(store: SqliteStore, statements: list[str]) -> None:
+    """Records are read only after a write."""
+    records, watches = await watch_all(store, 700)  # more names than fit in one query
+    statements.clear()
+    await until(lambda: sum(map(is_poll, statements)) >= 5)
+    assert not any(map(is_read, statements))
     other = SqliteStore(store.path)
     for target in (store, other):
-        spoken.clear()
+        statements.clear()
         record, watch = records.pop(), watches.pop()
         await target.write(renewal(record, "2"), if_version=record.version)
         await watch
-        await until(lambda: sum(map(is_poll, spoken)) >= 3)
+        await until(lambda: sum(map(is_poll, statements)) >= 3)
         assert not any(one.done() for one in watches)
-        # The check of the write, and one look at all the names in two parts.
-        assert sum(map(is_read, spoken)) == 1 + 2
+        # The write's own check, and one poll in two queries.
+        assert sum(map(is_read, statements)) == 1 + 2
     await given_up(watches)
     await other.close()
 
 
-async def test_who_comes_later_is_told_of_what_is_over(store: SqliteStore) -> None:
-    """The poller that runs already has nothing new to see, and reads for the new one."""
+async def test_late_watch_sees_an_earlier_change(store: SqliteStore) -> None:
+    """The running poller reads for the new watch although the file is unchanged."""
     records, watches = await watch_all(store, 3)
     late = records[0]
     await asyncio.wait_for(store.changed(late.name, "another"), 20.0)
@@ -723,8 +710,8 @@ async def test_who_comes_later_is_told_of_what_is_over(store: SqliteStore) -> No
     await given_up(watches)
 
 
-async def test_a_poller_ends_with_the_last_who_waits(store: SqliteStore) -> None:
-    """And another one begins with the next."""
+async def test_poller_stops_with_the_last_watch(store: SqliteStore) -> None:
+    """The next watch starts a new one."""
     for _ in range(2):
         before = asyncio.all_tasks()
         _, watches = await watch_all(store, 3)
@@ -740,7 +727,7 @@ async def test_a_poller_ends_with_the_last_who_waits(store: SqliteStore) -> None
         delete(store)
 
 
-async def test_a_failing_store_is_told_to_all_who_wait(store: SqliteStore) -> None:
+async def test_store_failure_fails_all_watches(store: SqliteStore) -> None:
     _, watches = await watch_all(store, 5)
     delete(store)
     store.path.write_bytes(b"no database" * 1000)
@@ -753,7 +740,7 @@ async def test_a_failing_store_is_told_to_all_who_wait(store: SqliteStore) -> No
     await store.changed("missing", "1")
 
 
-async def test_a_poller_that_is_cancelled_leaves_nobody_waiting(store: SqliteStore) -> None:
+async def test_cancelled_poller_fails_all_watches(store: SqliteStore) -> None:
     _, watches = await watch_all(store, 2)
     assert store._poller is not None
     store._poller.cancel()
@@ -761,7 +748,7 @@ async def test_a_poller_that_is_cancelled_leaves_nobody_waiting(store: SqliteSto
     assert [type(one) for one in answers] == [LeaseUnavailableError] * 2
 
 
-async def test_a_store_that_is_closed_leaves_nobody_waiting(store: SqliteStore) -> None:
+async def test_close_fails_all_watches(store: SqliteStore) -> None:
     _, watches = await watch_all(store, 5)
     poller = store._poller
     assert poller is not None
@@ -776,7 +763,7 @@ async def test_a_store_that_is_closed_leaves_nobody_waiting(store: SqliteStore) 
         await store.changed(NAME, "1")
 
 
-async def test_what_waits_for_the_thread_ends_before_the_store(store: SqliteStore) -> None:
+async def test_close_waits_for_queued_requests(store: SqliteStore) -> None:
     with thread_busy(store):
         writing = asyncio.create_task(store.write(wish("1"), if_version=None))
         await until(lambda: len(store._requests) == 1)
@@ -787,10 +774,10 @@ async def test_what_waits_for_the_thread_ends_before_the_store(store: SqliteStor
     assert not store._file.is_open
 
 
-async def test_a_file_that_somebody_has_locked_can_be_read_but_not_looked_at(
+async def test_locked_file_allows_read_but_fails_look(
     tmp_path: Path,
 ) -> None:
-    """Who watches says that it could have the lease: not while the file takes no write."""
+    """A standby must not appear able to acquire while the file rejects writes."""
     store = SqliteStore(tmp_path / "leases.db", request_timeout_s=0.3)
     assert await store.look("x") is None
     await asyncio.sleep(module.LOCK_PROBE_S)

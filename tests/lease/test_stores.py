@@ -1,4 +1,4 @@
-"""What every store promises (`lease.conformance`), asked of those that need no server; and URLs."""
+"""The store contract (`lease.conformance`) for the stores that need no server, and their URLs."""
 
 from __future__ import annotations
 
@@ -52,8 +52,8 @@ class TestSqliteStore(LeaseStoreContract):
         return self.folder / "leases.db"
 
     async def restart_server(self) -> None:
-        """There is none. All that was committed goes into the file itself, as at the last close;
-        restarts of all processes are in `test_sqlite`."""
+        """There is no server, so checkpoint the log instead. `test_sqlite` restarts all
+        processes."""
         with sqlite3.connect(self.file) as connection:
             connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         connection.close()
@@ -108,7 +108,7 @@ def test_a_relative_file_is_below_the_working_directory(
     assert store.path == tmp_path / "x.db"
 
 
-def test_each_memory_store_is_another_one() -> None:
+def test_each_memory_url_creates_a_new_store() -> None:
     first, second = from_url("memory:"), from_url("memory:")
     assert isinstance(first, MemoryStore)
     assert first.identity != second.identity
@@ -127,6 +127,6 @@ def test_each_memory_store_is_another_one() -> None:
         ("sqlite:////no/such/folder/x.db", "there is no folder /no/such/folder"),
     ],
 )
-def test_a_url_that_cannot_work_is_refused(url: str, says: str) -> None:
+def test_invalid_url_is_refused(url: str, says: str) -> None:
     with pytest.raises(ValueError, match=says):
         from_url(url)

@@ -1,4 +1,4 @@
-"""URLs of servers: what they mean, what is refused, and that no message has a password."""
+"""Server URLs: parsing, errors, and redaction of passwords."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ from node.entity_stores.urls import entity_store_of
         ("kubernetes://ns?server=https://h:1&token_file=/x&ca_file=/y", "is not a readable file"),
     ],
 )
-def test_what_cannot_work_is_refused_with_the_mend(
+def test_invalid_url_is_refused_with_a_hint(
     url: str, says: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
@@ -45,8 +45,7 @@ def test_what_cannot_work_is_refused_with_the_mend(
         from_url(url)
 
 
-def test_the_order_of_endpoints_means_nothing(tmp_path: Path) -> None:
-    """And user and password are no part of which store it is."""
+def test_identity_ignores_endpoint_order_and_credentials(tmp_path: Path) -> None:
     file = tmp_path / "password"
     file.write_text("s3cret\n")
     one = from_url("etcd://a:1,b:2")
@@ -57,7 +56,7 @@ def test_the_order_of_endpoints_means_nothing(tmp_path: Path) -> None:
     assert (other._client.user, other._client.password) == ("u", "s3cret")
 
 
-def test_a_password_may_have_any_sign_when_it_is_encoded() -> None:
+def test_encoded_password_may_contain_any_character() -> None:
     store = from_url("etcd://u:p%40ss%2Fw%2Cord%3F@h:1")
     assert isinstance(store, EtcdStore)
     assert store._client.password == "p@ss/w,ord?"
@@ -77,7 +76,7 @@ def test_a_password_may_have_any_sign_when_it_is_encoded() -> None:
         "redis://u:SECRET@h:1",
     ],
 )
-def test_no_message_has_a_password_wherever_it_was_put(url: str) -> None:
+def test_no_message_contains_the_password(url: str) -> None:
     with pytest.raises(ValueError, match=r".") as refused:
         from_url(url)
     for text in (str(refused.value), shown(url)):

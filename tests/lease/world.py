@@ -1,7 +1,7 @@
-"""Some lease machines and one store in simulated time, with everything that can go wrong between.
+"""Lease machines and one store in simulated time, with injected faults.
 
-The oracle is the world: its own instants, the store's true record, and what each machine would
-answer to "may I act" at that instant. Nothing here trusts what a machine tells of others.
+The checker uses true time, the store's real record and each machine's own permission to act. It
+does not trust what a machine reports about others.
 """
 
 from __future__ import annotations
@@ -41,14 +41,14 @@ WHAT_HAPPENS = (*WANTS, "pause", "store", "calm", "jump", "clock")
 
 @dataclass
 class Contender:
-    """One process: a machine, its clocks, whether it runs. The wall clock has the true rate."""
+    """One process with its machine and clocks. Its wall clock runs at the true rate."""
 
     machine: LeaseMachine
     wall_watch: WallWatch
     offset_s: float
     rate: float
     wall_offset_s: float = 1.7e9
-    frozen_until: float = 0.0  # with its whole machine: its clock stands too
+    frozen_until: float = 0.0  # a frozen VM: its clock stops too
     proof_asked: bool = False
     paused_until: float = 0.0
     timer_at: float = float("inf")
@@ -57,11 +57,11 @@ class Contender:
     facts: list[object] = field(default_factory=list)
 
     def clock(self, now: float) -> float:
-        """What its clock shows at the world's instant."""
+        """Return its clock's reading at the true time `now`."""
         return self.offset_s + now * self.rate
 
     def may_act(self, now: float) -> bool:
-        """As `LeaseKeeper.check_alive`; a machine that is frozen does nothing."""
+        """Like `LeaseKeeper.check_alive`. A frozen machine does nothing."""
         reading = self.clock(now)
         return (
             now >= self.frozen_until
@@ -70,21 +70,21 @@ class Contender:
         )
 
     def instant(self, reading: float) -> float:
-        """When its clock will show that."""
+        """Return the true time at which its clock has that reading."""
         return (reading - self.offset_s) / self.rate
 
 
 class OverlapError(AssertionError):
-    """Two may act at one instant, or a token did not grow."""
+    """Two contenders may act at once, or a token did not increase."""
 
 
 class World:
-    """`store_clock`: the store can tell ages itself. After `heal` the world is fair.
+    """`store_clock`: the store reports a record's age. `heal` ends the faults.
 
-    `freezes`: whole machines are frozen, their clocks with them, and only their wall clocks are
-    right afterwards; else these are set an hour forward and back. Never both: what is set back by
-    as much as it was frozen looks as if nothing had happened, and no local clock can tell.
-    `watches` is the tolerance of their wall watches, in parts of the margin.
+    `freezes`: VMs are frozen with their clocks, and only their wall clocks are corrected
+    afterwards. Otherwise wall clocks jump by an hour. The two are never combined, because no local
+    clock can detect a freeze that a backward jump cancels. `watches` is the wall clock tolerance as
+    a fraction of the margin.
     """
 
     def __init__(
@@ -125,7 +125,7 @@ class World:
     # -- driving
 
     def tell(self, index: int, event: object) -> None:
-        """Feed a contender; what is told to a paused process waits until it wakes."""
+        """Feed an event to a contender. A paused process gets it when it resumes."""
         who = self.contenders[index]
         if who.paused_until > self.now:
             self._at(who.paused_until, index, event)
@@ -160,11 +160,11 @@ class World:
         self.check()
 
     def holders(self) -> list[int]:
-        """Who may act now, by its own clocks."""
+        """Return the contenders that may act now, by their own clocks."""
         return [index for index, who in enumerate(self.contenders) if who.may_act(self.now)]
 
     def check(self) -> None:
-        """At most one; who doubts its own machine asks for a proof."""
+        """Check that at most one may act. One that suspects a freeze asks for a renewal."""
         holders = self.holders()
         if len(holders) > 1:
             raise OverlapError(f"{holders} may all act at {self.now:.3f}")
@@ -175,10 +175,10 @@ class World:
                 self.coverage["doubts"] += 1
                 self._at(self.now, index, AcquireWanted(NAME))
 
-    # -- chance
+    # -- random faults
 
     def chaos(self, steps: int) -> None:
-        """Wants, pauses, outages at random."""
+        """Inject random commands, pauses and outages."""
         rng = self.rng
         for _ in range(steps):
             index = rng.randrange(len(self.contenders))
@@ -194,7 +194,7 @@ class World:
                     who = self.contenders[index]
                     who.paused_until = self.now + rng.choice((0.5, 6.0, 14.0, 40.0))
                 case "jump":
-                    # Only of one who holds it: others would take what they watched for a moment.
+                    # Only the holder's clock: a waiting contender would take over too early.
                     who = self.contenders[index]
                     if who.machine.state is State.HELD:
                         self.coverage["jumps"] += 1
@@ -255,7 +255,7 @@ class World:
         who.timer_at = who.instant(who.machine.deadline)
 
     def _granted(self, who: Contender, fact: LeaseGranted) -> None:
-        # Like the keeper: what the wall clock makes doubtful is told once it is proven.
+        # Like the keeper, withhold a grant after a freeze until it is confirmed.
         if who.holding == fact.token or not who.may_act(self.now):
             return
         if fact.token <= self.token:
@@ -269,7 +269,7 @@ class World:
             if self.rng.random() < 0.1 or not self.store_up:
                 if self.rng.random() < 0.5:
                     self._at(self.now + 0.01, index, StoreFailed(NAME, order.attempt, "refused"))
-                return  # otherwise nobody says anything
+                return  # otherwise the request fails silently
             way_s = self.rng.choice((0.001, 0.001, 0.1, 1.0, 8.0, 20.0))
         self._at(self.now + way_s, -1, (index, order))
 
@@ -327,7 +327,7 @@ def campaign(
     ttls_s: tuple[float, ...] = (TTL_S,),
     watches: float = 0.5,
 ) -> World:
-    """Chaos, then calm in which one must hold it, then nobody."""
+    """Inject faults, then heal and require one holder, then release."""
     clock = rng.random() < 0.5 if store_clock is None else store_clock
     contenders, freezes = rng.choice((2, 3)), rng.random() < 0.5
     world = World(rng, machine, contenders, clock, ttls_s, freezes=freezes, watches=watches)

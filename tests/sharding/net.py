@@ -1,11 +1,10 @@
-"""One coordinator after another and several regions, on a little network that lies at will.
+"""Coordinators and regions on a faulty simulated network, without gossip or entities.
 
-It loses, repeats and delays messages by a seed; membership is what the schedule says, and each
-process hears of it when it does. Who leads is the schedule's word too: two may at once, as it may
-happen when a singleton moves. Nothing else of the product runs: no gossip, no entities.
+A seed decides which messages are lost, duplicated or delayed. A schedule sets membership and
+leadership, and each process learns of changes with a delay, so two may lead at once.
 
-The judge sees all processes at once: a shard that takes messages, or whose entities have not all
-ended, is open, and no shard may be open in two processes that live.
+A shard is *open* while it accepts messages or has entities left. The checker requires that no shard
+is open in two live processes.
 """
 
 from __future__ import annotations
@@ -39,13 +38,13 @@ from tests.sharding.worlds import TYPE, member, node
 
 STEPS_MAX = 200_000
 DELAY_S = (0.001, 0.05)
-LATE_S = (0.1, 1.5)  # a message that comes late, where messages may overtake
-HOPS_MAX = 2  # fewer than a message may make
+LATE_S = (0.1, 1.5)  # delay of a reordered message
+HOPS_MAX = 2  # below the product's hop limit
 CLOSE_S = (0.0, 0.6)
 
 
 class Process:
-    """One node: its region, its coordinator, and what its shell was told to do."""
+    """One node: its region, its coordinator, and the effects on its driver."""
 
     def __init__(self, net: Net, name: str) -> None:
         self.net = net
@@ -55,14 +54,14 @@ class Process:
         self.may_act = True
         self.region = RegionMachine(TYPE, self.id, net.settings)
         self.coordinator = CoordinatorMachine(TYPE, self.id, net.settings, lambda: self.may_act)
-        self.open: set[int] = set()  # entities may run: also while they are told to stop
+        self.open: set[int] = set()  # entities may be running or stopping
         self.closing: set[int] = set()
         self.routes: dict[int, NodeId | None] = {}
-        self.asked: set[int] = set()  # the region was told that they are wanted
+        self.asked: set[int] = set()  # reported to the region as wanted
         self.due = math.inf
 
     def take(self, event: object) -> None:
-        """A fact, for whichever machine it is for."""
+        """Pass an event to the machine that it is for."""
         if not self.lives:
             return
         for_coordinator = isinstance(event, Lead | Resign | RebalanceRequested)
@@ -74,20 +73,20 @@ class Process:
             self._perform(self.coordinator.handle(event, self.net.now))
 
     def tick(self) -> None:
-        """Do what is due."""
+        """Tick the machines that are due."""
         if self.lives:
             self._perform(self.region.tick(self.net.now))
             self._perform(self.coordinator.tick(self.net.now))
 
     def want(self, shards: Sequence[int]) -> None:
-        """Messages wait here for these, unless there is a way for them."""
+        """Buffer messages for those shards that have no route."""
         held = tuple(s for s in shards if self.way(s) is None and s not in self.asked)
         if held and self.lives:
             self.asked.update(held)
             self.take(ShardsWanted(TYPE, held))
 
     def way(self, shard: int) -> NodeId | None:
-        """Where messages for it go."""
+        """Return the shard's route."""
         return self.id if shard in self.open - self.closing else self.routes.get(shard)
 
     def _perform(self, effects: list[object]) -> None:
@@ -128,7 +127,7 @@ class Process:
 
 
 class Net:
-    """Processes of one type, all up; `a` leads. `breach` says in words what was open twice."""
+    """Processes of one type, all up, led by `a`. `breach` describes a shard open twice."""
 
     def __init__(
         self,
@@ -169,7 +168,7 @@ class Net:
             self.at(at_s, getattr(self, f"do_{kind}"), name)
 
     def run(self, until_s: float) -> None:
-        """Play up to then, or up to the first breach."""
+        """Run until the given time or the first breach."""
         steps = 0
         while self._queue and self._queue[0][0] <= until_s and self.breach is None:
             self.now, _, action, args = heapq.heappop(self._queue)
@@ -180,7 +179,7 @@ class Net:
         self.now = until_s
 
     def calm(self) -> None:
-        """From here on nothing is lost, all reach all, and one leads who may act."""
+        """End all faults, and leave one coordinator with authority."""
         self._loss = 0.0
         self._cut.clear()
         self._unreachable.clear()
@@ -198,11 +197,11 @@ class Net:
 
     @property
     def living(self) -> list[Process]:
-        """Processes that have not ended."""
+        """Return the live processes."""
         return [process for process in self.processes.values() if process.lives]
 
     def flaws(self) -> list[str]:
-        """What is amiss at the end, in words."""
+        """Describe what is wrong at the end of a run."""
         flaws = []
         for shard in self.wanted:
             open_at = [p.name for p in self.living if shard in p.open]
@@ -217,7 +216,7 @@ class Net:
         return flaws
 
     def _arrives_at(self, sender: Process, shard: int) -> str | None:
-        """Where a message gets to: one whose news of a move was lost has it passed on."""
+        """Return where a message ends up, following forwards from outdated routes."""
         at = sender
         for _ in range(HOPS_MAX + 1):
             way = at.way(shard)
@@ -230,11 +229,11 @@ class Net:
         return None
 
     def at(self, after_s: float, action: Callable[..., object], *args: object) -> None:
-        """Do it so much later."""
+        """Schedule an action after a delay."""
         heapq.heappush(self._queue, (self.now + after_s, next(self._count), action, args))
 
     def send(self, sender: Process, order: Send) -> None:
-        """Lost, once, or twice. What is for the node itself needs no network."""
+        """Deliver a message zero, one or two times. Local messages bypass the network."""
         receiver = next((p for p in self.processes.values() if p.id == order.to), None)
         event = PeerMessage(sender.id, order.message)
         if receiver is None:
@@ -261,7 +260,7 @@ class Net:
                 self.breach = f"{self.now:.3f} s: shard {shard} is open at {open_at}"
 
     def _show(self) -> None:
-        """Membership has changed: each hears of it a little later."""
+        """Deliver the new view to each process after a short delay."""
         for process in self.processes.values():
             shown = MembershipView(
                 process.id,
@@ -272,10 +271,10 @@ class Net:
             )
             self.at(self.rng.uniform(*DELAY_S), process.take, shown)
 
-    # what a schedule can have
+    # scheduled actions
 
     def do_lead(self, name: str) -> None:
-        """The coordinator is here; a former one hears later that it is not the one any more."""
+        """Make this node the coordinator. The previous one resigns later."""
         process = self.processes[name]
         if not process.lives or process.coordinator.phase is not Phase.IDLE:
             return
@@ -287,12 +286,12 @@ class Net:
             self.at(self.rng.uniform(*DELAY_S), each.take, CoordinatorAt(TYPE, process.id))
 
     def do_suspend(self, name: str) -> None:
-        """It may not act for a second and a half."""
+        """Withdraw authority for 1.5 s."""
         self.processes[name].may_act = False
         self.at(1.5, setattr, self.processes[name], "may_act", True)
 
     def do_lose(self, name: str) -> None:
-        """Cut off, and noticed; it comes back after two seconds."""
+        """Isolate the node for 2 s, so that it is marked unreachable."""
         if self.processes[name].lives:
             self._cut.add(node(name))
             self._unreachable.add(node(name))
@@ -305,12 +304,12 @@ class Net:
         self._show()
 
     def do_blink(self, name: str) -> None:
-        """Cut off for a moment, and nobody notices."""
+        """Isolate the node too briefly to be detected."""
         self._cut.add(node(name))
         self.at(0.4, self._cut.discard, node(name))
 
     def do_crash(self, name: str) -> None:
-        """Its own kernel says so, a little later; the last one stays."""
+        """Crash the node, with proof shortly after. The last node is spared."""
         if len(self.living) > 1 and self.processes[name].lives:
             self.processes[name].lives = False
             self.at(self.rng.uniform(0.1, 0.5), self._remove, name)
@@ -322,7 +321,7 @@ class Net:
         self._show()
 
     def do_stop(self, name: str) -> None:
-        """The user stops the type there, and starts it again at once or later; maybe twice."""
+        """Stop the type and start it again, immediately or later, possibly twice."""
         take, after_s = self.processes[name].take, 0.0
         for _ in range(self.rng.choice([1, 1, 2])):
             self.at(after_s, take, EvacuateRequested(TYPE))
@@ -331,7 +330,7 @@ class Net:
             after_s += self.rng.choice([0.0, 0.01, 0.2, 1.0])
 
     def do_leave(self, name: str) -> None:
-        """Its status moves on, and comes back up (as no real one does) before the end."""
+        """Mark the node as leaving, and later as up again, which no real member does."""
         if node(name) in self._members:
             self._members[node(name)] = replace(self._members[node(name)], status=Status.LEAVING)
             self._show()
@@ -343,5 +342,5 @@ class Net:
             self._show()
 
     def do_rebalance(self, name: str) -> None:
-        """An operator asks there."""
+        """Request a rebalance at this node."""
         self.processes[name].take(RebalanceRequested(TYPE))

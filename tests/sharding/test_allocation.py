@@ -1,7 +1,4 @@
-"""Who gets a shard: even, few moves, the same on every node.
-
-Guards I-125 and the limits of a round.
-"""
+"""Shard allocation is even, moves few shards, and is the same on every node. Guards I-125."""
 
 from __future__ import annotations
 
@@ -24,7 +21,7 @@ SPREADS = st.lists(st.integers(0, 30), min_size=1, max_size=8)
 
 
 def spread(counts: list[int]) -> dict[NodeId, list[int]]:
-    """Shards 0, 1, … dealt out so."""
+    """Deal out shards 0, 1, … in the given numbers."""
     shards = iter(range(sum(counts)))
     return {
         node: [next(shards) for _ in range(count)]
@@ -74,8 +71,7 @@ def test_evening_moves(counts: list[int], limit: int, moves: dict[int, NodeId]) 
 
 
 @given(SPREADS, st.integers(1, 12))
-def test_rounds_end_within_one_and_move_as_few_as_can_be(counts: list[int], limit: int) -> None:
-    """However uneven it was: no shard moves twice, none from who has few, none more than need."""
+def test_rounds_even_out_with_the_fewest_moves(counts: list[int], limit: int) -> None:
     owned = spread(counts)
     total, size = sum(counts), len(counts)
     surplus = sorted(counts, reverse=True)
@@ -96,7 +92,7 @@ def test_rounds_end_within_one_and_move_as_few_as_can_be(counts: list[int], limi
 
 
 @given(SPREADS, st.integers(1, 12))
-def test_the_order_in_which_nodes_are_known_does_not_matter(counts: list[int], limit: int) -> None:
+def test_node_order_does_not_matter(counts: list[int], limit: int) -> None:
     owned = spread(counts)
     shuffled = dict(sorted(owned.items(), key=lambda item: item[0].host[::-1], reverse=True))
     shuffled = {node: shards[::-1] for node, shards in shuffled.items()}
@@ -108,7 +104,7 @@ def test_the_order_in_which_nodes_are_known_does_not_matter(counts: list[int], l
 
 
 @pytest.mark.parametrize("size", [1, 2, 4, 9])
-def test_by_rendezvous_a_node_that_joins_takes_its_share_and_nothing_else_moves(size: int) -> None:
+def test_rendezvous_moves_only_the_joiners_share(size: int) -> None:
     """I-125: about 1/n of the shards."""
     before = {shard: rendezvous(NODES[:size], "cart", shard) for shard in range(1024)}
     after = {shard: rendezvous(NODES[: size + 1], "cart", shard) for shard in range(1024)}
@@ -118,7 +114,7 @@ def test_by_rendezvous_a_node_that_joins_takes_its_share_and_nothing_else_moves(
     assert 0.75 * share < len(gained) < 1.25 * share
 
 
-def test_by_rendezvous_one_that_comes_back_at_its_address_gets_what_it_had() -> None:
+def test_rendezvous_restores_the_shards_of_a_restarted_node() -> None:
     again = NodeId(B.host, B.port, 999)
     for shard in range(64):
         first, second = (
@@ -128,21 +124,21 @@ def test_by_rendezvous_one_that_comes_back_at_its_address_gets_what_it_had() -> 
         assert second == (again if first == B else first)
 
 
-def test_by_rendezvous_types_are_spread_differently() -> None:
+def test_rendezvous_spreads_types_differently() -> None:
     assert any(
         rendezvous(NODES, "cart", shard) != rendezvous(NODES, "user", shard) for shard in range(64)
     )
     assert rendezvous([], "cart", 1) is None
 
 
-def test_by_rendezvous_where_a_shard_belongs_is_the_same_in_every_process_and_release() -> None:
-    """A hash that changes would move all shards at an upgrade."""
+def test_rendezvous_hash_is_stable_across_releases() -> None:
+    """A changed hash would move all shards during an upgrade."""
     homes = [rendezvous([A, B, C], "cart", shard) for shard in range(8)]
     assert homes == [A, C, A, B, B, A, A, A]
 
 
 @given(SPREADS, st.integers(1, 300))
-def test_rounds_by_rendezvous_end_where_the_hash_says(counts: list[int], limit: int) -> None:
+def test_rendezvous_rounds_converge_on_the_hash(counts: list[int], limit: int) -> None:
     owned = spread(counts)
     for _ in range(sum(counts) + 1):
         moves = rendezvous_moves(owned, "cart", limit)

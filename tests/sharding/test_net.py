@@ -1,5 +1,5 @@
-"""Coordinators that change and regions that come and go, over a network that loses, repeats and
-delays: no shard is ever open twice, and in the end each has a home that all know.
+"""With changing coordinators and regions on a faulty network, no shard is ever open twice, and each
+ends up with a home that all regions know.
 
 Guards I-108, I-110, I-112, I-113, I-114, I-120.
 """
@@ -22,7 +22,7 @@ CALM_S = 20.0
 
 
 def played(schedule: list[tuple[float, str, str]], seed: int, *, overtaking: bool) -> Net:
-    """A run to its end."""
+    """Play one run to its end."""
     net = Net("abc", schedule, seed=seed, overtaking=overtaking)
     net.run(LASTS_S)
     net.calm()

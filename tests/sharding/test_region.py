@@ -1,4 +1,4 @@
-"""Every rule of a region: whom it obeys, what it has, where messages go, and how it ends.
+"""The region machine: terms, hosting, routes, hand-off and leaving.
 
 Guards I-104, I-107, I-109, I-110, I-112 to I-114, I-116, I-117, I-119, I-120.
 """
@@ -44,7 +44,7 @@ from tests.sharding.worlds import (
     A,
     B,
     C,
-    Site,
+    RegionDriver,
     member,
     orders,
     published,
@@ -56,52 +56,51 @@ from tests.sharding.worlds import (
 STOP = EvacuateRequested(TYPE)
 
 
-def homes(site: Site, at: NodeId, *shards: int, whole: bool = False) -> list[object]:
-    """The coordinator says where they are."""
-    return site.hear("a", HomesAre(TYPE, site.term, (Homes(at, shards),), whole))
+def homes(driver: RegionDriver, at: NodeId, *shards: int, whole: bool = False) -> list[object]:
+    """Announce homes to the region."""
+    return driver.hear("a", HomesAre(TYPE, driver.term, (Homes(at, shards),), whole))
 
 
-def begin(site: Site, *shards: int) -> list[object]:
-    """The coordinator says that they are about to move."""
-    return site.hear("a", BeginHandOff(TYPE, site.term, shards))
+def begin(driver: RegionDriver, *shards: int) -> list[object]:
+    """Announce a move to the region."""
+    return driver.hear("a", BeginHandOff(TYPE, driver.term, shards))
 
 
-def wanted(site: Site, *shards: int) -> list[object]:
-    """Messages wait here."""
-    return site.take(ShardsWanted(TYPE, shards))
+def wanted(driver: RegionDriver, *shards: int) -> list[object]:
+    """Report buffered messages to the region."""
+    return driver.take(ShardsWanted(TYPE, shards))
 
 
 def asked_for(effects: list[object]) -> list[tuple[NodeId, tuple[int, ...]]]:
-    """Whose homes it asked for."""
+    """Return the shards whose homes it requested."""
     return [(to, want.shards) for to, want in sent(effects, WantHomes)]
 
 
 def stopped(effects: list[object]) -> list[tuple[NodeId, tuple[int, ...]]]:
-    """What it said has stopped."""
+    """Return the shards that it reported as stopped."""
     return [(to, message.shards) for to, message in sent(effects, ShardsStopped)]
 
 
 # terms
 
 
-def test_a_report_says_all_that_is_here_by_the_term_of_its_allocation() -> None:
-    """Whether it is stopping."""
-    site = Site()
-    site.host(1, 2)
-    site.hand_off(2)
-    site.term = Term(2, A)
-    site.hear("a", AskReport(TYPE, site.term))
-    site.host(5)
+def test_report_groups_shards_by_allocation_term_and_state() -> None:
+    driver = RegionDriver()
+    driver.host(1, 2)
+    driver.hand_off(2)
+    driver.term = Term(2, A)
+    driver.hear("a", AskReport(TYPE, driver.term))
+    driver.host(5)
     later = Term(7, C)
-    site.hear("c", AskReport(TYPE, later))
-    (report,) = sent(site.out, Report)
+    driver.hear("c", AskReport(TYPE, later))
+    (report,) = sent(driver.out, Report)
     claims = (
         Claims(Term(1, A), (1,)),
         Claims(Term(1, A), (2,), stopping=True),
         Claims(Term(2, A), (5,)),
     )
     assert report == (C, Report(TYPE, later, 8, hosts=True, is_region=True, claims=claims))
-    assert site.machine.accepted == later
+    assert driver.machine.accepted == later
 
 
 @pytest.mark.parametrize(
@@ -115,389 +114,388 @@ def test_a_report_says_all_that_is_here_by_the_term_of_its_allocation() -> None:
         RegionRefused(TYPE, Term(4, A), "why"),
     ],
 )
-def test_a_smaller_term_is_refused_and_told(message: object) -> None:
-    """I-110: whoever was the coordinator before changes nothing, and learns why."""
-    site = Site(term=5)
-    site.host(0)
-    site.hear("a", message)
-    assert sent(site.out, TermRefused) == [(A, TermRefused(TYPE, Term(5, A)))]
-    assert len(site.out) == 1
-    assert site.machine.owned() == {0: False}
+def test_earlier_term_is_refused_with_the_current_one(message: object) -> None:
+    """I-110."""
+    driver = RegionDriver(term=5)
+    driver.host(0)
+    driver.hear("a", message)
+    assert sent(driver.out, TermRefused) == [(A, TermRefused(TYPE, Term(5, A)))]
+    assert len(driver.out) == 1
+    assert driver.machine.owned() == {0: False}
 
 
 def test_of_equal_numbers_the_greater_node_wins() -> None:
-    site = Site(term=5)
-    site.hear("c", AskReport(TYPE, Term(5, C)))
-    site.host(1)
-    assert sent(site.out, TermRefused) == [(A, TermRefused(TYPE, Term(5, C)))]
-    assert site.machine.owned() == {}
+    driver = RegionDriver(term=5)
+    driver.hear("c", AskReport(TYPE, Term(5, C)))
+    driver.host(1)
+    assert sent(driver.out, TermRefused) == [(A, TermRefused(TYPE, Term(5, C)))]
+    assert driver.machine.owned() == {}
 
 
 @pytest.mark.parametrize("kind", [HostShards, HandOff, BeginHandOff])
-def test_an_order_under_a_term_it_has_not_reported_to_is_refused(kind: Any) -> None:
-    """It was given without knowing what is here."""
-    site = Site(term=5)
-    site.host(0)
-    site.hear("a", kind(TYPE, Term(6, A), (0, 1)))
-    assert site.out == []
-    assert site.machine.owned() == {0: False}
-    assert site.machine.counters["sharding: orders before the report refused"] == 1
+def test_command_before_the_report_is_refused(kind: Any) -> None:
+    driver = RegionDriver(term=5)
+    driver.host(0)
+    driver.hear("a", kind(TYPE, Term(6, A), (0, 1)))
+    assert driver.out == []
+    assert driver.machine.owned() == {0: False}
+    assert driver.machine.counters["sharding: orders before the report refused"] == 1
 
 
 @pytest.mark.parametrize("kind", [HostShards, HandOff, BeginHandOff])
-def test_an_order_of_another_node_than_its_term_is_refused(kind: Any) -> None:
+def test_command_from_a_node_other_than_the_terms_is_refused(kind: Any) -> None:
     """I-117."""
-    site = Site(term=5)
-    site.host(0)
-    site.hear("c", kind(TYPE, site.term, (0, 1)))
-    assert site.out == []
-    assert site.machine.owned() == {0: False}
-    assert site.machine.counters["sharding: directives of others refused"] == 1
+    driver = RegionDriver(term=5)
+    driver.host(0)
+    driver.hear("c", kind(TYPE, driver.term, (0, 1)))
+    assert driver.out == []
+    assert driver.machine.owned() == {0: False}
+    assert driver.machine.counters["sharding: directives of others refused"] == 1
 
 
-def test_what_is_no_directive_changes_nothing() -> None:
-    site = Site()
-    site.hear("a", "nonsense")
-    site.hear("a", ShardsStarted(TYPE, site.term, (1,)))
-    site.take("nonsense")
-    assert site.machine.counters["sharding: not for a region"] == 3
+def test_unknown_input_is_ignored() -> None:
+    driver = RegionDriver()
+    driver.hear("a", "nonsense")
+    driver.hear("a", ShardsStarted(TYPE, driver.term, (1,)))
+    driver.take("nonsense")
+    assert driver.machine.counters["sharding: not for a region"] == 3
 
 
 def test_shards_out_of_range_are_left_out() -> None:
     """I-107."""
-    site = Site()
-    site.host(-1, 8, 3)
-    assert sent(site.out, ShardsStarted) == [(A, ShardsStarted(TYPE, site.term, (3,)))]
-    begin(site, -1, 8)
-    site.hand_off(-1, 8)
-    homes(site, C, -1, 8)
-    assert orders(site.out, CloseShards) == []
-    assert site.machine.owned() == {3: False}
-    assert site.machine.homes() == {3: B}
+    driver = RegionDriver()
+    driver.host(-1, 8, 3)
+    assert sent(driver.out, ShardsStarted) == [(A, ShardsStarted(TYPE, driver.term, (3,)))]
+    begin(driver, -1, 8)
+    driver.hand_off(-1, 8)
+    homes(driver, C, -1, 8)
+    assert orders(driver.out, CloseShards) == []
+    assert driver.machine.owned() == {3: False}
+    assert driver.machine.homes() == {3: B}
 
 
 # hosting
 
 
-def test_an_order_to_host_opens_and_is_confirmed_also_when_it_is_repeated() -> None:
-    site = Site()
-    started = [(A, ShardsStarted(TYPE, site.term, (1, 2)))]
-    site.host(1, 2)
-    assert orders(site.out, OpenShards) == [OpenShards(TYPE, (1, 2))]
-    assert sent(site.out, ShardsStarted) == started
-    assert ((1, 2), B) in routes(site.out)
-    site.host(1, 2)
-    assert orders(site.out, OpenShards) == []
-    assert sent(site.out, ShardsStarted) == started
+def test_host_command_opens_once_and_is_confirmed_each_time() -> None:
+    driver = RegionDriver()
+    started = [(A, ShardsStarted(TYPE, driver.term, (1, 2)))]
+    driver.host(1, 2)
+    assert orders(driver.out, OpenShards) == [OpenShards(TYPE, (1, 2))]
+    assert sent(driver.out, ShardsStarted) == started
+    assert ((1, 2), B) in routes(driver.out)
+    driver.host(1, 2)
+    assert orders(driver.out, OpenShards) == []
+    assert sent(driver.out, ShardsStarted) == started
 
 
-def test_a_shard_that_stops_is_not_started_again_before_it_has_stopped() -> None:
-    """I-112: neither confirmed nor opened; what it says afterwards brings it back."""
-    site = Site()
-    site.host(1)
-    site.hand_off(1)
-    site.host(1)
-    assert site.out == []
-    assert site.machine.owned() == {1: True}
-    site.take(ShardsClosed(TYPE, (1,)))
-    assert stopped(site.out) == [(A, (1,))]
-    site.host(1)
-    assert orders(site.out, OpenShards) == [OpenShards(TYPE, (1,))]
+def test_stopping_shard_is_not_restarted() -> None:
+    """I-112: it is reallocated after its stop is reported."""
+    driver = RegionDriver()
+    driver.host(1)
+    driver.hand_off(1)
+    driver.host(1)
+    assert driver.out == []
+    assert driver.machine.owned() == {1: True}
+    driver.take(ShardsClosed(TYPE, (1,)))
+    assert stopped(driver.out) == [(A, (1,))]
+    driver.host(1)
+    assert orders(driver.out, OpenShards) == [OpenShards(TYPE, (1,))]
 
 
 def test_a_stop_is_confirmed_only_when_all_entities_have_ended() -> None:
-    """I-112, I-113: however often it is told."""
-    site = Site(hand_off_timeout_s=3.0)
-    site.host(1, 2)
-    site.hand_off(1, 2)
-    assert orders(site.out, CloseShards) == [CloseShards(TYPE, (1, 2), 3.0)]
-    assert stopped(site.out) == []
-    site.hand_off(1, 2)
-    assert site.out == []
-    site.take(ShardsClosed(TYPE, (2,)))
-    assert stopped(site.out) == [(A, (2,))]
-    assert site.machine.owned() == {1: True}
-    site.hand_off(1, 2)
-    assert stopped(site.out) == [(A, (2,))]
+    """I-112, I-113: even if the command is repeated."""
+    driver = RegionDriver(hand_off_timeout_s=3.0)
+    driver.host(1, 2)
+    driver.hand_off(1, 2)
+    assert orders(driver.out, CloseShards) == [CloseShards(TYPE, (1, 2), 3.0)]
+    assert stopped(driver.out) == []
+    driver.hand_off(1, 2)
+    assert driver.out == []
+    driver.take(ShardsClosed(TYPE, (2,)))
+    assert stopped(driver.out) == [(A, (2,))]
+    assert driver.machine.owned() == {1: True}
+    driver.hand_off(1, 2)
+    assert stopped(driver.out) == [(A, (2,))]
 
 
-def test_what_is_not_here_has_stopped() -> None:
+def test_absent_shard_is_reported_as_stopped() -> None:
     """I-113."""
-    site = Site()
-    site.hand_off(4)
-    assert stopped(site.out) == [(A, (4,))]
+    driver = RegionDriver()
+    driver.hand_off(4)
+    assert stopped(driver.out) == [(A, (4,))]
 
 
-def test_an_orphan_stops_and_says_so_when_it_has() -> None:
-    """I-109: under a later term another one has what we have."""
-    site = Site()
-    site.host(1, 2)
-    site.term = Term(2, A)
-    site.hear("a", AskReport(TYPE, site.term))
-    homes(site, C, 1)
-    assert orders(site.out, CloseShards) == [CloseShards(TYPE, (1,), 0.0)]  # at once
-    assert ((1,), C) in routes(site.out)
-    homes(site, C, 1)
-    assert orders(site.out, CloseShards) == []
-    site.take(ShardsClosed(TYPE, (1,)))
-    assert stopped(site.out) == [(A, (1,))]
-    assert ((1,), None) not in routes(site.out)  # it stays known to be at c
+def test_shard_allocated_elsewhere_stops_and_reports_it() -> None:
+    """I-109: a later term gave it to another node."""
+    driver = RegionDriver()
+    driver.host(1, 2)
+    driver.term = Term(2, A)
+    driver.hear("a", AskReport(TYPE, driver.term))
+    homes(driver, C, 1)
+    assert orders(driver.out, CloseShards) == [CloseShards(TYPE, (1,), 0.0)]  # at once
+    assert ((1,), C) in routes(driver.out)
+    homes(driver, C, 1)
+    assert orders(driver.out, CloseShards) == []
+    driver.take(ShardsClosed(TYPE, (1,)))
+    assert stopped(driver.out) == [(A, (1,))]
+    assert ((1,), None) not in routes(driver.out)  # its home is still c
 
 
-def test_what_is_late_does_not_stop_what_was_given_since() -> None:
-    """I-113: a home of before, said under the very term that then gave the shard to us."""
-    site = Site()
-    site.host(1)
-    homes(site, C, 1)
-    assert orders(site.out, CloseShards) == []
-    assert site.machine.owned() == {1: False}
+def test_stale_home_does_not_stop_a_newer_allocation() -> None:
+    """I-113: both are from the same term."""
+    driver = RegionDriver()
+    driver.host(1)
+    homes(driver, C, 1)
+    assert orders(driver.out, CloseShards) == []
+    assert driver.machine.owned() == {1: False}
 
 
-def test_a_shard_said_to_be_here_that_is_not_is_given_up_aloud() -> None:
-    """I-116: the word of its stop was lost, and nobody would ever have it again."""
-    site = Site()
-    homes(site, B, 1)
-    assert stopped(site.out) == [(A, (1,))]
-    assert routes(site.out) == []
-    assert site.machine.homes() == {}
+def test_absent_shard_announced_as_local_is_reported_as_stopped() -> None:
+    """I-116: the first report was lost, and the shard would never be reallocated."""
+    driver = RegionDriver()
+    homes(driver, B, 1)
+    assert stopped(driver.out) == [(A, (1,))]
+    assert routes(driver.out) == []
+    assert driver.machine.homes() == {}
 
 
-def test_an_order_that_is_overtaken_by_a_later_one_changes_nothing() -> None:
-    """I-113: a link that is dialled anew may be faster than what is left of the former one."""
-    site = Site()
-    host = HostShards(TYPE, site.term, (1,), number=3)
-    stop = HandOff(TYPE, site.term, (1,), number=5)
-    site.hear("a", host)
-    site.hear("a", stop)
-    site.take(ShardsClosed(TYPE, (1,)))
-    assert sent(site.out, ShardsStopped) == [(A, ShardsStopped(TYPE, site.term, (1,), number=5))]
-    site.hear("a", host)
-    assert site.out == []
-    assert site.machine.owned() == {}
-    site.hear("a", replace(host, number=7))
-    assert sent(site.out, ShardsStarted) == [(A, ShardsStarted(TYPE, site.term, (1,), 7))]
-    site.hear("a", stop)
-    assert site.out == []
-    assert site.machine.owned() == {1: False}
-    assert site.machine.counters["sharding: late orders"] == 2
-    site.term = Term(2, A)
-    site.hear("a", AskReport(TYPE, site.term))
-    site.hand_off(1)  # numbers are of a term
-    assert orders(site.out, CloseShards) == [CloseShards(TYPE, (1,), 10.0)]
+def test_superseded_command_is_ignored() -> None:
+    """I-113: a reconnect can reorder messages."""
+    driver = RegionDriver()
+    host = HostShards(TYPE, driver.term, (1,), number=3)
+    stop = HandOff(TYPE, driver.term, (1,), number=5)
+    driver.hear("a", host)
+    driver.hear("a", stop)
+    driver.take(ShardsClosed(TYPE, (1,)))
+    assert sent(driver.out, ShardsStopped) == [
+        (A, ShardsStopped(TYPE, driver.term, (1,), number=5))
+    ]
+    driver.hear("a", host)
+    assert driver.out == []
+    assert driver.machine.owned() == {}
+    driver.hear("a", replace(host, number=7))
+    assert sent(driver.out, ShardsStarted) == [(A, ShardsStarted(TYPE, driver.term, (1,), 7))]
+    driver.hear("a", stop)
+    assert driver.out == []
+    assert driver.machine.owned() == {1: False}
+    assert driver.machine.counters["sharding: late orders"] == 2
+    driver.term = Term(2, A)
+    driver.hear("a", AskReport(TYPE, driver.term))
+    driver.hand_off(1)  # numbers restart with each term
+    assert orders(driver.out, CloseShards) == [CloseShards(TYPE, (1,), 10.0)]
 
 
 # homes
 
 
-def test_a_home_is_a_route_and_ends_the_asking() -> None:
-    site = Site()
-    wanted(site, 1)
-    assert asked_for(site.out) == [(A, (1,))]
-    assert (A, (1,)) in asked_for(site.pass_s(0.6))
-    homes(site, C, 1)
-    assert routes(site.out) == [((1,), C)]
-    assert asked_for(site.pass_s(10.0)) == []
+def test_announced_home_sets_the_route_and_ends_the_requests() -> None:
+    driver = RegionDriver()
+    wanted(driver, 1)
+    assert asked_for(driver.out) == [(A, (1,))]
+    assert (A, (1,)) in asked_for(driver.pass_s(0.6))
+    homes(driver, C, 1)
+    assert routes(driver.out) == [((1,), C)]
+    assert asked_for(driver.pass_s(10.0)) == []
 
 
-def test_what_is_wanted_is_asked_again_until_there_is_an_answer() -> None:
-    """I-114: ever more rarely, down to once in 2 s."""
-    site = Site()
-    wanted(site, 1)
-    asked = asked_for(site.pass_s(20.0))
+def test_home_requests_are_repeated_until_answered() -> None:
+    """I-114: with backoff up to 2 s."""
+    driver = RegionDriver()
+    wanted(driver, 1)
+    asked = asked_for(driver.pass_s(20.0))
     assert set(asked) == {(A, (1,))}
     assert 10 <= len(asked) <= 16
 
 
-def test_a_whole_map_forgets_what_it_does_not_name() -> None:
-    site = Site()
-    homes(site, C, 1, 2)
-    homes(site, C, 1, whole=True)
-    assert ((2,), None) in routes(site.out)
-    assert site.machine.homes() == {1: C}
+def test_full_map_removes_unlisted_homes() -> None:
+    driver = RegionDriver()
+    homes(driver, C, 1, 2)
+    homes(driver, C, 1, whole=True)
+    assert ((2,), None) in routes(driver.out)
+    assert driver.machine.homes() == {1: C}
 
 
-def test_what_was_wanted_without_a_coordinator_is_asked_of_the_first_one() -> None:
-    site = Site(term=0)
-    wanted(site, 3)
-    assert site.out == []
-    site.take(CoordinatorAt(TYPE, A))
-    assert sent(site.out, WantHomes) == [(A, WantHomes(TYPE, NO_TERM, (3,)))]
+def test_pending_requests_go_to_the_first_coordinator() -> None:
+    driver = RegionDriver(term=0)
+    wanted(driver, 3)
+    assert driver.out == []
+    driver.take(CoordinatorAt(TYPE, A))
+    assert sent(driver.out, WantHomes) == [(A, WantHomes(TYPE, NO_TERM, (3,)))]
 
 
-def test_it_says_hello_until_it_is_asked_for_its_report() -> None:
-    """The coordinator may not know yet that the type is here."""
-    site = Site(term=0)
-    site.take(CoordinatorAt(TYPE, A))
-    assert asked_for(site.out) == [(A, ())]
-    assert len(asked_for(site.pass_s(3.0))) >= 4
-    site.hear("a", AskReport(TYPE, Term(1, A)))
-    assert asked_for(site.pass_s(10.0)) == []
+def test_region_announces_itself_until_asked_to_report() -> None:
+    driver = RegionDriver(term=0)
+    driver.take(CoordinatorAt(TYPE, A))
+    assert asked_for(driver.out) == [(A, ())]
+    assert len(asked_for(driver.pass_s(3.0))) >= 4
+    driver.hear("a", AskReport(TYPE, Term(1, A)))
+    assert asked_for(driver.pass_s(10.0)) == []
 
 
-# out of reach
+# unreachable homes
 
 
-def test_what_is_for_a_home_out_of_reach_is_held() -> None:
-    """I-119: its route is taken away, and given back when it is found."""
-    site = Site()
-    homes(site, C, 1)
-    site.take(view(me="b", unreachable="c"))
-    assert routes(site.out) == [((1,), None)]
-    wanted(site, 1)
-    assert routes(site.out) == []
-    homes(site, C, 1)
-    assert routes(site.out) == [((1,), None)]
-    site.take(view(me="b"))
-    assert routes(site.out) == [((1,), C)]
-    assert asked_for(site.pass_s(10.0)) == []
+def test_messages_for_an_unreachable_home_are_buffered() -> None:
+    """I-119: the route returns when the home does."""
+    driver = RegionDriver()
+    homes(driver, C, 1)
+    driver.take(view(me="b", unreachable="c"))
+    assert routes(driver.out) == [((1,), None)]
+    wanted(driver, 1)
+    assert routes(driver.out) == []
+    homes(driver, C, 1)
+    assert routes(driver.out) == [((1,), None)]
+    driver.take(view(me="b"))
+    assert routes(driver.out) == [((1,), C)]
+    assert asked_for(driver.pass_s(10.0)) == []
 
 
-def test_what_is_for_a_home_that_is_gone_is_asked_for_anew() -> None:
-    site = Site()
-    homes(site, C, 1)
-    site.take(view(me="b", unreachable="c"))
-    wanted(site, 1)
-    site.take(view("a b", me="b", gone={C: Cause.CRASHED}))
-    assert routes(site.out) == [((1,), None)]
-    assert (A, (1,)) in asked_for(site.out)
+def test_departed_home_is_requested_again() -> None:
+    driver = RegionDriver()
+    homes(driver, C, 1)
+    driver.take(view(me="b", unreachable="c"))
+    wanted(driver, 1)
+    driver.take(view("a b", me="b", gone={C: Cause.CRASHED}))
+    assert routes(driver.out) == [((1,), None)]
+    assert (A, (1,)) in asked_for(driver.out)
 
 
 # hand-off
 
 
-def test_begin_holds_and_is_confirmed_once_all_that_was_sent_has_arrived() -> None:
-    """Whatever is on its way to the former home is there before its entities stop."""
-    site = Site()
-    homes(site, C, 1, 2)
-    begin(site, 1)
-    assert routes(site.out) == [((1,), None)]
-    (drain,) = orders(site.out, DrainRoute)
+def test_begin_is_confirmed_after_the_route_drains() -> None:
+    driver = RegionDriver()
+    homes(driver, C, 1, 2)
+    begin(driver, 1)
+    assert routes(driver.out) == [((1,), None)]
+    (drain,) = orders(driver.out, DrainRoute)
     assert drain.home == C
-    assert sent(site.out, HandOffBegun) == []
-    begin(site, 1)  # once more: it is still on its way
-    assert site.out == []
-    site.take(RouteDrained(TYPE, drain.number))
-    assert sent(site.out, HandOffBegun) == [(A, HandOffBegun(TYPE, site.term, (1,)))]
-    site.take(RouteDrained(TYPE, drain.number))
-    assert site.out == []
-    begin(site, 1)
-    assert sent(site.out, HandOffBegun) == [(A, HandOffBegun(TYPE, site.term, (1,)))]
+    assert sent(driver.out, HandOffBegun) == []
+    begin(driver, 1)  # a duplicate, while still draining
+    assert driver.out == []
+    driver.take(RouteDrained(TYPE, drain.number))
+    assert sent(driver.out, HandOffBegun) == [(A, HandOffBegun(TYPE, driver.term, (1,)))]
+    driver.take(RouteDrained(TYPE, drain.number))
+    assert driver.out == []
+    begin(driver, 1)
+    assert sent(driver.out, HandOffBegun) == [(A, HandOffBegun(TYPE, driver.term, (1,)))]
 
 
-def test_begin_is_confirmed_at_once_by_its_owner_and_by_who_knows_no_home() -> None:
-    site = Site()
-    site.host(1)
-    begin(site, 1, 2)
-    assert sent(site.out, HandOffBegun) == [(A, HandOffBegun(TYPE, site.term, (1, 2)))]
-    assert orders(site.out, DrainRoute) == []
-    assert site.machine.owned() == {1: False}
+def test_begin_is_confirmed_immediately_without_a_remote_route() -> None:
+    driver = RegionDriver()
+    driver.host(1)
+    begin(driver, 1, 2)
+    assert sent(driver.out, HandOffBegun) == [(A, HandOffBegun(TYPE, driver.term, (1, 2)))]
+    assert orders(driver.out, DrainRoute) == []
+    assert driver.machine.owned() == {1: False}
 
 
 def test_begin_of_shards_at_two_homes_waits_for_both() -> None:
-    site = Site("a b c d")
-    homes(site, C, 1)
-    homes(site, A, 2)
-    begin(site, 1, 2, 3)
-    drains = {drain.home: drain.number for drain in orders(site.out, DrainRoute)}
-    assert sent(site.out, HandOffBegun) == [(A, HandOffBegun(TYPE, site.term, (3,)))]
-    site.take(RouteDrained(TYPE, drains[C]))
-    assert sent(site.out, HandOffBegun) == [(A, HandOffBegun(TYPE, site.term, (1,)))]
-    site.take(RouteDrained(TYPE, drains[A]))
-    assert sent(site.out, HandOffBegun) == [(A, HandOffBegun(TYPE, site.term, (2,)))]
+    driver = RegionDriver("a b c d")
+    homes(driver, C, 1)
+    homes(driver, A, 2)
+    begin(driver, 1, 2, 3)
+    drains = {drain.home: drain.number for drain in orders(driver.out, DrainRoute)}
+    assert sent(driver.out, HandOffBegun) == [(A, HandOffBegun(TYPE, driver.term, (3,)))]
+    driver.take(RouteDrained(TYPE, drains[C]))
+    assert sent(driver.out, HandOffBegun) == [(A, HandOffBegun(TYPE, driver.term, (1,)))]
+    driver.take(RouteDrained(TYPE, drains[A]))
+    assert sent(driver.out, HandOffBegun) == [(A, HandOffBegun(TYPE, driver.term, (2,)))]
 
 
-def test_what_moves_is_held_until_its_new_home_is_said() -> None:
+def test_moving_shard_is_buffered_until_its_new_home_is_announced() -> None:
     """I-114."""
-    site = Site()
-    homes(site, C, 1)
-    begin(site, 1)
-    wanted(site, 1)
-    assert routes(site.out) == []
-    homes(site, A, 1)
-    assert routes(site.out) == [((1,), A)]
-    wanted(site, 1)
-    assert routes(site.out) == [((1,), A)]
+    driver = RegionDriver()
+    homes(driver, C, 1)
+    begin(driver, 1)
+    wanted(driver, 1)
+    assert routes(driver.out) == []
+    homes(driver, A, 1)
+    assert routes(driver.out) == [((1,), A)]
+    wanted(driver, 1)
+    assert routes(driver.out) == [((1,), A)]
 
 
-def test_the_news_of_a_move_that_is_lost_is_asked_for() -> None:
-    """I-114: else what is held for the shard would wait for ever."""
-    site = Site()
-    homes(site, C, 1)
-    begin(site, 1)
-    wanted(site, 1)
-    assert (A, (1,)) in asked_for(site.pass_s(3.0))
+def test_lost_announcement_of_a_move_is_requested() -> None:
+    """I-114: otherwise its messages would wait forever."""
+    driver = RegionDriver()
+    homes(driver, C, 1)
+    begin(driver, 1)
+    wanted(driver, 1)
+    assert (A, (1,)) in asked_for(driver.pass_s(3.0))
 
 
 def test_a_new_term_ends_a_hand_off_of_an_older_one() -> None:
-    """I-111: nobody holds for a move that nobody makes any more."""
-    site = Site()
-    homes(site, C, 1)
-    begin(site, 1)
-    (drain,) = orders(site.out, DrainRoute)
-    wanted(site, 1)
-    site.term = Term(2, A)
-    site.hear("a", AskReport(TYPE, site.term))
-    assert asked_for(site.out) == [(A, (1,))]
-    site.take(RouteDrained(TYPE, drain.number))
-    assert site.out == []
-    homes(site, C, 1, whole=True)
-    assert routes(site.out) == [((1,), C)]
+    """I-111: buffering for an abandoned move ends."""
+    driver = RegionDriver()
+    homes(driver, C, 1)
+    begin(driver, 1)
+    (drain,) = orders(driver.out, DrainRoute)
+    wanted(driver, 1)
+    driver.term = Term(2, A)
+    driver.hear("a", AskReport(TYPE, driver.term))
+    assert asked_for(driver.out) == [(A, (1,))]
+    driver.take(RouteDrained(TYPE, drain.number))
+    assert driver.out == []
+    homes(driver, C, 1, whole=True)
+    assert routes(driver.out) == [((1,), C)]
 
 
-# the end
+# leaving
 
 
 def test_a_leaver_asks_for_its_shards_to_be_moved() -> None:
-    site = Site(leave_timeout_s=5.0)
-    site.host(1)
-    site.take(STOP)
-    assert sent(site.out, WantHomes) == [(A, WantHomes(TYPE, site.term, (), leaving=True))]
-    assert orders(site.out, CloseShards) == []
-    assert sent(site.pass_s(1.0), WantHomes) != []
-    site.hand_off(1)
-    site.take(ShardsClosed(TYPE, (1,)))
-    assert stopped(site.out) == [(A, (1,))]
-    assert orders(site.out, Evacuated) == [Evacuated(TYPE)]
-    assert site.machine.is_evacuated
-    assert not site.machine.needs_contact
+    driver = RegionDriver(leave_timeout_s=5.0)
+    driver.host(1)
+    driver.take(STOP)
+    assert sent(driver.out, WantHomes) == [(A, WantHomes(TYPE, driver.term, (), leaving=True))]
+    assert orders(driver.out, CloseShards) == []
+    assert sent(driver.pass_s(1.0), WantHomes) != []
+    driver.hand_off(1)
+    driver.take(ShardsClosed(TYPE, (1,)))
+    assert stopped(driver.out) == [(A, (1,))]
+    assert orders(driver.out, Evacuated) == [Evacuated(TYPE)]
+    assert driver.machine.is_evacuated
+    assert not driver.machine.needs_contact
 
 
-def test_a_leaver_with_nothing_says_so_too() -> None:
-    """I-116: it would be given shards, as the one that has fewest."""
-    site = Site()
-    site.take(STOP)
-    assert sent(site.out, WantHomes) == [(A, WantHomes(TYPE, site.term, (), leaving=True))]
-    assert orders(site.out, Evacuated) == [Evacuated(TYPE)]
-    assert site.pass_s(60.0) == []
+def test_leaver_without_shards_still_announces_it() -> None:
+    """I-116: otherwise it would get shards, because it has the fewest."""
+    driver = RegionDriver()
+    driver.take(STOP)
+    assert sent(driver.out, WantHomes) == [(A, WantHomes(TYPE, driver.term, (), leaving=True))]
+    assert orders(driver.out, Evacuated) == [Evacuated(TYPE)]
+    assert driver.pass_s(60.0) == []
 
 
-def test_a_leaver_takes_nothing_and_says_so() -> None:
-    site = Site()
-    site.take(STOP)
-    site.host(1)
-    assert orders(site.out, OpenShards) == []
-    assert sent(site.out, ShardsStarted) == []
-    refused = ShardsStopped(TYPE, site.term, (1,), refused=True)
-    assert sent(site.out, ShardsStopped) == [(A, refused)]
+def test_leaver_refuses_new_shards() -> None:
+    driver = RegionDriver()
+    driver.take(STOP)
+    driver.host(1)
+    assert orders(driver.out, OpenShards) == []
+    assert sent(driver.out, ShardsStarted) == []
+    refused = ShardsStopped(TYPE, driver.term, (1,), refused=True)
+    assert sent(driver.out, ShardsStopped) == [(A, refused)]
 
 
-def test_what_was_refused_is_refused_when_it_is_said_again() -> None:
-    """I-109: by then it may be another's. A later order is another matter, and so is a new term."""
-    site = Site()
-    site.take(STOP)
-    order = HostShards(TYPE, site.term, (3,), 7)
-    site.hear("a", order)
-    site.take(RegionRequested(TYPE, site.settings))
+def test_duplicate_of_a_refused_command_is_refused() -> None:
+    """I-109: the shard may be elsewhere by now. A later command or term is accepted."""
+    driver = RegionDriver()
+    driver.take(STOP)
+    order = HostShards(TYPE, driver.term, (3,), 7)
+    driver.hear("a", order)
+    driver.take(RegionRequested(TYPE, driver.settings))
     for _ in range(2):
-        site.hear("a", order)
-        assert orders(site.out, OpenShards) == []
-        ((_, again),) = sent(site.out, ShardsStopped)
+        driver.hear("a", order)
+        assert orders(driver.out, OpenShards) == []
+        ((_, again),) = sent(driver.out, ShardsStopped)
         assert (again.refused, again.shards, again.number) == (True, (3,), 7)
-    site.hear("a", HostShards(TYPE, site.term, (3, 4), 8))
-    assert orders(site.out, OpenShards) == [OpenShards(TYPE, (3, 4))]
-    site.hear("a", order)
-    assert sent(site.out, ShardsStopped) == [], "it has it by now"
-    other = Site()
+    driver.hear("a", HostShards(TYPE, driver.term, (3, 4), 8))
+    assert orders(driver.out, OpenShards) == [OpenShards(TYPE, (3, 4))]
+    driver.hear("a", order)
+    assert sent(driver.out, ShardsStopped) == [], "it has it by now"
+    other = RegionDriver()
     other.take(STOP)
     other.hear("a", order)
     other.take(RegionRequested(TYPE, other.settings))
@@ -507,103 +505,102 @@ def test_what_was_refused_is_refused_when_it_is_said_again() -> None:
 
 
 def test_a_leaver_without_others_stops_at_once() -> None:
-    site = Site("b")
-    site.host(1)
-    site.take(STOP)
-    assert orders(site.out, CloseShards) == [CloseShards(TYPE, (1,), 5.0)]
+    driver = RegionDriver("b")
+    driver.host(1)
+    driver.take(STOP)
+    assert orders(driver.out, CloseShards) == [CloseShards(TYPE, (1,), 5.0)]
 
 
-def test_a_leaver_whose_last_companion_goes_stops_then() -> None:
-    site = Site("a b")
-    site.host(1)
-    site.take(STOP)
-    assert orders(site.out, CloseShards) == []
-    site.take(view([member("a", status=Status.LEAVING), member("b")], me="b"))
-    assert orders(site.out, CloseShards) == [CloseShards(TYPE, (1,), 5.0)]
+def test_leaver_stops_when_the_last_other_member_goes() -> None:
+    driver = RegionDriver("a b")
+    driver.host(1)
+    driver.take(STOP)
+    assert orders(driver.out, CloseShards) == []
+    driver.take(view([member("a", status=Status.LEAVING), member("b")], me="b"))
+    assert orders(driver.out, CloseShards) == [CloseShards(TYPE, (1,), 5.0)]
 
 
-def test_a_leaver_gives_up_when_nobody_moves_its_shards() -> None:
-    site = Site(leave_timeout_s=2.0)
-    site.host(1)
-    site.take(STOP)
-    assert orders(site.pass_s(1.9), CloseShards) == []
-    assert orders(site.pass_s(0.2), CloseShards) == [CloseShards(TYPE, (1,), 2.0)]
-    assert site.machine.counters["sharding: stopped without a move"] == 1
-    assert orders(site.pass_s(60.0), CloseShards) == []
+def test_leaver_stops_its_shards_after_the_timeout() -> None:
+    driver = RegionDriver(leave_timeout_s=2.0)
+    driver.host(1)
+    driver.take(STOP)
+    assert orders(driver.pass_s(1.9), CloseShards) == []
+    assert orders(driver.pass_s(0.2), CloseShards) == [CloseShards(TYPE, (1,), 2.0)]
+    assert driver.machine.counters["sharding: stopped without a move"] == 1
+    assert orders(driver.pass_s(60.0), CloseShards) == []
 
 
-def test_a_node_that_ends_stops_all_at_once_and_asks_nobody() -> None:
-    site = Site()
-    site.host(1)
-    site.take(EvacuateRequested(TYPE, at_once=True))
-    assert orders(site.out, CloseShards) == [CloseShards(TYPE, (1,), 5.0)]
-    assert sent(site.out, WantHomes) == []
+def test_forced_shutdown_stops_all_shards_without_a_move() -> None:
+    driver = RegionDriver()
+    driver.host(1)
+    driver.take(EvacuateRequested(TYPE, at_once=True))
+    assert orders(driver.out, CloseShards) == [CloseShards(TYPE, (1,), 5.0)]
+    assert sent(driver.out, WantHomes) == []
 
 
-def test_started_again_it_is_asked_for_its_report_and_takes_part() -> None:
-    """The coordinator holds it for a leaver, and the report says that it is none any more."""
-    site = Site()
-    site.take(STOP)
-    site.take(RegionRequested(TYPE, site.settings))
-    assert sent(site.out, WantHomes) == [(A, WantHomes(TYPE, NO_TERM))]
-    site.hear("a", AskReport(TYPE, site.term))
-    ((_, report),) = sent(site.out, Report)
+def test_restarted_region_reports_and_hosts_again() -> None:
+    driver = RegionDriver()
+    driver.take(STOP)
+    driver.take(RegionRequested(TYPE, driver.settings))
+    assert sent(driver.out, WantHomes) == [(A, WantHomes(TYPE, NO_TERM))]
+    driver.hear("a", AskReport(TYPE, driver.term))
+    ((_, report),) = sent(driver.out, Report)
     assert (report.hosts, report.leaving) == (True, False)
-    site.host(1)
-    assert sent(site.out, ShardsStarted) != []
-    assert not site.machine.is_evacuated
+    driver.host(1)
+    assert sent(driver.out, ShardsStarted) != []
+    assert not driver.machine.is_evacuated
 
 
-def test_started_as_a_proxy_it_still_gives_away_what_it_has() -> None:
-    site = Site()
-    site.host(1)
-    site.take(STOP)
-    site.take(RegionRequested(TYPE, replace(site.settings, hosts=False)))
-    site.hear("a", AskReport(TYPE, site.term))
-    ((_, report),) = sent(site.out, Report)
+def test_region_restarted_as_a_proxy_keeps_evacuating() -> None:
+    driver = RegionDriver()
+    driver.host(1)
+    driver.take(STOP)
+    driver.take(RegionRequested(TYPE, replace(driver.settings, hosts=False)))
+    driver.hear("a", AskReport(TYPE, driver.term))
+    ((_, report),) = sent(driver.out, Report)
     assert (report.hosts, report.leaving) == (False, True)
 
 
 def test_a_proxy_hosts_nothing() -> None:
-    site = Site(hosts=False)
-    site.host(1)
-    assert orders(site.out, OpenShards) == []
-    assert not site.machine.needs_contact
+    driver = RegionDriver(hosts=False)
+    driver.host(1)
+    assert orders(driver.out, OpenShards) == []
+    assert not driver.machine.needs_contact
 
 
 # refused
 
 
-def test_a_refused_region_says_so_once_and_asks_for_nothing() -> None:
-    """I-104: a home by its own count would be another shard's."""
-    site = Site()
-    wanted(site, 1)
-    refused = RegionRefused(TYPE, site.term, "it has 8 shards, the cluster has 16")
-    site.hear("a", refused)
-    assert [fact.explain for fact in published(site.out, RegionNotAdmitted)] == [refused.why]
-    assert [refused.why in order.why for order in orders(site.out, FailAsks)] == [True]
-    site.hear("a", refused)
-    assert site.out == []
-    assert "16" in site.machine.explain()
-    assert asked_for(wanted(site, 2)) == []
-    site.hear("a", AskReport(TYPE, Term(2, A)))
-    assert asked_for(site.out) == []
-    assert sent(site.pass_s(60.0), WantHomes) == []
+def test_refused_region_reports_once_and_requests_nothing() -> None:
+    """I-104: with its count, homes would belong to other shards."""
+    driver = RegionDriver()
+    wanted(driver, 1)
+    refused = RegionRefused(TYPE, driver.term, "it has 8 shards, the cluster has 16")
+    driver.hear("a", refused)
+    assert [fact.explain for fact in published(driver.out, RegionNotAdmitted)] == [refused.why]
+    assert [refused.why in order.why for order in orders(driver.out, FailAsks)] == [True]
+    driver.hear("a", refused)
+    assert driver.out == []
+    assert "16" in driver.machine.explain()
+    assert asked_for(wanted(driver, 2)) == []
+    driver.hear("a", AskReport(TYPE, Term(2, A)))
+    assert asked_for(driver.out) == []
+    assert sent(driver.pass_s(60.0), WantHomes) == []
 
 
-def test_a_region_refused_is_taken_by_a_coordinator_that_has_its_count() -> None:
-    site = Site()
-    site.hear("a", RegionRefused(TYPE, site.term, "why"))
-    wanted(site, 1)
-    site.take(CoordinatorAt(TYPE, C))
-    assert asked_for(site.out) == [(C, (1,))]
-    assert orders(site.out, FailAsks) == [FailAsks(TYPE, "")]
+def test_refused_region_is_admitted_by_a_matching_coordinator() -> None:
+    driver = RegionDriver()
+    driver.hear("a", RegionRefused(TYPE, driver.term, "why"))
+    wanted(driver, 1)
+    driver.take(CoordinatorAt(TYPE, C))
+    assert asked_for(driver.out) == [(C, (1,))]
+    assert orders(driver.out, FailAsks) == [FailAsks(TYPE, "")]
 
 
-def test_one_that_hosts_nothing_says_so_until_it_is_given_something() -> None:
-    """I-104: the coordinator may have been started anew, alike."""
-    site = Site()
-    site.hear("a", RegionRefused(TYPE, site.term, "it has another store", may_send=True))
-    assert "hosts nothing: it has another store" in site.machine.explain()
-    site.host(0)
-    assert "hosts nothing" not in site.machine.explain()
+def test_non_hosting_reason_is_shown_until_a_shard_arrives() -> None:
+    """I-104: the coordinator may have restarted with matching settings."""
+    driver = RegionDriver()
+    driver.hear("a", RegionRefused(TYPE, driver.term, "it has another store", may_send=True))
+    assert "hosts nothing: it has another store" in driver.machine.explain()
+    driver.host(0)
+    assert "hosts nothing" not in driver.machine.explain()

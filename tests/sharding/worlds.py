@@ -1,4 +1,4 @@
-"""Small means to write tests of sharding in: nodes, views, and what a machine sent."""
+"""Helpers for sharding tests: nodes, views, and drivers for the two machines."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def view(
     unreachable: str = "",
     gone: dict[NodeId, Cause] | None = None,
 ) -> MembershipView:
-    """What `me` sees; `members` by letters, or written out."""
+    """Return the view of `me`. `members` are letters or `Member` objects."""
     if isinstance(members, str):
         members = [member(name) for name in members.split()]
     return MembershipView(
@@ -64,7 +64,7 @@ def view(
 
 
 def sent(effects: Iterable[object], kind: type[T]) -> list[tuple[NodeId, T]]:
-    """Messages of a kind, and to whom."""
+    """Return the messages of a kind, with their recipients."""
     return [
         (effect.to, effect.message)
         for effect in effects
@@ -73,7 +73,7 @@ def sent(effects: Iterable[object], kind: type[T]) -> list[tuple[NodeId, T]]:
 
 
 def published(effects: Iterable[object], kind: type[T]) -> list[T]:
-    """Facts of a kind."""
+    """Return the published events of a kind."""
     return [
         effect.fact
         for effect in effects
@@ -87,14 +87,14 @@ def orders(effects: Iterable[object], kind: type[T]) -> list[T]:
 
 
 def routes(effects: Iterable[object]) -> list[tuple[tuple[int, ...], NodeId | None]]:
-    """Where messages go from now on, in order."""
+    """Return the route changes, in order."""
     return [(order.shards, order.home) for order in orders(effects, RouteShards)]
 
 
-class Office:
-    """A coordinator at node a, and regions that answer as the test says.
+class CoordinatorDriver:
+    """A coordinator at node a, whose regions are played by the test.
 
-    `now` moves by `pass_s`; what it sent in the latest step is in `out`.
+    `pass_s` advances `now`. `out` holds the effects of the latest step.
     """
 
     def __init__(
@@ -111,18 +111,18 @@ class Office:
         self.machine = CoordinatorMachine(TYPE, A, self.settings, may_act)
         self.now = 0.0
         self.out: list[object] = []
-        self.numbers: dict[tuple[NodeId, int], int] = {}  # of the latest order to each about each
+        self.numbers: dict[tuple[NodeId, int], int] = {}  # latest command per node and shard
         self.take(view(members))
         if lead:
             self.take(Lead(TYPE, floor))
 
     @property
     def term(self) -> Term:
-        """The present one."""
+        """The current term."""
         return self.machine.term
 
     def take(self, event: object) -> list[object]:
-        """One fact."""
+        """Feed one event."""
         self.out = self.machine.handle(event, self.now)
         self._note(self.out)
         return self.out
@@ -145,11 +145,11 @@ class Office:
         return out
 
     def hear(self, name: str, message: object) -> list[object]:
-        """A message of a region."""
+        """Feed a region's message."""
         return self.take(PeerMessage(node(name), message))
 
     def pass_s(self, s: float) -> list[object]:
-        """Time goes by, each deadline is met; returns all that was sent."""
+        """Advance time through each deadline, and return all effects."""
         until, out = self.now + s, list[object]()
         while self.machine.deadline <= until:
             self.now = max(self.now, self.machine.deadline)
@@ -161,34 +161,34 @@ class Office:
         return out
 
     def report(self, name: str, *claims: Claims, **fields: Any) -> list[object]:
-        """A region says what it has."""
+        """Feed a region's report."""
         plain = Report(TYPE, self.term, 8, hosts=True, is_region=True, claims=claims)
         return self.hear(name, replace(plain, **fields))
 
     def all_report(self, names: str = "a b c") -> list[object]:
-        """All, that they have nothing; the effects of the last one."""
+        """Feed empty reports, and return the effects of the last."""
         for name in names.split():
             self.report(name)
         return self.out
 
     def started(self, name: str, *shards: int) -> list[object]:
-        """A region confirms."""
+        """Confirm a start."""
         return self._answer(name, ShardsStarted, shards)
 
     def begun(self, name: str, *shards: int) -> list[object]:
-        """A region holds."""
+        """Confirm buffering."""
         return self.hear(name, HandOffBegun(TYPE, self.term, shards))
 
     def stopped(self, name: str, *shards: int) -> list[object]:
-        """A region has ended entities."""
+        """Confirm a stop."""
         return self._answer(name, ShardsStopped, shards)
 
     def given(self) -> dict[int, NodeId]:
-        """What the latest step allocated."""
+        """Return the latest step's allocations."""
         return {shard: to for to, order in sent(self.out, HostShards) for shard in order.shards}
 
     def told_to_stop(self) -> dict[int, list[NodeId]]:
-        """Who was told by the latest step to stop which shard."""
+        """Return the latest step's stop commands."""
         told: dict[int, list[NodeId]] = {}
         for to, order in sent(self.out, HandOff):
             for shard in order.shards:
@@ -196,20 +196,20 @@ class Office:
         return told
 
     def asked(self) -> list[NodeId]:
-        """Who was asked for a report by the latest step."""
+        """Return the nodes that the latest step asked to report."""
         return [to for to, _ in sent(self.out, AskReport)]
 
     def phase(self) -> Phase:
-        """What it is at (a call, for the sake of the type checker's memory)."""
+        """Return the phase. A method, so that mypy does not narrow it."""
         return self.machine.phase
 
     def states(self) -> dict[int, tuple[str, NodeId]]:
-        """Every shard that somebody has."""
+        """Return the allocated shards."""
         return self.machine.shards()
 
 
-class Site:
-    """A region at node b; a coordinator at node a that says what the test wants."""
+class RegionDriver:
+    """A region at node b, whose coordinator at node a is played by the test."""
 
     def __init__(self, members: str = "a b c", *, term: int = 1, **settings: Any) -> None:
         plain: dict[str, Any] = {"shard_count": 8, "downing": True}
@@ -224,24 +224,24 @@ class Site:
             self.hear("a", AskReport(TYPE, self.term))
 
     def take(self, event: object) -> list[object]:
-        """One fact."""
+        """Feed one event."""
         self.out = self.machine.handle(event, self.now)
         return self.out
 
     def hear(self, name: str, message: object) -> list[object]:
-        """A message of a coordinator."""
+        """Feed a coordinator's message."""
         return self.take(PeerMessage(node(name), message))
 
     def host(self, *shards: int) -> list[object]:
-        """The coordinator gives shards."""
+        """Allocate shards to the region."""
         return self.hear("a", HostShards(TYPE, self.term, shards))
 
     def hand_off(self, *shards: int) -> list[object]:
-        """The coordinator takes shards."""
+        """Take shards from the region."""
         return self.hear("a", HandOff(TYPE, self.term, shards))
 
     def pass_s(self, s: float) -> list[object]:
-        """Time goes by, each deadline is met; returns all that was sent."""
+        """Advance time through each deadline, and return all effects."""
         until, out = self.now + s, list[object]()
         while self.machine.deadline <= until:
             self.now = max(self.now, self.machine.deadline)

@@ -1,6 +1,6 @@
-"""What every store of remembered entities promises, asked of all three; then each where it differs.
+"""The entity store contract for memory, SQLite and etcd, then each store's own behaviour.
 
-The store in etcd is asked with `--etcd` only; what it does where nobody answers, always.
+Tests that need an etcd server run only with `--etcd`.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ ODD_IDS = [
     *("😀", "👩‍👩‍👧", "שלום", "\ud800", "\udfff\ud800", "\ud83d\ude00", "\ufeff", "x" * 256),
     *("😀" * 256, "\ud800" * 256, "0", "7", "7/a", "null", '{"a": 1}'),
 ]
-"""The grinning face stands there as one character, and as two that some would make one of."""
+"""The emoji appears both as one character and as a pair of lone surrogates."""
 
 PLACES = [
     ("a", 1, "2/x"),
@@ -64,7 +64,7 @@ PLACES = [
 
 
 class EntityStoreContract:
-    """`new_store` gives another client of the same store with each call."""
+    """Each call of `new_store` returns a new client of the same store."""
 
     module: ModuleType
     folder: Path
@@ -88,16 +88,14 @@ class EntityStoreContract:
         yield made
         await made.close()
 
-    async def test_of_an_unknown_shard_nothing_is_remembered(self, store: EntityStore) -> None:
+    async def test_unknown_shard_is_empty(self, store: EntityStore) -> None:
         assert await store.load(KIND, SHARD) == frozenset()
         await store.update(KIND, SHARD, remove=["a"])
         await store.update(KIND, SHARD)
         assert await store.load(KIND, SHARD) == frozenset()
         assert await store.losses() == 0
 
-    async def test_odd_ids_come_back_as_they_were(
-        self, store: EntityStore, other: EntityStore
-    ) -> None:
+    async def test_unusual_ids_round_trip(self, store: EntityStore, other: EntityStore) -> None:
         assert len(set(ODD_IDS)) == len(ODD_IDS)
         await store.update(KIND, SHARD, add=ODD_IDS)
         assert await other.load(KIND, SHARD) == set(ODD_IDS)
@@ -123,10 +121,9 @@ class EntityStoreContract:
             await store.update(KIND, SHARD, add=["b", "c", "c"], remove=["a", "never there"])
         assert await store.load(KIND, SHARD) == {"b", "c"}
 
-    async def test_two_write_at_once_and_lose_nothing(
+    async def test_concurrent_updates_lose_nothing(
         self, store: EntityStore, other: EntityStore
     ) -> None:
-        """Neither overwrites what the other one has added meanwhile."""
 
         async def write(client: EntityStore, name: str) -> None:
             for number in range(40):
@@ -137,7 +134,7 @@ class EntityStoreContract:
         expected = {f"{name}{number}" for name in "abc" for number in range(1, 40, 2)}
         assert await store.load(KIND, SHARD) == expected == await other.load(KIND, SHARD)
 
-    async def test_a_large_shard_comes_back_whole(
+    async def test_large_shard_round_trips(
         self, store: EntityStore, other: EntityStore, how_many: HowMany
     ) -> None:
         ids = [f"customer/{number}" for number in range(how_many(short=10_000, long=100_000))]
@@ -148,7 +145,7 @@ class EntityStoreContract:
         assert await store.load(KIND, SHARD) == set(ids[-3:])
         assert await store.load(KIND, SHARD + 1) == {"next door"}
 
-    async def test_a_full_shard_takes_no_more_and_goes_on(
+    async def test_full_shard_refuses_additions_and_keeps_working(
         self, store: EntityStore, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr(self.module, "IDS_MAX", 5)
@@ -172,7 +169,7 @@ class EntityStoreContract:
             ("abc", [], r"write add=\[entity_id\]"),
         ],
     )
-    async def test_what_cannot_be_kept_is_refused(
+    async def test_invalid_update_is_refused(
         self, store: EntityStore, add: Collection[str], remove: list[str], says: str
     ) -> None:
         await store.update(KIND, SHARD, add=["there"])
@@ -183,7 +180,7 @@ class EntityStoreContract:
             with pytest.raises(ValueError, match=r"shard -?\d+ must|characters: expected 1 to 256"):
                 await store.load(kind, shard)
 
-    async def test_what_was_confirmed_outlives_its_clients(self, store: EntityStore) -> None:
+    async def test_confirmed_updates_outlive_their_client(self, store: EntityStore) -> None:
         await store.update(KIND, SHARD, add=ODD_IDS)
         await store.close()
         await store.close()
@@ -201,7 +198,7 @@ class TestMemoryEntityStore(EntityStoreContract):
         self.shared = self.shared or MemoryEntityStore()
         return self.shared
 
-    async def test_while_it_is_down_nothing_is_known_and_nothing_done(self) -> None:
+    async def test_down_store_fails_without_effect(self) -> None:
         store = MemoryEntityStore()
         await store.update(KIND, SHARD, add=["a"])
         store.is_down = True
@@ -241,14 +238,14 @@ class TestEtcdEntityStore(EntityStoreContract):
         assert isinstance(store, EtcdEntityStore)
         return store
 
-    async def test_closed_it_is_unavailable(self) -> None:
+    async def test_closed_store_is_unavailable(self) -> None:
         store = self.new_store()
         await store.update(KIND, SHARD, add=["a"])
         await store.close()
         with pytest.raises(EntityStoreUnavailableError, match="was closed"):
             await store.load(KIND, SHARD)
 
-    async def test_it_survives_a_restart_of_the_server(self) -> None:
+    async def test_ids_survive_a_server_restart(self) -> None:
         store = self.new_store()
         await store.update(KIND, SHARD, add=ODD_IDS)
         await asyncio.get_running_loop().run_in_executor(None, self.cluster.restart)
@@ -256,10 +253,9 @@ class TestEtcdEntityStore(EntityStoreContract):
         await store.close()
 
     @pytest.mark.parametrize("how_often", [1, 3])
-    async def test_a_compaction_between_two_pages_begins_the_read_anew(
+    async def test_compaction_between_pages_restarts_the_read(
         self, how_often: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """What is read was there at one instant, or it is not known."""
         monkeypatch.setattr(remembered_etcd, "PAGE_KEYS", 4)
         store, writer = self.new_store(), self.new_store()
         await store.update(KIND, SHARD, add=list("abcdefghi"))
@@ -286,8 +282,8 @@ class TestEtcdEntityStore(EntityStoreContract):
         await store.close()
         await writer.close()
 
-    async def test_pages_are_of_one_instant(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        """An entity that moves behind the reader's back is seen once: here, or there."""
+    async def test_pages_form_one_snapshot(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        """An id that is replaced during the read is seen exactly once."""
         monkeypatch.setattr(remembered_etcd, "PAGE_KEYS", 2)
         store, writer = self.new_store(), self.new_store()
         await store.update(KIND, SHARD, add=list("bcdefg"))
@@ -308,7 +304,7 @@ class TestEtcdEntityStore(EntityStoreContract):
             await store.close()
             await writer.close()
 
-    async def test_an_id_that_is_no_text_is_named(self) -> None:
+    async def test_invalid_id_is_reported(self) -> None:
         store = self.new_store()
         key = store._start(KIND, SHARD) + b"\xff"
         await store._client.call("kv/put", {"key": base64.b64encode(key).decode()})
@@ -317,7 +313,7 @@ class TestEtcdEntityStore(EntityStoreContract):
         await store.close()
 
 
-# -- SQLite: processes, the lock, hands in the file
+# -- SQLite: processes, locks and external edits
 
 _WRITER = """
 import asyncio, sys
@@ -338,7 +334,7 @@ asyncio.run(main())
 
 @pytest.mark.parametrize("turns", range(1, 6))
 def test_a_killed_process_leaves_whole_updates(turns: int, tmp_path: Path) -> None:
-    """SIGKILL somewhere in an update: it happened, or it did not; what was confirmed did."""
+    """After SIGKILL each update is applied fully or not at all, and confirmed ones are applied."""
     file = tmp_path / "entities.db"
     with subprocess.Popen(
         [sys.executable, "-c", _WRITER, str(file)], cwd=ROOT, stdout=subprocess.PIPE, text=True
@@ -374,7 +370,7 @@ async def test_a_failure_in_the_middle_of_an_update_undoes_it(
     await store.close()
 
 
-async def test_a_file_that_somebody_locks_is_unknown_in_time_and_can_be_read(
+async def test_locked_file_times_out_updates_and_allows_reads(
     tmp_path: Path,
 ) -> None:
     file = tmp_path / "entities.db"
@@ -398,7 +394,7 @@ def delete(file: Path) -> None:
         Path(f"{file}{suffix}").unlink(missing_ok=True)
 
 
-async def test_a_file_that_was_replaced_is_opened_anew(tmp_path: Path) -> None:
+async def test_replaced_file_is_reopened(tmp_path: Path) -> None:
     file = tmp_path / "entities.db"
     store = SqliteEntityStore(file)
     await store.update(KIND, SHARD, add=["a"])
@@ -412,8 +408,8 @@ async def test_a_file_that_was_replaced_is_opened_anew(tmp_path: Path) -> None:
     await store.close()
 
 
-async def test_a_file_that_was_lost_is_counted_once_by_each(tmp_path: Path) -> None:
-    """Deleted, renamed, emptied, or an older copy in its place; noticed without a request."""
+async def test_each_store_counts_a_lost_file_once(tmp_path: Path) -> None:
+    """The file is deleted, renamed, emptied or replaced, and this is detected without a request."""
     file, older = tmp_path / "entities.db", tmp_path / "older.db"
     stores = [SqliteEntityStore(file) for _ in range(3)]
 
@@ -434,7 +430,8 @@ async def test_a_file_that_was_lost_is_counted_once_by_each(tmp_path: Path) -> N
     delete(file)
     older.rename(file)
     await stores[2].load(KIND, SHARD)
-    assert await losses() == await losses() == [2, 2, 1]  # the last had not opened the one between
+    # the last store never opened the intermediate file
+    assert await losses() == await losses() == [2, 2, 1]
     for store in stores:
         await store.load(KIND, SHARD)
     await stores[0].close()
@@ -449,8 +446,7 @@ async def test_a_file_that_was_lost_is_counted_once_by_each(tmp_path: Path) -> N
     await stores[2].close()
 
 
-async def test_hands_in_the_file_are_named(tmp_path: Path) -> None:
-    """No id is made up from what is none, and no other format is guessed at."""
+async def test_invalid_id_or_format_is_reported(tmp_path: Path) -> None:
     file = tmp_path / "entities.db"
     store = SqliteEntityStore(file)
     await store.update(KIND, SHARD, add=["a"])
@@ -472,10 +468,10 @@ async def test_hands_in_the_file_are_named(tmp_path: Path) -> None:
     await store.close()
 
 
-async def test_what_was_deleted_by_hand_makes_room(
+async def test_externally_deleted_rows_free_capacity(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The number that is kept beside the ids is not what decides in the end."""
+    """The stored count is corrected."""
     monkeypatch.setattr(remembered_sqlite, "IDS_MAX", 3)
     file = tmp_path / "entities.db"
     store = SqliteEntityStore(file)
@@ -491,7 +487,7 @@ async def test_what_was_deleted_by_hand_makes_room(
     await store.close()
 
 
-async def test_it_may_lie_in_the_file_of_the_leases(tmp_path: Path) -> None:
+async def test_file_can_be_shared_with_leases(tmp_path: Path) -> None:
     from lease import LeaseRecord, SqliteStore
 
     file = tmp_path / "tenure.db"
@@ -505,11 +501,11 @@ async def test_it_may_lie_in_the_file_of_the_leases(tmp_path: Path) -> None:
     await leases.close()
 
 
-# -- etcd, where nobody answers
+# -- etcd without a server
 
 
 async def fails_in_time(store: EntityStore) -> str:
-    """Both requests do, with the same words."""
+    """Check that both requests fail in time with the same message."""
     async with asyncio.timeout(5.0):
         with pytest.raises(EntityStoreUnavailableError) as update:
             await store.update(KIND, SHARD, add=["a"], remove=["b"])
@@ -521,22 +517,22 @@ async def fails_in_time(store: EntityStore) -> str:
     return str(load.value)
 
 
-async def test_where_nobody_listens_it_is_unavailable() -> None:
+async def test_refused_connection_is_unavailable() -> None:
     port, other = free_ports(2)
     said = await fails_in_time(entity_store_of(f"etcd://127.0.0.1:{port},127.0.0.1:{other}/shop"))
     assert said.startswith("the entity store etcd://127.0.0.1:")
     assert "/shop failed: http://127.0.0.1:" in said
 
 
-async def test_a_server_that_is_silent_is_unavailable_in_time() -> None:
+async def test_silent_server_times_out() -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         endpoint = f"http://127.0.0.1:{server.getsockname()[1]}"
         said = await fails_in_time(EtcdEntityStore([endpoint], request_timeout_s=0.3))
     assert "no answer within 0.3 s" in said
 
 
-async def test_an_answer_in_many_pieces_is_read_to_its_end() -> None:
-    """Also a large one: of more than the client's buffer, with pauses."""
+async def test_chunked_reply_is_read_completely() -> None:
+    """The reply exceeds the client's buffer and arrives with pauses."""
     ids = [f"entity {number}" for number in range(3_000)]
     start = EtcdEntityStore(["http://h:1"])._start(KIND, SHARD)
     body = json.dumps(
@@ -593,7 +589,7 @@ def test_a_url_names_a_store(tmp_path: Path) -> None:
         ("etcd://u:p%40ss%2Fw@a:1/shop?tls=true", "etcd://a:1/shop"),
     ],
 )
-def test_a_url_of_etcd_has_its_prefix_as_path_or_parameter(url: str, identity: str) -> None:
+def test_etcd_prefix_is_a_path_or_a_parameter(url: str, identity: str) -> None:
     store = entity_store_of(url)
     assert store.identity == identity
 
@@ -619,8 +615,8 @@ def test_a_url_of_etcd_has_its_prefix_as_path_or_parameter(url: str, identity: s
         ("etcd://u:SECRET@h:1/x?y", "unknown parameter"),
     ],
 )
-def test_a_url_that_cannot_work_is_refused(url: str, says: str) -> None:
-    """With key, value and mend, and never with a password."""
+def test_invalid_url_is_refused(url: str, says: str) -> None:
+    """The error has the key, the value and a fix, and never the password."""
     with pytest.raises(SettingsError, match=says) as refused:
         entity_store_of(url)
     assert str(refused.value).startswith(f"remember_entities='{url.partition(':')[0]}")
@@ -629,7 +625,7 @@ def test_a_url_that_cannot_work_is_refused(url: str, says: str) -> None:
         entity_store_of(url, key="carts")
 
 
-def test_a_path_that_cannot_work_is_refused_with_key_value_and_mend(tmp_path: Path) -> None:
+def test_unusable_path_is_refused_with_key_value_and_fix(tmp_path: Path) -> None:
     file = tmp_path / "x.db"
     file.write_bytes(b"no database")
     for path, says in ((tmp_path, "it is a folder; name a file"), (file, "use another file")):

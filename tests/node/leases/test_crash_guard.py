@@ -1,4 +1,4 @@
-"""What a supervisor gives back of a process that ended, and the flags it gives its members."""
+"""The crash guard, and the flags that a supervisor passes to its members."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 import uvloop
 
 from lease import Lease, LeaseSettings, SqliteStore
-from node.cli.entry import without_own_flags
+from node.cli.parser import without_own_flags
 from node.cli.supervisor import flags_of
 from node.errors import SettingsError
 from node.leases.crash_guard import Guard, Report, Reported, parse
@@ -32,7 +32,7 @@ async def until_looked(guard: Guard, times: int) -> None:
             await asyncio.sleep(0.005)
 
 
-async def test_the_record_of_the_dead_is_freed_and_the_next_one_has_a_greater_token(
+async def test_dead_holders_record_is_freed_and_the_next_token_is_greater(
     tmp_path: Path,
 ) -> None:
     store = SqliteStore(tmp_path / "leases.db")
@@ -57,8 +57,7 @@ async def test_the_record_of_the_dead_is_freed_and_the_next_one_has_a_greater_to
     await store.close()
 
 
-async def test_a_write_of_the_dead_that_lands_late_is_freed_as_well(tmp_path: Path) -> None:
-    """It was on its way when the process ended."""
+async def test_late_write_of_a_dead_holder_is_freed_too(tmp_path: Path) -> None:
     store = SqliteStore(tmp_path / "leases.db")
     dead = lease_of(store)
     told = Reported(f"sqlite://{tmp_path}/leases.db", "x", dead.holder, TTL_S)
@@ -76,7 +75,7 @@ async def test_a_write_of_the_dead_that_lands_late_is_freed_as_well(tmp_path: Pa
 
 
 async def test_records_of_others_are_never_touched(tmp_path: Path) -> None:
-    """Also of the same owner: a member that was started again is another holder."""
+    """A restarted member with the same owner is another holder."""
     store = SqliteStore(tmp_path / "leases.db")
     dead, again = lease_of(store), lease_of(store)
     assert await again.acquire()
@@ -93,7 +92,7 @@ async def test_records_of_others_are_never_touched(tmp_path: Path) -> None:
     await store.close()
 
 
-async def test_a_store_that_does_not_answer_is_survived(
+async def test_guard_survives_an_unavailable_store(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     guard = Guard()
@@ -102,7 +101,7 @@ async def test_a_store_that_does_not_answer_is_survived(
     await guard.close()
 
 
-def test_what_a_member_tells_is_read_line_by_line(tmp_path: Path) -> None:
+def test_reports_are_parsed_line_by_line(tmp_path: Path) -> None:
     reads, writes = os.pipe()
     store = SqliteStore(tmp_path / "leases.db")
     lease = lease_of(store)
@@ -117,10 +116,10 @@ def test_what_a_member_tells_is_read_line_by_line(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("loop", [asyncio.SelectorEventLoop, uvloop.new_event_loop])
-def test_a_member_says_once_that_its_supervisor_is_gone(
+def test_member_logs_once_that_its_supervisor_exited(
     loop: Callable[[], asyncio.AbstractEventLoop], caplog: pytest.LogCaptureFixture
 ) -> None:
-    """And not before; what it tells later goes nowhere, and fails nothing."""
+    """Later reports are dropped without an error."""
     reads, writes = os.pipe()
 
     async def live() -> None:
@@ -144,7 +143,7 @@ def test_a_member_says_once_that_its_supervisor_is_gone(
     assert "the supervisor has exited and the crash guard is off" in record.message
 
 
-def test_what_is_no_pipe_to_write_to_is_no_guard(tmp_path: Path) -> None:
+def test_descriptor_must_be_a_writable_pipe(tmp_path: Path) -> None:
     reads, writes = os.pipe()
     with (tmp_path / "file").open("wb") as file:
         for wrong in (reads, file.fileno()):
@@ -167,7 +166,7 @@ def test_members_differ_by_ports_name_and_files() -> None:
     assert alone == ["--port", "100", "--http", "127.0.0.1:300"]
 
 
-def test_without_seeds_they_ask_the_first_of_them() -> None:
+def test_members_without_seeds_join_the_first_member() -> None:
     settings = Settings(port=100, host="::1", seeds=("x:1",), keys=None, insecure=True)
     flags = flags_of(4, 5, settings, has_seeds=False)
     assert flags == ["--port", "104"] + [
@@ -175,6 +174,6 @@ def test_without_seeds_they_ask_the_first_of_them() -> None:
     ]
 
 
-def test_the_flags_of_the_supervisor_are_its_own() -> None:
+def test_supervisor_flags_are_not_passed_to_members() -> None:
     given = ["--port", "1", "--processes", "3", "--no-restart", "--name", "x", "--processes=4"]
     assert without_own_flags(given) == ["--port", "1", "--name", "x"]

@@ -1,4 +1,4 @@
-"""Leases of a system: whose store, who owns them, and that nothing is left held behind it."""
+"""A system's leases: choice of store, ownership, and release at shutdown."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ async def test_without_a_store_there_is_no_lease() -> None:
 @pytest.mark.parametrize(
     ("settings", "says"),
     [
-        ({"lease_ttl_s": 4000}, "lease_ttl_s=4000(.0)? must be at most 3600"),
+        ({"lease_ttl_s": 4000}, "lease_ttl_s=4000(.0)?: expected at most 3600"),
         ({"lease_ttl_s": 0}, "lease_ttl_s"),
         ({"acquire_retry_interval_s": -1}, "acquire_retry_interval_s"),
         (
@@ -52,15 +52,15 @@ async def test_without_a_store_there_is_no_lease() -> None:
         ({"lease": "kubernetes://jobs?server=https://x:1"}, "go together"),
     ],
 )
-def test_what_cannot_work_stops_the_start(settings: dict[str, Any], says: str) -> None:
-    """By key, value and mend; never with a password."""
+def test_invalid_lease_setting_aborts_startup(settings: dict[str, Any], says: str) -> None:
+    """The error never contains a password."""
     with pytest.raises(SettingsError, match=says) as refused:
         ActorSystem(**settings)
     assert "secret" not in str(refused.value)
 
 
-async def test_it_is_held_shown_and_released_in_the_end(tmp_path: Path) -> None:
-    """Owner and ttl are the system's; after the end the next one has it at once."""
+async def test_lease_is_listed_and_released_at_shutdown(tmp_path: Path) -> None:
+    """It has the system's owner and ttl."""
     url = f"sqlite://{tmp_path}/leases.db"
     async with ActorSystem(lease=url, lease_ttl_s=6.0) as system:
         lease = system.lease("jobs")
@@ -88,7 +88,7 @@ async def test_it_is_held_shown_and_released_in_the_end(tmp_path: Path) -> None:
     await store.close()
 
 
-async def test_a_store_of_ones_own_is_not_closed(tmp_path: Path) -> None:
+async def test_user_supplied_store_is_not_closed(tmp_path: Path) -> None:
     store: LeaseStore = SqliteStore(tmp_path / "mine.db")
     async with ActorSystem() as system:
         assert await system.lease("jobs", store=store).acquire()
@@ -110,23 +110,20 @@ async def test_two_systems_contend(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("settings", "says"),
     [
-        ({"protection": "some"}, "protection='some' is none of none, downing, downing.lease"),
+        ({"protection": "some"}, "protection='some': expected one of none, downing, downing.lease"),
         (
             {"protection": "none", "downing": "keep-oldest"},
-            "protection='none' and downing='keep-oldest' contradict each other",
+            "protection='none' conflicts with downing='keep-oldest'",
         ),
-        ({"protection": "downing+lease"}, "needs a store of leases, and lease is not set"),
+        ({"protection": "downing+lease"}, "needs a lease store"),
     ],
 )
-def test_levels_that_contradict_other_settings_stop_the_start(
-    settings: dict[str, Any], says: str
-) -> None:
-    """By both names."""
+def test_conflicting_protection_level_aborts_startup(settings: dict[str, Any], says: str) -> None:
     with pytest.raises(SettingsError, match=says):
         Settings(**settings)
 
 
-def test_a_level_stands_for_a_strategy_and_for_leases() -> None:
+def test_protection_level_implies_a_strategy_and_leases() -> None:
     assert Settings().strategy() is None
     assert Settings(protection="none").strategy() is None
     assert str(Settings(protection="downing").strategy()) == "keep-majority"
@@ -138,8 +135,7 @@ def test_a_level_stands_for_a_strategy_and_for_leases() -> None:
     assert leased.agreement() != Settings(protection="downing", lease="sqlite:x.db").agreement()
 
 
-async def test_closed_it_is_over_for_good_and_forgotten(tmp_path: Path) -> None:
-    """It keeps nobody waiting, and is no row any more; what it counted stays."""
+async def test_closed_lease_is_forgotten_but_keeps_its_counters(tmp_path: Path) -> None:
     async with ActorSystem(lease=f"sqlite://{tmp_path}/leases.db") as system:
         for _ in range(20):
             lease = system.lease("jobs")
@@ -172,8 +168,8 @@ async def test_two_holders_of_one_name_are_one_line_of_metrics(tmp_path: Path) -
         assert len(system.leases.state()) == 2
 
 
-def test_members_with_other_stores_do_not_join() -> None:
-    """With a store of its own each of them would hold every lease."""
+def test_member_with_another_store_cannot_join() -> None:
+    """With separate stores, each member would hold every lease."""
     stores = [None, "sqlite:a.db", "sqlite:b.db", "etcd://h:1", "etcd://u:p@h:1"]
     said = [dict(Settings(lease=store).agreement())["lease"] for store in stores]
     assert len(set(said)) == 4
@@ -181,8 +177,8 @@ def test_members_with_other_stores_do_not_join() -> None:
     assert "p@" not in str(said)
 
 
-class Moody(MemoryStore):
-    """A store that answers only while it is told to."""
+class FlakyStore(MemoryStore):
+    """A store whose availability the test controls."""
 
     identity = "moody"
     answers = True
@@ -198,11 +194,11 @@ class Moody(MemoryStore):
         return await super().write(record, if_version=if_version)
 
 
-async def test_a_store_that_falls_silent_is_logged_once_and_so_is_its_return(
+async def test_store_outage_and_recovery_are_each_logged_once(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    """However many leases ask it, and no lines while all is well."""
-    store = Moody()
+    """This holds for any number of leases."""
+    store = FlakyStore()
     caplog.set_level(logging.INFO, logger="node.leases.registry")
 
     def lines() -> list[tuple[str, str]]:
@@ -230,7 +226,7 @@ async def test_a_store_that_falls_silent_is_logged_once_and_so_is_its_return(
 async def test_a_store_that_never_answered_is_logged_too(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    store = Moody()
+    store = FlakyStore()
     store.answers = False
     async with ActorSystem() as system:
         with pytest.raises(LeaseUnavailableError):
