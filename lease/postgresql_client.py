@@ -39,10 +39,17 @@ _NO_PRIVILEGE = "42501"
 class PostgresqlClient:
     """Runs one call at a time. `unavailable` builds the exception to raise from a reason.
 
-    Raises ValueError if asyncpg is not installed.
+    `classify` may return another exception for an SQLSTATE and reason. If it returns one for a
+    missing table, the table is not created. Raises ValueError if asyncpg is not installed.
     """
 
-    def __init__(self, dsn: Dsn, schema: Schema, unavailable: Callable[[str], Exception]) -> None:
+    def __init__(
+        self,
+        dsn: Dsn,
+        schema: Schema,
+        unavailable: Callable[[str], Exception],
+        classify: Callable[[str | None, str], Exception | None] = lambda state, reason: None,
+    ) -> None:
         try:
             self._asyncpg = importlib.import_module("asyncpg")
         except ImportError:
@@ -53,6 +60,7 @@ class PostgresqlClient:
         self._dsn = dsn
         self._schema = schema
         self._unavailable = unavailable
+        self._classify = classify
         self._lock = asyncio.Lock()
         self._connection: Any = None
         self._connecting: asyncio.Task[str | None] | None = None
@@ -113,7 +121,7 @@ class PostgresqlClient:
             try:
                 reply = await self._execute(connection, query, arguments)
             except self._asyncpg.PostgresError as error:
-                if error.sqlstate not in _MISSING:
+                if error.sqlstate not in _MISSING or self._classify(error.sqlstate, str(error)):
                     raise
                 await connection.execute(self._schema.script(self._dsn.schema))
                 reply = await self._execute(connection, query, arguments)
@@ -131,10 +139,10 @@ class PostgresqlClient:
                     f"; role {self._dsn.user!r} needs CREATE on schema {self._dsn.schema!r} until "
                     "the tenure tables exist, then the grants listed in docs/postgresql.md"
                 )
-            raise self._unavailable(reason) from None
+            raise self._classify(state, reason) or self._unavailable(reason) from None
         if self._warning is not None:
             raise self._unavailable(f"the commit may not be replicated: {self._warning}")
-        return None if reply is None else json.loads(reply)
+        return json.loads(reply) if isinstance(reply, str) else reply
 
     async def _execute(self, connection: Any, query: str, arguments: tuple[object, ...]) -> Any:
         self._warning = None

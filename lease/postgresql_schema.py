@@ -8,7 +8,7 @@ whose commit waits for the client's Sync message.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 
 _SETUP_LOCK = 0x74656E757265  # "tenure" in ASCII
 
@@ -25,7 +25,7 @@ _CHECK_FORMAT = """
 # Settings are local to the transaction, because a pooler shares sessions between clients.
 _PROCEDURE = """
 CREATE OR REPLACE PROCEDURE {{schema}}.tenure_{{component}}_{name}_v{{version}}(
-    {parameters}, INOUT reply json
+    {parameters}, INOUT reply {reply}
 ) LANGUAGE plpgsql AS $$
 DECLARE
     found_format integer;
@@ -81,6 +81,7 @@ class Procedure:
 
     parameters: str
     body: str
+    reply: str = "json"  # or "bytea", which the client returns undecoded
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,9 +100,7 @@ class Schema:
     def script(self, schema: str = "public") -> str:
         """Return an idempotent script that creates everything in one transaction."""
         procedures = "\n".join(
-            _PROCEDURE.format(
-                name=name, parameters=each.parameters, body=each.body, check_format=_CHECK_FORMAT
-            )
+            _PROCEDURE.format(name=name, check_format=_CHECK_FORMAT, **asdict(each))
             for name, each in self.procedures.items()
         )
         script = _SETUP.format(
