@@ -155,10 +155,3 @@ def raw_of(text: str) -> bytes:
 def text_of(raw: bytes) -> str:
     """Reverse `raw_of`. Raises ValueError for invalid bytes."""
     return raw.decode("utf-8", "surrogatepass")
-
-
-def entity_store_of(url: str, *, key: str = "remember_entities") -> EntityStore:
-    """See `node.entity_stores.urls`."""
-    from node.entity_stores import urls
-
-    return urls.entity_store_of(url, key=key)

@@ -70,7 +70,7 @@ def open_store(url: str) -> LeaseStore:
 
 def open_entity_store(url: str) -> EntityStore:
     """Return the store for a sharded type's `remember=` URL. Raises `SettingsError`."""
-    from node.entity_stores.store import entity_store_of  # imported lazily
+    from node.entity_stores.urls import entity_store_of  # imported lazily
 
     return entity_store_of(url, key="remember")
 

@@ -11,7 +11,7 @@ from lease import from_url
 from node import Settings, SettingsError
 from node.actors.supervision import failure_text
 from node.cli import entry as cli
-from node.entity_stores.store import entity_store_of
+from node.entity_stores.urls import entity_store_of
 from node.logs import JsonFormatter, TextFormatter
 from tests.lease.test_redaction import WITH_SECRETS
 
