@@ -1,9 +1,4 @@
-"""What users derive from and what an actor may do: `Actor`, `@on`, and its `context`.
-
-Decides: which handler takes a message (the class of `@on`, else a base of the message's class,
-else `receive`). Does not decide when a handler runs or what a failure leads to: that is
-`node.actors.cell`.
-"""
+"""The API for writing actors: `Actor`, `@on`, `Context` and `Timers`."""
 
 from __future__ import annotations
 
@@ -32,21 +27,22 @@ Handler = Callable[[Any, Any], Any]
 
 @dataclass(frozen=True, slots=True)
 class Terminated:
-    """The watched actor ended, for `reason`; arrives once per `watch`."""
+    """Notifies a watcher that the actor `ref` has stopped. Delivered once per `watch`."""
 
     ref: ActorRef[Any]
     reason: StopReason
 
 
 def on(*kinds: type[M]) -> Callable[[Callable[[A, M], R]], Callable[[A, M], R]]:
-    """Mark a method as the handler of messages of these classes (and of derived ones).
+    """Register a method as the handler for these message classes and their subclasses.
 
-    A plain `def` is called directly and is the fastest; an `async def` may await, and the actor
-    takes no other message until it is done. What it returns answers an ask. Raises `TypeError`
-    when it is given anything but classes.
+    A plain `def` is called directly and is fastest. An `async def` may await; the actor handles no
+    other message until it returns. The return value is the reply to an ask.
+
+    Raises `TypeError` unless it is passed at least one class, and only classes.
     """
     if not kinds or not all(isinstance(kind, type) for kind in kinds):
-        raise TypeError("@on takes the message classes a method handles: write @on(Greet)")
+        raise TypeError("@on takes one or more message classes, as in @on(Greet)")
 
     def mark(handler: Callable[[A, M], R]) -> Callable[[A, M], R]:
         vars(handler)["__handles__"] = kinds
@@ -58,8 +54,7 @@ def on(*kinds: type[M]) -> Callable[[Callable[[A, M], R]], Callable[[A, M], R]]:
 def checked_by(
     check: Callable[..., None],
 ) -> Callable[[Callable[..., None]], Callable[..., None]]:
-    """Mark a constructor whose arguments can be refused before it runs: `spawn` calls
-    `check(*args)`, and raises what it raises."""
+    """Decorate a constructor so that `spawn` first calls `check(*args)`, which may raise."""
 
     def mark(constructor: Callable[..., None]) -> Callable[..., None]:
         vars(constructor)["__check__"] = check
@@ -69,18 +64,18 @@ def checked_by(
 
 
 class Actor:
-    """Base of all actors. Handles one message at a time, in the order of arrival per sender.
+    """The base class of actors. An actor handles one message at a time, in order per sender.
 
-    The constructor takes what `spawn` is given; calling `super().__init__` is not needed, and
-    `self.context` is there already. Handlers are marked with `@on`; `receive` takes the rest.
+    The constructor receives the arguments of `spawn`. It can use `self.context` and need not call
+    `super().__init__`. A message goes to the `@on` handler of its class, then of its nearest base
+    class, then to `receive`.
 
-    Whatever a handler or a hook raises is a failure of the actor, `SystemExit` and cancellation
-    included: an actor cannot end the process. Only `KeyboardInterrupt` also ends the loop's run.
+    Anything that a handler or hook raises is a failure of the actor, including `SystemExit` and
+    cancellation. Only `KeyboardInterrupt` also stops the event loop.
 
-    An actor that has ended does not act any more: a coroutine of it that takes longer than the
-    stop timeout is cancelled, and one that goes on all the same is abandoned, in the middle of
-    whatever it awaits. This does not reach threads or background tasks that the actor started:
-    keep them in the instance, and cancel and await them in `post_stop`.
+    When an actor stops, a coroutine that exceeds the stop timeout is cancelled, and abandoned at
+    its current `await` if it ignores that. Threads and background tasks that the actor started are
+    its own responsibility: cancel and await them in `post_stop`.
 
     A singleton, an entity and their children run only while their node can rule out another
     instance (`context.authority`). Otherwise messages and starts wait, and coroutines are paused
@@ -97,36 +92,43 @@ class Actor:
         cls._tenure_handlers = _collect_handlers(cls)
 
     def receive(self, message: Any, /) -> Any:
-        """Override (plain or async) to take what no `@on` handler takes."""
+        """Handle a message that no `@on` handler matches. May be async."""
 
     def pre_start(self) -> Any:
-        """Called (plain or async) before the first message of each instance; to raise is a
-        failure of the actor."""
+        """Run before an instance's first message. May be async. An exception fails the actor."""
 
     def post_stop(self, reason: StopReason, /) -> Any:
-        """Called (plain or async) once for each instance whose constructor returned, after its
-        children ended. To raise is reported and changes nothing; an async one is cancelled after
-        the stop timeout, and abandoned when it takes no notice."""
+        """Clean up after the children have stopped. May be async.
+
+        Called once for each instance whose constructor returned, also at a restart. An exception is
+        reported and otherwise ignored. The stop timeout applies.
+        """
 
     def serialize_for_hand_over(self) -> bytes | None:
-        """Called (plain only) after `post_stop` of a singleton's instance that stops in order, with
-        its authority held: what the next one is to begin with, if that is known to take over in
-        order; None, as here, for nothing. At most `singleton.machine.STATE_BYTES_MAX` bytes.
+        """Return a singleton's state for its next instance, or None. Must not be async.
 
-        It saves the next instance work and is no storage: after a crash, a loss of authority or a
-        takeover by another than the one that asked, there is none. To raise is reported, and hands
-        nothing over.
+        Called after `post_stop` when the instance stops gracefully and holds authority. The limit
+        is `singleton.machine.STATE_BYTES_MAX` bytes. An exception is reported, and no state is
+        passed.
+
+        This is not persistence: the state is lost after a crash or a loss of authority, or if a
+        member other than the one that requested the hand-over takes over.
         """
         return None
 
     def restore_from_hand_over(self, state: bytes, /) -> None:
-        """Called (plain only) before `pre_start`, with what the former instance gave; not called
-        without. To raise is a failure of the actor, whose next instance begins without it."""
+        """Restore the state of the previous instance, before `pre_start`. Must not be async.
+
+        Not called if there is no state. An exception fails the actor, and its next instance starts
+        without the state.
+        """
 
     def pre_restart(self, error: Exception, message: object, /) -> Any:
-        """Called (plain or async) on the instance that failed, before its children stop and its
-        `post_stop` runs. `message` is the one it failed on; None for a failed start, or a child's
-        escalated failure."""
+        """Run on the failed instance, before its children stop and `post_stop`. May be async.
+
+        `message` is the message whose handler raised `error`, or None if the failure came from
+        startup, a pipe, a child or a sibling.
+        """
 
 
 def _check_hooks(cls: type[Actor]) -> None:
@@ -139,7 +141,7 @@ def _check_hooks(cls: type[Actor]) -> None:
             inspect.signature(own, follow_wrapped=False).bind(*given)
         except TypeError as error:
             raise TypeError(
-                f"{cls.__qualname__}.{name} cannot be called ({error}): "
+                f"{cls.__qualname__}.{name} has the wrong signature ({error}): "
                 f"write def {name}({', '.join(given)})"
             ) from None
 
@@ -161,12 +163,12 @@ def _collect_handlers(cls: type[Actor]) -> dict[type, Handler]:
 
 
 def handlers_of(cls: type[Actor]) -> dict[type, Handler]:
-    """The dispatch table of an actor class; `find_handler` fills it further."""
+    """Return the dispatch table of an actor class. `find_handler` adds to it."""
     return cls._tenure_handlers
 
 
 def find_handler(cls: type[Actor], kind: type) -> Handler | None:
-    """The handler for messages of class `kind`: of a base of it, or `receive`; None without."""
+    """Find and cache the handler for `kind`: that of its nearest base, `receive` or None."""
     handlers = cls._tenure_handlers
     found = next((handlers[base] for base in kind.__mro__ if base in handlers), None)
     if found is None and cls.receive is not Actor.receive:
@@ -177,11 +179,7 @@ def find_handler(cls: type[Actor], kind: type) -> Handler | None:
 
 
 class Timers:
-    """Messages an actor sends to itself later. They end with the instance: stop or restart.
-
-    An instance that is to end can start none any more: `once` and `every` raise `RuntimeError`
-    from then on, also in `post_stop`.
-    """
+    """Schedules messages from an actor to itself. A stop or restart cancels all timers."""
 
     __slots__ = ("_cell", "_has_ended", "_ticks")
 
@@ -191,45 +189,46 @@ class Timers:
         self._ticks: dict[Hashable, TimerTick] = {}
 
     def once(self, key: Hashable, delay_s: float, message: object) -> None:
-        """Send `message` to this actor in `delay_s` seconds; replaces the timer under `key`.
+        """Send `message` to this actor after `delay_s` seconds, replacing the timer under `key`.
 
-        Raises `ValueError` for no delay, `TypeError` for a key without a hash such as a list.
+        Raises `ValueError` for a negative or non-finite delay, `TypeError` for an unhashable key,
+        and `RuntimeError` if the instance is ending, as in `post_stop`.
         """
         self._start(key, delay_s, None, message)
 
     def every(self, key: Hashable, interval_s: float, message: object) -> None:
-        """Send `message` every `interval_s` seconds, first after one interval.
+        """Send `message` every `interval_s` seconds, replacing the timer under `key`.
 
-        Replaces the timer under `key`. While a tick waits in the mailbox no further one is added,
-        and intervals missed by a pause are not made up for. Raises as `once`, and for 0.
+        The first tick comes after one interval. Ticks are skipped while one is queued or the
+        process is paused. Raises like `once`, and `ValueError` for an interval of 0.
         """
         if interval_s <= 0.0:
-            raise ValueError(f"timer {key!r}: interval_s is {interval_s}; it must be above 0")
+            raise ValueError(f"timer {key!r}: interval_s={interval_s} must be above 0")
         self._start(key, interval_s, interval_s, message)
 
     def cancel(self, key: Hashable) -> None:
-        """Drop a timer, also one that is due and waits in the mailbox; unknown keys are ignored."""
+        """Cancel a timer, even if its tick is already queued. An unknown key is ignored."""
         self._cell.runtime.check_thread()
         tick = self._ticks.pop(key, None)
         if tick is not None and tick.handle is not None:
             tick.handle.cancel()
 
     def is_active(self, key: Hashable) -> bool:
-        """True while the timer under `key` has still something to send."""
+        """Return whether the timer under `key` still has a message to deliver."""
         return key in self._ticks
 
     def cancel_all(self) -> None:
-        """Drop all timers."""
+        """Cancel all timers."""
         for key in list(self._ticks):
             self.cancel(key)
 
     def end(self) -> None:
-        """Drop all timers, and refuse new ones. Called by the cell."""
+        """Cancel all timers and refuse new ones. Used by the runtime."""
         self.cancel_all()
         self._has_ended = True
 
     def take(self, tick: TimerTick) -> bool:
-        """The mailbox has come to a tick: True when it is still wanted. Called by the cell."""
+        """Return whether a dequeued tick is still wanted. Used by the runtime."""
         tick.waiting = False
         if self._ticks.get(tick.key) is not tick:
             return False
@@ -242,17 +241,17 @@ class Timers:
     ) -> None:
         self._cell.runtime.check_thread()
         try:
-            hash(key)  # to look it up in an empty dict would not ask for it
+            hash(key)  # a lookup in an empty dict does not hash the key
         except TypeError as error:
             raise TypeError(
-                f"timer {key!r} cannot be a key ({error}): take a text, a number or a tuple of them"
+                f"timer {key!r} has an invalid key ({error}): use a string, a number or a tuple"
             ) from None
         if not 0.0 <= delay_s < math.inf:
-            raise ValueError(f"timer {key!r}: {delay_s} is no delay; give finite seconds from 0 up")
+            raise ValueError(f"timer {key!r}: invalid delay {delay_s}; use finite seconds >= 0")
         if self._has_ended:
             raise RuntimeError(
-                f"timer {key!r}: this instance of {self._cell.path} is ending and would not get "
-                f"the message; start timers in its constructor, pre_start or a handler"
+                f"timer {key!r}: this instance of {self._cell.path} is ending; start timers in its "
+                f"constructor, pre_start or a handler"
             )
         self.cancel(key)
         loop = self._cell.runtime.loop
@@ -276,7 +275,7 @@ class Timers:
 
 
 class Context:
-    """What an actor may do and ask, as `self.context`; valid as long as the actor lives."""
+    """An actor's interface to the runtime, available as `self.context`."""
 
     __slots__ = ("_cell",)
 
@@ -285,39 +284,39 @@ class Context:
 
     @property
     def self(self) -> ActorRef[Any]:
-        """This actor's own ref, to give to others."""
+        """This actor's own reference."""
         return self._cell.ref
 
     @property
     def path(self) -> str:
-        """Where it lives, such as `/user/hello`."""
+        """This actor's path, such as `/user/hello`."""
         return self._cell.path
 
     @property
     def parent(self) -> ActorRef[Any] | None:
-        """The actor that spawned it; None at the top."""
+        """The actor that spawned this one, or None for a top-level actor."""
         parent = self._cell.parent
         return None if parent is None else parent.ref
 
     @property
     def children(self) -> tuple[ActorRef[Any], ...]:
-        """The actors it spawned that have not ended, oldest first."""
+        """The children that have not stopped, oldest first."""
         return tuple(child.ref for child in self._cell.children)
 
     @property
     def sender(self) -> ActorRef[Any] | None:
-        """The `sender=` given with the message being handled; None for an ask."""
+        """The `sender=` of the current message. None if it has none or is an ask."""
         current = self._cell.current
         return current.sender if isinstance(current, Delivery) else None
 
     @property
     def rng(self) -> random.Random:
-        """Randomness that a simulated world repeats; not for secrets."""
+        """A random generator that is reproducible in simulations. Do not use it for secrets."""
         return self._cell.runtime.rng
 
     @property
     def timers(self) -> Timers:
-        """Messages to itself, later."""
+        """This instance's timers."""
         cell = self._cell
         if cell.timers is None:
             cell.timers = Timers(cell)
@@ -325,38 +324,37 @@ class Context:
 
     @property
     def authority(self) -> Authority:
-        """Whether it may act: always, unless the cluster runs one of it, or of one above it."""
+        """The permission to run. Always held, except in singletons, entities and their children."""
         return self._cell.authority or ALWAYS
 
     @property
     def entity_id(self) -> str:
-        """The id of the sharded entity that this actor is, or is below. Raises `RuntimeError` in an
-        actor that is none."""
+        """The id of this entity or of its entity ancestor. Raises `RuntimeError` without one."""
         return self._entity[0]
 
     @property
     def shard_id(self) -> int:
-        """The shard that this entity belongs to. Raises as `entity_id`."""
+        """The shard of this entity. Raises like `entity_id`."""
         return self._entity[1]
 
     @property
     def _entity(self) -> tuple[str, int]:
         found = self._cell.runtime.entity_of(self._cell.path)
         if found is None:
-            raise RuntimeError(f"{self._cell.path} is no sharded entity: it has no entity_id")
+            raise RuntimeError(f"{self._cell.path} is not a sharded entity and has no entity_id")
         return found
 
     def passivate(self) -> None:
-        """Stop this entity once it has handled what waits; its next message builds it anew.
+        """Stop this entity after its queued messages. Its next message starts a new instance.
 
-        What comes meanwhile is held for the next one. State that is not stored elsewhere is lost.
-        Any other actor stops for good. Raises nothing when it is stopping already.
+        Messages that arrive meanwhile are buffered. In-memory state is lost. An actor that is not
+        an entity stops permanently. The call is harmless if the actor is already stopping.
         """
         self._cell.runtime.check_thread()
         self._cell.passivate()
 
     def now(self) -> float:
-        """Seconds on the node's clock (CLOCK_BOOTTIME; virtual in a simulated world)."""
+        """Return the node's clock in seconds: `CLOCK_BOOTTIME`, or virtual time in a simulation."""
         return self._cell.runtime.clock()
 
     def spawn(
@@ -369,7 +367,11 @@ class Context:
         when_full: WhenFull | None = None,
         stash_max: int | None = None,
     ) -> ActorRef[Any]:
-        """Make a child; as `Runtime.spawn`. It ends before this actor does."""
+        """Start a child, which stops before this actor does, and return its reference.
+
+        Takes the arguments of `ActorSystem.spawn`. Raises `RuntimeError` if this instance is
+        ending.
+        """
         return self._cell.spawn_child(
             cls,
             args,
@@ -381,45 +383,43 @@ class Context:
         ).ref
 
     def stop(self, ref: ActorRef[Any], *, drain: bool = True) -> None:
-        """Stop an actor of this process (also oneself) once it handled what it has already got;
-        without `drain` after its present message."""
+        """Stop a local actor after its queued messages or, without `drain`, its current one."""
         self._cell.runtime.stop(ref, drain=drain)
 
     def watch(self, ref: ActorRef[Any]) -> None:
-        """Get one `Terminated` when the actor ends, its node is removed, or it is not there.
+        """Receive one `Terminated` when `ref` stops, its node is removed, or it does not exist.
 
-        Raises `TypeError` for the ref of a singleton or an entity, which never ends for good.
+        Raises `TypeError` for a singleton or entity, which outlives its instances.
         """
         self._cell.runtime.check_thread()
         self._cell.watch(ref)
 
     def unwatch(self, ref: ActorRef[Any]) -> None:
-        """No `Terminated` for it any more, not even one that waits in the mailbox."""
+        """Stop watching `ref`, and discard its `Terminated` if that is already queued."""
         self._cell.runtime.check_thread()
         self._cell.unwatch(ref)
 
     def reply(self, value: object) -> None:
-        """Answer the ask being handled before the handler ends; its return value is then ignored.
+        """Reply to the current ask now. The handler's return value is then ignored.
 
-        Does nothing when the message was told, or is answered already.
+        Does nothing if the message is not an ask or already has a reply.
         """
         self._cell.runtime.check_thread()
         self._cell.reply(value)
 
     def become(self, behaviour: Callable[[Any], object]) -> None:
-        """Give every message from the next one on to `behaviour` (plain or async) instead of the
-        handlers, until `unbecome`, another `become` or a restart.
+        """Route later messages to `behaviour` until `unbecome`, another `become` or a restart.
 
-        It is called with the message; what it returns answers an ask. See `unhandled` for what it
-        does not want. Raises `TypeError` for what cannot be called.
+        `behaviour` takes the message and may be async. Its return value is the reply to an ask. It
+        can reject a message with `unhandled`. Raises `TypeError` if it is not callable.
         """
         self._cell.runtime.check_thread()
         if not callable(behaviour):
-            raise TypeError(f"{behaviour!r} cannot be called: become takes a function of a message")
+            raise TypeError(f"{behaviour!r} is not callable: become takes a function of a message")
         self._cell.become(behaviour)
 
     def unbecome(self) -> None:
-        """Give messages to the handlers again."""
+        """Route messages to the handlers again."""
         self._cell.runtime.check_thread()
         self._cell.become(None)
 
@@ -429,53 +429,52 @@ class Context:
         on_result: Callable[[V], object] | None = None,
         on_error: Callable[[Exception], object] | None = None,
     ) -> None:
-        """Await something in a task of its own, while the actor goes on; the outcome comes back
-        as a message.
+        """Run `awaitable` in its own task and deliver its outcome to this actor as a message.
 
-        The message is what `on_result` makes of the result (without it the result itself), or
-        `on_error` of the exception; None is no message. Both are called when its turn in the
-        mailbox has come. An exception without `on_error`, or one that these functions raise, is a
-        failure of the actor. The mailbox's bound does not apply.
+        The message is `on_result(result)`, by default the result itself, or `on_error(exception)`.
+        None is not delivered. Both functions are called when the outcome is dequeued. An exception
+        from them, or from `awaitable` without `on_error`, fails the actor. `mailbox_max` does not
+        apply.
 
-        It ends with the instance: at a stop or restart it is cancelled, and abandoned when it
-        takes no notice; `post_stop` runs afterwards, and its outcome is not told any more. Raises
-        `RuntimeError` when this instance is ending, or has 10,000 of them.
+        A stop or restart cancels the task before `post_stop`, abandons it if it ignores that, and
+        discards its outcome. Raises `RuntimeError` if the instance is ending or has 10,000 pipes.
         """
         self._cell.runtime.check_thread()
         self._cell.pipe(awaitable, on_result, on_error)
 
     def unhandled(self) -> None:
-        """Leave the message being handled to the dead letters; its ask fails with
-        `UnhandledMessageError`."""
+        """Make the current message a dead letter. Its ask fails with `UnhandledMessageError`."""
         self._cell.runtime.check_thread()
         self._cell.unhandled()
 
     def fail(self, error: Exception) -> None:
-        """Fail the ask being handled with `ActorFailedError`, and report `error` as a failure of
-        this actor, which goes on whatever its supervision says."""
+        """Fail the current ask with `ActorFailedError` and report `error`, bypassing
+        supervision."""
         self._cell.runtime.check_thread()
         self._cell.fail_message(error)
 
     def forward(self, ref: ActorRef[Any], message: object | None = None) -> None:
-        """Hand the message being handled (or another in its place) to `ref`, with its sender and
-        its asker: whoever gets it answers."""
+        """Send the current message, or `message` instead, to `ref`, which then owes the reply.
+
+        The original sender is preserved.
+        """
         self._cell.runtime.check_thread()
         self._cell.forward((ref,), message)
 
     def forward_all(self, refs: Iterable[ActorRef[Any]], message: object | None = None) -> None:
-        """As `forward`, to several actors of this process: the first answer or failure counts."""
+        """Like `forward`, to several local actors. The first reply or failure completes an ask."""
         self._cell.runtime.check_thread()
         self._cell.forward(refs, message)
 
     def stash(self) -> None:
-        """Put the message being handled aside, unanswered, until `unstash_all`.
+        """Set the current message aside, without a reply, until `unstash_all` or a restart.
 
-        Beyond `stash_max` it becomes a dead letter. A restart puts the stash back.
+        If the stash already holds `stash_max` messages, the message becomes a dead letter.
         """
         self._cell.runtime.check_thread()
         self._cell.stash_current()
 
     def unstash_all(self) -> None:
-        """Put the stashed messages back, in their order, before all that wait."""
+        """Move the stashed messages, in order, to the front of the mailbox."""
         self._cell.runtime.check_thread()
         self._cell.unstash_all()

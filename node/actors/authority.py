@@ -1,13 +1,8 @@
-"""When what is unique in the cluster may act: the node's gate, and what an actor knows of it.
+"""Authority: the permission of a singleton or entity to run, and the gate that represents it.
 
-Decides: whether user code of a gated actor may begin a step now, and that whoever had to wait goes
-on in order. Does not decide how long the node may act (the shell sets that, from contact with the
-other members) nor what waits and what is lost: that is `node.actors.cell` and
-`node.actors.gating.scope`.
-
-A step is what user code runs without giving the loop its turn. The gate is asked with one look at
-the clock before each of them, and needs no event to close: it is closed once `until` has passed,
-also while the process stood still.
+A *step* is user code that runs without yielding to the event loop. The gate is checked against the
+clock before each step, so it closes without any event, even while the process is paused. Quorum
+contact and leases extend it. `node.actors.cell` and `node.actors.gating` enforce it.
 """
 
 from __future__ import annotations
@@ -23,7 +18,7 @@ if TYPE_CHECKING:
     from lease import Lease
     from node.actors.gating.scope import Watchdog
 
-GRACE_S = 2.0  # of a gate for which no settings give another value
+GRACE_S = 2.0  # the default for a gate that no settings configure
 
 
 class AuthorityCancelled(AuthorityLost, asyncio.CancelledError):
@@ -34,11 +29,11 @@ class AuthorityCancelled(AuthorityLost, asyncio.CancelledError):
 
 
 class Gate:
-    """Open until `until` (seconds on `clock`; `math.inf`, the start, is no gate at all).
+    """A deadline, `until`, before which gated actors may run. It starts at `math.inf`.
 
-    `ready` is the runtime's: it gives a function a turn. `count` adds one to a counter. `longest_s`
-    is for how long fresh proof opens it. `grace_s` is the time from its closing until another
-    instance can start.
+    `ready` schedules a function in the runtime's pump, and `count` increments a counter.
+    `longest_s` is how long one renewal keeps the gate open. `grace_s` is the time from its closing
+    until another instance can start.
     """
 
     __slots__ = (
@@ -70,22 +65,19 @@ class Gate:
         self._held: dict[Callable[[], None], None] = {}
 
     def extend(self, until: float) -> None:
-        """Let actors act until then; an instant that is past closes at once.
-
-        When that opens the gate, all that was held gets a turn, in the order in which it was held.
-        """
+        """Move the deadline; a past time closes the gate. Opening it resumes held work in order."""
         self.until = until
         for watcher in list(self.watchers):
             watcher()
         if self._waiting:
-            self._waiting = [each for each in self._waiting if not self._tell(*each)]
+            self._waiting = [each for each in self._waiting if not self._notify(*each)]
         if self._held and self.is_open(self.clock()):
             held, self._held = self._held, {}
             for resume in held:
                 self._ready(resume)
 
     async def reaches(self, until: float) -> None:
-        """Return once it is open up to that instant at least; it may never be."""
+        """Wait until the deadline is at least `until`, which may never happen."""
         if self.until >= until:
             return
         waiting: asyncio.Future[None] = asyncio.get_running_loop().create_future()
@@ -95,42 +87,41 @@ class Gate:
         finally:
             self._waiting = [each for each in self._waiting if each[1] is not waiting]
 
-    def _tell(self, until: float, waiting: asyncio.Future[None]) -> bool:
+    def _notify(self, until: float, waiting: asyncio.Future[None]) -> bool:
         if self.until >= until and not waiting.done():
             waiting.set_result(None)
         return waiting.done()
 
     def is_open(self, now: float) -> bool:
-        """True while user code may begin a step."""
+        """Return whether a step may start at `now`."""
         return now < self.until
 
     @property
     def is_open_now(self) -> bool:
-        """`is_open`, with a look at the clock; without one where there is no gate."""
+        """True if the gate is open. Skips the clock read if there is no deadline."""
         until = self.until
         return until == math.inf or self.clock() < until
 
     def hold(self, resume: Callable[[], None]) -> None:
-        """Give `resume` a turn once the gate is open; twice the same is held once. It has to ask
-        the gate again: it may be closed by then."""
+        """Schedule `resume` once when the gate opens. It must check the gate again when it runs."""
         self._held[resume] = None
         self._count("authority: holds")
 
     def forget(self, resume: Callable[[], None]) -> None:
-        """Hold it no longer; what is not held is ignored."""
+        """Undo `hold`, if `resume` is held."""
         self._held.pop(resume, None)
 
     @property
     def held_count(self) -> int:
-        """Who waits for it to open."""
+        """The number of callbacks that wait for the gate to open."""
         return len(self._held)
 
 
 class Authority:
-    """What an actor may rely on while it acts, as `self.context.authority`.
+    """An actor's permission to run, available as `self.context.authority`.
 
-    An actor of which the cluster runs one, and all below it, act only while the node can rule out
-    that another one does. Others have an authority that is always held (`gate` None).
+    Singletons, entities and their children hold it while their node can rule out another instance.
+    Other actors have no gate and always hold it.
     """
 
     __slots__ = ("_gate", "watchdog")
@@ -141,65 +132,61 @@ class Authority:
 
     @property
     def token(self) -> int | None:
-        """A number that grows with each holder, for stores that refuse older ones; None without a
-        lease."""
+        """The lease's fencing token, which grows with each holder. None without a lease."""
         return None
 
     @property
     def valid_until(self) -> float:
-        """The instant, on the clock of `Context.now`, from which it is not held unless it is
-        renewed before; `math.inf` when it never ends."""
+        """The `Context.now` time at which authority expires unless renewed, or `math.inf`."""
         return math.inf if self._gate is None else self._gate.until
 
     @property
     def held(self) -> bool:
-        """True while this actor may act. Within one step it can become False."""
+        """True while the actor has authority. It can become False in the middle of a step."""
         gate = self._gate
         return gate is None or gate.is_open_now
 
     @property
     def open_until(self) -> float:
-        """Until when the runtime begins steps; `valid_until`, unless it is unguarded."""
+        """The time until which the runtime starts steps: `valid_until`, unless unguarded."""
         return self.valid_until
 
     @property
     def is_open(self) -> bool:
-        """True while the runtime begins steps; `held`, unless it is unguarded."""
+        """True while the runtime starts steps: `held`, unless unguarded."""
         return self.held
 
     def remaining_s(self) -> float:
-        """Seconds for which it is held without being renewed: 0.0 when it is not held."""
+        """Return the seconds until authority expires unless renewed, or 0.0 if it is not held."""
         gate = self._gate
         return math.inf if gate is None else max(0.0, gate.until - gate.clock())
 
     def check(self) -> None:
-        """Raise `AuthorityLost` when it is not held: call it before what must not happen twice,
-        in a step that has run for a while."""
+        """Raise `AuthorityLost` unless authority is held. Call it before effects in a long step."""
         if not self.held:
             raise lost("")
 
     async def prove(self) -> None:
-        """Return once it was proven by a round trip that began after this call: ask for it before
-        what can not be taken back.
+        """Confirm authority with a new round trip. Call it before an irreversible effect.
 
-        Raises `AuthorityTooShortError` when nobody can prove it now. While there is no contact it
-        waits, as the actor does.
+        Waits while the node has no quorum contact. Raises `AuthorityTooShortError` if the lease
+        store is unavailable, and `AuthorityLost` if the lease is lost.
         """
         if self._gate is not None:
             await self._gate.reaches(self._gate.clock() + self._gate.longest_s)
 
     def at_least(self, seconds: float) -> AtLeast:
-        """`async with authority.at_least(2.0):` begins only what can end in time.
+        """Return an async context manager that requires `seconds` of remaining authority.
 
-        Where less than `seconds` are left it is proven anew first. Raises
-        `AuthorityTooShortError` when that is not enough: nothing of the block has run then. What
-        runs longer than it said is not interrupted by this.
+        On entry it renews authority if less is left. If that is not enough, it raises
+        `AuthorityTooShortError` without running the block. It does not interrupt a block that takes
+        longer.
         """
         return AtLeast(self, seconds)
 
     @property
     def longest_s(self) -> float:
-        """For how long it is held after fresh proof; `math.inf` when it never ends."""
+        """Seconds for which one renewal grants authority, or `math.inf`."""
         return math.inf if self._gate is None else self._gate.longest_s
 
     @property
@@ -208,29 +195,29 @@ class Authority:
         cleanup is over."""
         return math.inf if self._gate is None else self._gate.grace_s
 
-    def watch(self, moved: Callable[[], None]) -> None:
-        """Call `moved` whenever the gate is extended or closed. Used by the runtime."""
+    def watch(self, callback: Callable[[], None]) -> None:
+        """Call `callback` whenever the gate is extended or closed. Used by the runtime."""
         if self._gate is not None:
-            self._gate.watchers[moved] = None
+            self._gate.watchers[callback] = None
 
-    def unwatch(self, moved: Callable[[], None]) -> None:
+    def unwatch(self, callback: Callable[[], None]) -> None:
         """Undo `watch`."""
         if self._gate is not None:
-            self._gate.watchers.pop(moved, None)
+            self._gate.watchers.pop(callback, None)
 
     def hold(self, resume: Callable[[], None]) -> None:
-        """As `Gate.hold`. Called by cells and pipes."""
+        """Call `Gate.hold`. Used by the runtime."""
         if self._gate is not None:
             self._gate.hold(resume)
 
     def forget(self, resume: Callable[[], None]) -> None:
-        """As `Gate.forget`. Called by cells and pipes."""
+        """Call `Gate.forget`. Used by the runtime."""
         if self._gate is not None:
             self._gate.forget(resume)
 
 
 class AtLeast:
-    """What `Authority.at_least` returns."""
+    """The context manager that `Authority.at_least` returns."""
 
     __slots__ = ("_authority", "_seconds")
 
@@ -239,30 +226,29 @@ class AtLeast:
         self._seconds = seconds
 
     async def __aenter__(self) -> Authority:
-        """Prove it if there is too little left; see `Authority.at_least`."""
         authority, seconds = self._authority, self._seconds
         if seconds > authority.longest_s:
             raise AuthorityTooShortError(
-                f"{seconds:g} s were asked for, and authority is held for "
-                f"{authority.longest_s:g} s at most without new proof: do it in shorter parts, or "
-                "raise contact_s or the lease's ttl"
+                f"{seconds:g} s of authority were requested, but a renewal grants "
+                f"{authority.longest_s:g} s at most; split the work, or raise contact_s or the "
+                "lease's ttl"
             )
         if authority.remaining_s() < seconds:
             await authority.prove()
         left_s = authority.remaining_s()
         if left_s < seconds:
             raise AuthorityTooShortError(
-                f"{seconds:g} s were asked for, and {left_s:.2f} s are left: the proof took too "
-                "long. Try again"
+                f"{seconds:g} s of authority were requested, but {left_s:.2f} s are left because "
+                "the renewal took too long; try again"
             )
         return authority
 
     async def __aexit__(self, *_: object) -> None:
-        """Nothing to do."""
+        pass
 
 
 class LeasedAuthority(Authority):
-    """While the node has contact (`contact` is open) and `lease` is held; `gate` joins the two."""
+    """Authority that needs both quorum `contact` and `lease`. `gate` combines the two."""
 
     __slots__ = ("_contact", "_is_unguarded", "_lease")
 
@@ -273,58 +259,57 @@ class LeasedAuthority(Authority):
         self._is_unguarded = False
 
     def unguard(self) -> None:
-        """From now on steps begin also without the lease, as long as the node has contact.
+        """Let steps start without the lease, as long as the node has contact.
 
-        For an instance that is to stop and to handle first what it has (`on_lease_lost="drain"`).
-        It does not hold anything: another one may be acting.
+        This lets an instance drain (`on_lease_lost="drain"`) while another one may be running.
         """
         self._is_unguarded = True
 
     @property
     def open_until(self) -> float:
-        """That of contact alone once it is unguarded."""
+        """The deadline of contact alone, once unguarded."""
         return self._contact.until if self._is_unguarded else self.valid_until
 
     @property
     def is_open(self) -> bool:
-        """As `open_until` says."""
+        """True until `open_until`."""
         return self._contact.is_open_now if self._is_unguarded else self.held
 
     @property
     def token(self) -> int | None:
-        """That of the lease; None while it is not held."""
+        """The lease's fencing token, or None while the lease is not held."""
         return self._lease.token
 
     @property
     def valid_until(self) -> float:
-        """Also over at once when this machine may have been frozen; see `Lease.check_alive`."""
+        """Already past if this host may have been frozen; see `Lease.check_alive`."""
         assert self._gate is not None
         return self._gate.until if self._lease.check_alive() else -math.inf
 
     @property
     def held(self) -> bool:
-        """True while this actor may act."""
+        """True while the node has contact and holds the lease."""
         assert self._gate is not None
         return self._gate.is_open_now and self._lease.check_alive()
 
     def remaining_s(self) -> float:
-        """Seconds for which it is held without being renewed: 0.0 when it is not held."""
+        """Return the seconds until `valid_until`, or 0.0 if it has passed."""
         assert self._gate is not None
         return max(0.0, self.valid_until - self._gate.clock())
 
     @property
     def longest_s(self) -> float:
-        """That of contact or of the lease, whichever ends first."""
+        """The shorter of the contact period and the lease's validity."""
         return min(super().longest_s, self._lease.settings.valid_s)
 
     async def prove(self) -> None:
-        """As `Authority.prove`, by the store and by contact."""
-        from lease import LeaseUnavailableError  # it is loaded where there is a lease
+        """Renew the lease in its store, then wait for new contact."""
+        from lease import LeaseUnavailableError  # already imported wherever a lease exists
 
         try:
             proven = await self._lease.acquire()
         except LeaseUnavailableError as error:
-            raise AuthorityTooShortError(f"its lease can not be proven now: {error}") from error
+            raise AuthorityTooShortError(f"the lease cannot be renewed now: {error}") from error
         if not proven:
             raise lost("")
         assert self._gate is not None
@@ -335,11 +320,11 @@ class LeasedAuthority(Authority):
 
 
 ALWAYS = Authority()
-"""Of actors that are not gated."""
+"""The authority of actors that are not gated."""
 
 
 def lost(path: str) -> AuthorityLost:
-    """What is raised in user code that has no authority any more."""
+    """Return the exception for user code that has lost its authority."""
     return AuthorityLost(lost_text(path))
 
 
@@ -352,7 +337,7 @@ def lost_text(path: str) -> str:
 
 
 def is_loss(error: BaseException) -> bool:
-    """True for `AuthorityLost`, and for a group of nothing else, as a `TaskGroup` makes it."""
+    """Return whether `error` is an `AuthorityLost`, or an exception group of nothing else."""
     if isinstance(error, BaseExceptionGroup):
         return error.split(AuthorityLost)[1] is None
     return isinstance(error, AuthorityLost)

@@ -1,8 +1,4 @@
-"""What a node tells whoever subscribed: the event stream and the runtime's events.
-
-Decides: who hears what (subscribers of the event's class or of a base of it), and that no
-subscriber hurts another. Does not decide when something is an event. Called on the loop's thread.
-"""
+"""The event stream (`system.events`) and the events that the actor runtime publishes on it."""
 
 from __future__ import annotations
 
@@ -21,7 +17,7 @@ _log = logging.getLogger(__name__)
 
 
 class Why(enum.StrEnum):
-    """Why a message became a dead letter."""
+    """The reason why a message became a dead letter."""
 
     STOPPED = "the actor is stopped or stopping"
     NO_ACTOR = "there is no actor at this path"
@@ -40,7 +36,7 @@ class Why(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Unreadable:
-    """Stands for a message of a peer that could not be rebuilt: its wire name and its fields."""
+    """The wire name and raw fields of a remote message that could not be deserialized."""
 
     tag: str
     body: object
@@ -48,7 +44,7 @@ class Unreadable:
 
 @dataclass(frozen=True, slots=True)
 class DeadLetter:
-    """A message nobody handled. `recipient` is the address it was meant for."""
+    """A message that was not handled. `recipient` is the address it was sent to."""
 
     message: object
     recipient: str
@@ -58,9 +54,9 @@ class DeadLetter:
 
 @dataclass(frozen=True, slots=True)
 class ActorFailed:
-    """User code of an actor raised `type_name: text`, during a message or a hook.
+    """The actor at `path` raised an exception with this `type_name` and `text`.
 
-    `outcome` is what became of the actor: restart, stop, resume or escalate.
+    `during` names the message class or hook. `outcome` is restart, stop, resume or escalate.
     """
 
     path: str
@@ -72,10 +68,10 @@ class ActorFailed:
 
 @dataclass(frozen=True, slots=True)
 class LoopBlocked:
-    """The actor at `path` kept the event loop for `took_s` seconds, so nothing else ran.
+    """The actor at `path` blocked the event loop for `took_s` seconds.
 
-    `handler` is what it was at: `Worker.greet(Greet)`, or a word for its state. It was one of the
-    last `messages_max` messages: of an actor that was fast until then not each one is timed.
+    `handler` is `Worker.greet(Greet)`, or start, stop or restart. Fast actors are timed in batches,
+    so the cause is one of the last `messages_max` messages.
     """
 
     path: str
@@ -93,17 +89,17 @@ class _Subscription:
 
 
 class EventStream:
-    """Subscribers by event class."""
+    """Delivers events to subscribers by class, synchronously on the event loop's thread."""
 
     def __init__(self) -> None:
         self._subscriptions: dict[type, list[_Subscription]] = {}
         self.failures = 0
-        """Times a handler raised."""
+        """The number of exceptions that subscribers have raised."""
 
     def subscribe(self, kind: type[E], handler: Callable[[E], object]) -> Callable[[], None]:
-        """Call `handler` with each event that is a `kind`; the result ends that.
+        """Call `handler` with every event that is an instance of `kind`.
 
-        Unsubscribing twice is harmless.
+        Return a function that unsubscribes, which may be called more than once.
         """
         own = _Subscription(handler)
         # Lists are replaced, never changed: a handler may unsubscribe while `publish` iterates.
@@ -119,9 +115,10 @@ class EventStream:
         return unsubscribe
 
     def publish(self, event: object) -> None:
-        """Hand the event to its subscribers, in order of subscription per class; never raises.
+        """Deliver `event` to its subscribers, in subscription order for each class.
 
-        A handler that raises is counted each time and logged the first time.
+        A subscriber's exceptions are counted, and its first is logged. Only `KeyboardInterrupt`
+        propagates.
         """
         if not self._subscriptions:
             return
@@ -131,7 +128,7 @@ class EventStream:
                     subscription.handler(event)
                 except KeyboardInterrupt:
                     raise
-                except BaseException:  # noqa: BLE001 - a subscriber's; the others must hear it too
+                except BaseException:  # noqa: BLE001 - must not affect the other subscribers
                     self.failures += 1
                     if not subscription.has_failed:
                         subscription.has_failed = True

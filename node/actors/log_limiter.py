@@ -1,9 +1,4 @@
-"""How often the runtime may warn: few lines per text and period, the rest is counted and told.
-
-Decides: which lines are written and how many were left out. Does not decide what is worth a line,
-nor the level. Used by `node.actors.runtime`, whose lines name a path: whoever chooses paths, or
-causes failures at many of them, must not be able to flood a log.
-"""
+"""Rate-limit the runtime's log lines, so that failures at many paths cannot flood the log."""
 
 from __future__ import annotations
 
@@ -20,18 +15,17 @@ class _Text:
     __slots__ = ("left_out", "paths", "summary")
 
     def __init__(self) -> None:
-        self.paths: dict[str, tuple[float, int]] = {}  # → when written, how many left out since
-        self.left_out = 0  # of other paths, since the last summary
+        self.paths: dict[str, tuple[float, int]] = {}  # last write time, lines suppressed since
+        self.left_out = 0  # lines of other paths suppressed since the last summary
         self.summary: asyncio.TimerHandle | None = None
 
 
 class LogLimiter:
-    """Writes to `logger` at most one line per text and path, and at most `PATHS_MAX` per text, in
-    each `PERIOD_S`; what is left out beyond is told in one line at the end of the period.
+    """Logs each text once per path, for at most `PATHS_MAX` paths, in each `PERIOD_S`.
 
-    A line tells in `left_out` how many of its text and path were left out before it. The texts
-    are those of the code: of more than `TEXTS_MAX` the further ones are only counted, in
-    `dropped_count`.
+    A line's `left_out` field counts the suppressed lines with its text and path. Lines for further
+    paths are summarized at the end of the period. Texts should be constants: those beyond
+    `TEXTS_MAX` distinct ones are only counted, in `dropped_count`.
     """
 
     def __init__(
@@ -52,7 +46,7 @@ class LogLimiter:
         exc_info: BaseException | bool | None = None,
         **fields: object,
     ) -> None:
-        """Write the line, or count it."""
+        """Log the line, or count it as suppressed."""
         entry = self._texts.get(text)
         if entry is None:
             if len(self._texts) >= TEXTS_MAX:
@@ -76,7 +70,7 @@ class LogLimiter:
         self._logger.log(level, text, exc_info=exc_info, extra=extra)
 
     def close(self) -> None:
-        """Tell now what was to be told at the end of the period."""
+        """Write the pending summaries now."""
         for text, entry in self._texts.items():
             if entry.summary is not None:
                 entry.summary.cancel()
@@ -95,4 +89,4 @@ class LogLimiter:
         entry.summary = None
         left_out, entry.left_out = entry.left_out, 0
         extra = {"left_out": left_out, "about": text, "period_s": PERIOD_S}
-        self._logger.warning("lines of many paths were left out", extra=extra)
+        self._logger.warning("suppressed repeated log lines from many actors", extra=extra)

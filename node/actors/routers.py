@@ -1,11 +1,8 @@
-"""One ref for several actors of the same class: who of them gets a message.
-
-Decides: which routee a message goes to, and that one which has ended gets none any more. Does not
-decide how routees live: they are ordinary children of the `Router`, which is an ordinary actor:
+"""Routers, which distribute the messages sent to one reference over a pool of actors.
 
     workers = system.spawn(Router, Pool(Worker, ("db",), count=4), RoundRobin(), name="workers")
 
-Budget: one more turn and one forward per message.
+A router is an ordinary actor and its routees are its children. Each message costs one more turn.
 """
 
 from __future__ import annotations
@@ -22,17 +19,17 @@ from node.actors.ref import ActorRef
 from node.actors.supervision import Supervision
 
 ROUTEES_MAX = 10_000
-POINTS = 100  # of each routee on the ring: shares differ by about a tenth
+POINTS = 100  # per routee on the hash ring; shares then differ by about a tenth
 
 Key = str | bytes | int
 
 
 @dataclass(frozen=True, slots=True)
 class Pool:
-    """The routees: `count` actors `actor(*args)`, each spawned with these options.
+    """A router's routees: `count` instances of `actor(*args)`, spawned with these options.
 
-    Raises `ValueError` when `count` is not from 1 to 10,000, `TypeError` when `actor` is no class
-    of actors, `args` no tuple or `count` no whole number.
+    Raises `TypeError` for an argument of the wrong type, `ValueError` unless `count` is 1 to
+    10,000.
     """
 
     actor: type[Actor]
@@ -44,37 +41,37 @@ class Pool:
 
     def __post_init__(self) -> None:
         if not (isinstance(self.actor, type) and issubclass(self.actor, Actor)):
-            raise TypeError(f"Pool: actor={self.actor!r} is no Actor class: write Pool(Worker)")
+            raise TypeError(f"Pool: actor={self.actor!r} must be an Actor class: Pool(Worker)")
         if not isinstance(self.args, tuple):
-            raise TypeError(f"Pool: args={self.args!r} is no tuple: write Pool(Worker, ('db',))")
+            raise TypeError(f"Pool: args={self.args!r} must be a tuple: Pool(Worker, ('db',))")
         if not isinstance(self.count, int) or isinstance(self.count, bool):
-            raise TypeError(f"Pool: count={self.count!r} is no whole number of routees")
+            raise TypeError(f"Pool: count={self.count!r} must be an integer")
         if not 1 <= self.count <= ROUTEES_MAX:
-            raise ValueError(f"count={self.count} routees: give a number from 1 to {ROUTEES_MAX}")
+            raise ValueError(f"Pool: count={self.count} must be from 1 to {ROUTEES_MAX}")
 
 
 @dataclass(frozen=True, slots=True)
 class RoundRobin:
-    """Each message to the next routee."""
+    """Send each message to the next routee in turn."""
 
 
 @dataclass(frozen=True, slots=True)
 class RandomChoice:
-    """Each message to any routee, drawn from the node's randomness."""
+    """Send each message to a routee chosen with `Context.rng`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Broadcast:
-    """Each message to all routees; of an ask the first answer, or failure, counts."""
+    """Send each message to all routees. The first reply or failure completes an ask."""
 
 
 @dataclass(frozen=True, slots=True)
 class ConsistentHash:
-    """Messages of one key to one routee, as long as it lives; when it ends only its keys move.
+    """Send messages with equal keys to the same routee. If a routee stops, only its keys move.
 
-    `key` takes the message and returns text, bytes or a whole number. Where it raises or returns
-    something else, the message is lost, its ask fails, and the failure is reported; the router and
-    its routees go on. Raises `TypeError` for a `key` that cannot be called.
+    `key` takes a message and returns a `str`, `bytes` or `int`. If it raises or returns another
+    type, the message is dropped, its ask fails and the error is reported; the router keeps running.
+    Raises `TypeError` if `key` is not callable.
     """
 
     key: Callable[[Any], Key]
@@ -82,7 +79,7 @@ class ConsistentHash:
     def __post_init__(self) -> None:
         if not callable(self.key):
             raise TypeError(
-                f"ConsistentHash: key={self.key!r} cannot be called: give a function of a message, "
+                f"ConsistentHash: key={self.key!r} must be a function of a message, "
                 f"such as lambda msg: msg.user"
             )
 
@@ -92,26 +89,24 @@ Routing = RoundRobin | RandomChoice | Broadcast | ConsistentHash
 
 def _check(pool: object, routing: object) -> None:
     if not isinstance(pool, Pool):
-        raise TypeError(f"Router: pool={pool!r} is no Pool: write Pool(Worker, (), count=4)")
+        raise TypeError(f"Router: pool={pool!r} must be a Pool, such as Pool(Worker, count=4)")
     if not isinstance(routing, Routing):
         raise TypeError(
-            f"Router: routing={routing!r} is none: give RoundRobin(), RandomChoice(), Broadcast() "
+            f"Router: routing={routing!r} must be RoundRobin(), RandomChoice(), Broadcast() "
             f"or ConsistentHash(key)"
         )
 
 
 class Router(Actor):
-    """Hands each message on to routees, with its sender and its asker: whoever gets it answers.
+    """Forwards each message to routees of `pool`, as chosen by `routing`. The routee replies.
 
-    An ask is answered by the routee. One that ends (its restarts are spent, or it stopped itself)
-    leaves; when the last one has left, the router stops, and what is sent to it is a dead letter.
-    A restart of the router builds all routees anew. `spawn` raises `TypeError` for what is no
-    `Pool`, or no routing.
+    A routee that stops is not replaced, and the router stops after the last one. Restarting the
+    router recreates all routees. `spawn` raises `TypeError` for an invalid `pool` or `routing`.
     """
 
     @checked_by(_check)
     def __init__(self, pool: Pool, routing: Routing) -> None:
-        _check(pool, routing)  # a derived class may give what spawn has not seen
+        _check(pool, routing)  # a subclass may pass arguments that `spawn` has not checked
         self._pool = pool
         self._routing = routing
         self._next = 0
@@ -119,7 +114,7 @@ class Router(Actor):
         self._ring = Ring(())
 
     def pre_start(self) -> None:
-        """Make the routees."""
+        """Spawn the routees."""
         pool = self._pool
         for index in range(pool.count):
             routee = self.context.spawn(
@@ -137,7 +132,7 @@ class Router(Actor):
 
     @on(Terminated)
     def ended(self, msg: Terminated) -> None:
-        """A routee has ended."""
+        """Remove a routee that has stopped."""
         self._routees.remove(msg.ref)
         if isinstance(self._routing, ConsistentHash):
             self._ring = Ring(self._routees)
@@ -145,7 +140,7 @@ class Router(Actor):
             self.context.stop(self.context.self, drain=False)
 
     def receive(self, message: Any, /) -> None:
-        """Hand it on."""
+        """Forward the message."""
         routing, routees = self._routing, self._routees
         if isinstance(routing, RoundRobin):
             self._next = (self._next + 1) % len(routees)
@@ -157,19 +152,19 @@ class Router(Actor):
         else:
             try:
                 routee = self._ring.find(routing.key(message))
-            except Exception as error:  # noqa: BLE001 - user code; the routees must not pay for it
+            except Exception as error:  # noqa: BLE001 - a bad key must not restart the routees
                 self.context.fail(error)
             else:
                 self.context.forward(routee)
 
 
 class Ring:
-    """Routees at points of a circle; a key belongs to the next point after its own."""
+    """A consistent hash ring. A key belongs to the routee at the next point after its hash."""
 
     __slots__ = ("_owners", "_points")
 
     def __init__(self, routees: Iterable[ActorRef[Any]]) -> None:
-        # By name and not by number, so that those which stay keep their points.
+        # Hash names rather than list positions, so that the remaining routees keep their points.
         circle = sorted(
             (_hash(f"{routee.path.rpartition('/')[2]}#{point}".encode()), routee.path, routee)
             for routee in routees
@@ -179,7 +174,7 @@ class Ring:
         self._owners = [routee for _, _, routee in circle]
 
     def find(self, key: Key) -> ActorRef[Any]:
-        """Whose key this is. Raises `TypeError` for what is no key."""
+        """Return the routee for `key`. Raises `TypeError` for an unsupported key type."""
         if isinstance(key, str):
             at = _hash(key.encode("utf-8", "surrogatepass"))
         elif isinstance(key, bytes):
@@ -187,7 +182,7 @@ class Ring:
         elif isinstance(key, int):
             at = _hash(b"%d" % key)
         else:
-            raise TypeError(f"{type(key).__name__} is no key: return a str, bytes or int")
+            raise TypeError(f"invalid key type {type(key).__name__}: return a str, bytes or int")
         return self._owners[bisect.bisect(self._points, at) % len(self._owners)]
 
 

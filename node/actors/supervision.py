@@ -1,8 +1,6 @@
-"""What becomes of an actor that raised, and why an actor stopped.
+"""Supervision strategies, which `spawn` takes as `supervision=`, and stop reasons.
 
-Decides: the answers to a failure, for one actor or a group, and the budget and backoff of
-restarts. Does not perform them: that is `node.actors.cell`. Given by the user at `spawn`, as
-`supervision=`.
+This module decides how to respond to a failure; `node.actors.cell` carries the decision out.
 """
 
 from __future__ import annotations
@@ -18,26 +16,26 @@ SECONDS_MAX = 1e9
 
 
 class StopCause(enum.IntEnum):
-    """Why an instance ended."""
+    """The reason why an actor instance ended."""
 
-    STOPPED = 0  # somebody ordered it
-    FAILED = 1  # it raised, and its supervision says stop or its restarts are spent
-    RESTARTED = 2  # this instance is replaced by a new one of the same actor
-    SHUTDOWN = 3  # the system ends
-    LEAVING = 4  # the node leaves the cluster
-    HANDED_OVER = 5  # another node becomes host
+    STOPPED = 0  # a stop was requested
+    FAILED = 1  # supervision stopped it after a failure
+    RESTARTED = 2  # a new instance of the same actor replaces it
+    SHUTDOWN = 3  # the actor system is shutting down
+    LEAVING = 4  # the node is leaving the cluster
+    HANDED_OVER = 5  # another node takes over
     DOWNED = 6  # the node was marked down
-    GONE = 7  # its node was removed, or there was no such actor
-    LEASE_LOST = 8  # somebody else may hold its lease
+    GONE = 7  # its node was removed, or the actor did not exist
+    LEASE_LOST = 8  # another node may hold its lease
 
 
 PASSIVATED = "passivated"
-"""The detail of an entity's end that is none: its next message builds it anew."""
+"""The `StopReason.detail` of an entity that its next message will start again."""
 
 
 @dataclass(frozen=True, slots=True)
 class StopReason:
-    """Why an instance ended, and in words what is behind it (may be empty)."""
+    """The cause of a stop, with an optional human-readable detail."""
 
     cause: StopCause
     detail: str = ""
@@ -49,13 +47,13 @@ class StopReason:
 
 @dataclass(frozen=True, slots=True)
 class Restart:
-    """Build a new instance from class and arguments; mailbox and ref stay.
+    """Replace the failed instance with a new one. The mailbox and the reference are kept.
 
-    At most `retries` restarts within `within_s`, then the actor stops. The n-th of them waits
-    `backoff_s * 2**(n-1)`, at most `backoff_max_s`; messages wait meanwhile.
+    The actor stops if it needs more than `retries` restarts within `within_s`. The n-th restart
+    waits `backoff_s * 2**(n-1)` seconds, at most `backoff_max_s`, while messages queue up.
 
-    Raises `TypeError` or `ValueError` unless `retries` is a whole number from 0 up, `within_s` are
-    seconds above 0, and the others seconds from 0 up; seconds are 1e9 at most.
+    Raises `TypeError` or `ValueError` unless `retries` is an integer >= 0, `within_s` is positive,
+    the backoffs are >= 0, and all durations are at most 1e9 seconds.
     """
 
     retries: int = 10
@@ -65,13 +63,13 @@ class Restart:
 
     def __post_init__(self) -> None:
         if not isinstance(self.retries, int) or isinstance(self.retries, bool):
-            raise TypeError(f"Restart: retries={self.retries!r} is no whole number: give 0 or more")
+            raise TypeError(f"Restart: retries={self.retries!r} must be an integer")
         if self.retries < 0:
-            raise ValueError(f"Restart: retries={self.retries} is no count: give 0 or more")
+            raise ValueError(f"Restart: retries={self.retries} must be 0 or more")
         for key in ("within_s", "backoff_s", "backoff_max_s"):
             seconds = getattr(self, key)
             if not isinstance(seconds, int | float) or isinstance(seconds, bool):
-                raise TypeError(f"Restart: {key}={seconds!r} is no number: give seconds")
+                raise TypeError(f"Restart: {key}={seconds!r} must be a number of seconds")
             least = math.ulp(0.0) if key == "within_s" else 0.0
             if not least <= seconds <= SECONDS_MAX:
                 bound = "greater than 0" if least else "0 or more"
@@ -87,48 +85,43 @@ class Stop:
 
 @dataclass(frozen=True, slots=True)
 class Resume:
-    """Go on with the next message and the same instance; an actor that cannot start stops."""
+    """Keep the instance and continue with the next message. A failed start stops the actor."""
 
 
 @dataclass(frozen=True, slots=True)
 class Escalate:
-    """Stop the actor, then treat the failure as one of its parent; without a parent: only stop."""
+    """Stop the actor, and fail its parent, if it has one, with the same error."""
 
 
 @dataclass(frozen=True, slots=True)
 class AllForOne:
-    """The children of an actor that are spawned with it share their fate: when one fails, all of
-    them restart, or all stop.
+    """Restart or stop all children that use this strategy when one of them fails.
 
-    Each finishes its present message (a coroutine has the stop timeout for it), then its
-    `pre_restart` gets the error that the other one raised, and no message. They restart after the
-    same delay, each by itself; a failure counts towards the budget of all. Children with another
-    supervision are left alone. Not for actors without a parent. Raises `TypeError` for another
-    directive.
+    Each sibling finishes its current message, within the stop timeout. Its `pre_restart` then
+    receives the error and no message. All restart independently after the same delay, and the
+    failure counts against the restart limit of each. Top-level actors cannot use this strategy.
+
+    Raises `TypeError` unless `directive` is a `Restart` or a `Stop`.
     """
 
     directive: Restart | Stop = Restart()
 
     def __post_init__(self) -> None:
         if not isinstance(self.directive, Restart | Stop):
-            raise TypeError(
-                f"AllForOne: directive={self.directive!r} is none for a group: give Restart(…) "
-                f"or Stop()"
-            )
+            raise TypeError(f"AllForOne: directive={self.directive!r} must be Restart(…) or Stop()")
 
 
 Supervision = Restart | Stop | Resume | Escalate | AllForOne
 
 
 class Failures:
-    """Those of one actor: the instants that count against its budget, how many there were since it
-    last ran, and the last one in words."""
+    """The failure history of one actor."""
 
     __slots__ = ("at", "count", "last")
 
     def __init__(self) -> None:
-        self.at: deque[float] = deque()
-        self.count = 0
+        self.at: deque[float] = deque()  # times that count against the restart limit
+        self.count = 0  # since the last successful start
         self.last = ""
 
 
@@ -156,7 +149,7 @@ def decide(
         delay_s = restart_delay_s(directive, failures.at, now)
         if delay_s is not None:
             return "restart", detail, delay_s
-        detail = f"{directive.retries} restarts in {directive.within_s:g} s are spent; {detail}"
+        detail = f"exceeded {directive.retries} restarts in {directive.within_s:g} s; {detail}"
     return "escalate" if isinstance(directive, Escalate) else "stop", detail, 0.0
 
 
@@ -166,29 +159,29 @@ def describe(error: BaseException) -> str:
 
 
 def times_failed(count: int, last: str) -> str:
-    """How often something failed, for people."""
+    """Summarize repeated failures for an error message."""
     return f"it failed {'once' if count == 1 else f'{count} times'}, last: {last}"
 
 
 def failure_text(error: BaseException) -> str:
-    """The text of an error of user code, whose `__str__` may itself fail; at most 2,000 letters."""
+    """Return up to 2,000 characters of an error's redacted text, even if its `__str__` fails."""
     try:
         return redact_store_urls(str(error)[:4_000])[:2_000]
     except KeyboardInterrupt:
         raise
-    except BaseException:  # noqa: BLE001 - the failure to report is the first one
-        return "(its text cannot be built)"
+    except BaseException:  # noqa: BLE001 - the original error is the one to report
+        return "(str() of the error failed)"
 
 
 def restart_delay_s(policy: Restart, failed_at: deque[float], now: float) -> float | None:
-    """Seconds to wait before the next restart, None when the budget is spent.
+    """Return the backoff before the next restart, or None if the restart limit is reached.
 
-    `failed_at` holds the instants of earlier failures; this one is added, old ones are dropped.
+    Updates `failed_at`: expired failure times are dropped, and `now` is added for a restart.
     """
     while failed_at and failed_at[0] <= now - policy.within_s:
         failed_at.popleft()
     if len(failed_at) >= policy.retries:
         return None
     failed_at.append(now)
-    # The exponent is cut: a huge budget must not make a float of 2**1000000.
+    # The exponent is capped so that a large `retries` cannot overflow a float.
     return min(policy.backoff_s * 2.0 ** min(len(failed_at) - 1, 64), policy.backoff_max_s)

@@ -181,9 +181,9 @@ def test_two_handlers_of_one_class_for_one_type_are_an_error_at_definition() -> 
 
 
 def test_on_takes_classes() -> None:
-    with pytest.raises(TypeError, match="@on takes the message classes"):
+    with pytest.raises(TypeError, match="@on takes"):
         on()
-    with pytest.raises(TypeError, match="@on takes the message classes"):
+    with pytest.raises(TypeError, match="@on takes"):
         on("Greet")  # type: ignore[arg-type]  # that is the test
 
 
@@ -427,7 +427,7 @@ def test_timers_end_with_a_restart_and_with_the_actor() -> None:
 def test_timer_delays_are_checked(delay_s: float) -> None:
     class Early(Actor):
         def pre_start(self) -> None:
-            with pytest.raises(ValueError, match="is no delay"):
+            with pytest.raises(ValueError, match="invalid delay"):
                 self.context.timers.once("x", delay_s, "x")
             with pytest.raises(ValueError, match="must be above 0"):
                 self.context.timers.every("x", 0.0, "x")
@@ -442,9 +442,9 @@ def test_timer_key_without_a_hash_is_refused_and_nothing_is_started() -> None:
     class Lists(Actor):
         def pre_start(self) -> None:
             timers, key = self.context.timers, ["order", 1]
-            with pytest.raises(TypeError, match=r"timer \['order', 1\] cannot be a key"):
+            with pytest.raises(TypeError, match=r"timer \['order', 1\] has an invalid key"):
                 timers.once(key, 0.1, Greet("x"))  # type: ignore[arg-type]  # that is the test
-            with pytest.raises(TypeError, match="cannot be a key"):
+            with pytest.raises(TypeError, match="has an invalid key"):
                 timers.every(key, 0.1, Greet("x"))  # type: ignore[arg-type]  # that is the test
 
         def receive(self, message: Any, /) -> None:

@@ -159,7 +159,7 @@ def test_what_cannot_be_called_is_no_behaviour() -> None:
     ref = stage.runtime.spawn(Wrong)
     ref.tell(Add(1))
     stage.settle()
-    assert stage.failures[0].text.startswith("3 cannot be called")
+    assert stage.failures[0].text.startswith("3 is not callable")
 
 
 def test_stash_of_a_failing_handler_comes_back_in_order_after_a_restart() -> None:

@@ -286,7 +286,7 @@ def test_budget_of_a_group_is_shared() -> None:
         stage.run_for(0.1)
     assert log.count("a built") == 3
     assert [line for line in log if "spent" in line] == [
-        "b failed: 3 restarts in 60 s are spent; ValueError: broken"
+        "b failed: exceeded 3 restarts in 60 s; ValueError: broken"
     ]
     assert stage.runtime.not_ended() == ("/user/f", "/user/f/x")
 

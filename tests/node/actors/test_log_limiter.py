@@ -20,7 +20,7 @@ def test_many_recipients_of_dead_letters_do_not_flood_the_log(
     assert len(caplog.records) == PATHS_MAX
     stage.run_for(PERIOD_S)
     summary = caplog.records[PATHS_MAX]
-    assert summary.message == "lines of many paths were left out"
+    assert summary.message == "suppressed repeated log lines from many actors"
     assert summary.__dict__["about"] == "dead letter: there is no actor at this path"
     assert summary.__dict__["left_out"] == 3 * (1_100 - PATHS_MAX)
     stage.run_for(10 * PERIOD_S)

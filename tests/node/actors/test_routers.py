@@ -227,7 +227,7 @@ def test_asks_of_other_nodes_are_answered_by_routees() -> None:
 
 def test_bounds_of_a_pool() -> None:
     for count in (0, -1, 10_001):
-        with pytest.raises(ValueError, match="give a number from 1 to 10000"):
+        with pytest.raises(ValueError, match="count=.* from 1 to 10000"):
             Pool(Worker, count=count)
     stage = Stage()
     with pytest.raises(TypeError):
@@ -250,9 +250,9 @@ def test_asks_in_great_number_are_all_answered() -> None:
 @pytest.mark.parametrize(
     ("pool", "routing", "text"),
     [
-        (Pool(Worker), RoundRobin, r"routing=<class .*RoundRobin'> is none: give RoundRobin\(\)"),
-        (Worker, RoundRobin(), r"pool=<class .*Worker'> is no Pool: write Pool\(Worker"),
-        (Pool(Worker), lambda msg: msg, "routing=<function .* is none"),
+        (Pool(Worker), RoundRobin, r"routing=<class .*RoundRobin'> must be RoundRobin\(\)"),
+        (Worker, RoundRobin(), r"pool=<class .*Worker'> must be a Pool"),
+        (Pool(Worker), lambda msg: msg, "routing=<function .* must be"),
     ],
 )
 def test_arguments_of_a_router_are_checked_by_spawn(pool: Any, routing: Any, text: str) -> None:
@@ -271,17 +271,17 @@ def test_derived_router_has_a_constructor_of_its_own() -> None:
     ref = stage.runtime.spawn(Twins, Worker, RoundRobin())
     assert stage.run(ref.ask(Who())) == "0"
     broken = stage.runtime.spawn(Twins, Worker, RoundRobin, supervision=Stop())
-    with pytest.raises(DeadActorError, match=r"Router: routing=.* is none"):
+    with pytest.raises(DeadActorError, match=r"Router: routing=.* must be"):
         stage.run(broken.ask(Who()))
 
 
 @pytest.mark.parametrize(
     ("make", "text"),
     [
-        (lambda: Pool("x"), "actor='x' is no Actor class"),  # type: ignore[arg-type]
-        (lambda: Pool(Worker, "db"), "args='db' is no tuple"),  # type: ignore[arg-type]
-        (lambda: Pool(Worker, count=True), "count=True is no whole number"),
-        (lambda: ConsistentHash("user"), "key='user' cannot be called"),  # type: ignore[arg-type]
+        (lambda: Pool("x"), "actor='x' must be an Actor class"),  # type: ignore[arg-type]
+        (lambda: Pool(Worker, "db"), "args='db' must be a tuple"),  # type: ignore[arg-type]
+        (lambda: Pool(Worker, count=True), "count=True must be an integer"),
+        (lambda: ConsistentHash("user"), "key='user' must be a function"),  # type: ignore[arg-type]
     ],
 )
 def test_what_a_router_is_given_is_checked_where_it_is_made(make: Any, text: str) -> None:

@@ -154,7 +154,7 @@ def test_budget_of_restarts_and_backoff() -> None:
     stage.run_for(30.0)
     assert built_at == [0.0, 1.0, 3.0, 6.0]
     assert [reason.cause.name for reason in reasons] == ["RESTARTED"] * 3 + ["FAILED"]
-    assert reasons[-1].detail == "3 restarts in 60 s are spent; ValueError: x"
+    assert reasons[-1].detail == "exceeded 3 restarts in 60 s; ValueError: x"
     assert [failure.outcome for failure in stage.failures] == ["restart"] * 3 + ["stop"]
     with pytest.raises(DeadActorError):
         stage.run(ref.ask(Add(1)))
@@ -465,7 +465,7 @@ def test_error_without_a_text_is_a_failure_like_any_other() -> None:
 
     stage = Stage()
     ref = stage.runtime.spawn(Muted, supervision=Stop())
-    with pytest.raises(ActorFailedError, match=r"MuteError: \(its text cannot be built\)"):
+    with pytest.raises(ActorFailedError, match=r"MuteError: \(str\(\) of the error failed\)"):
         stage.run(ref.ask(Add(1)))
     assert stage.runtime.actor_count == 0
 
@@ -482,19 +482,19 @@ ANY_GROUP: Any = AllForOne
 @pytest.mark.parametrize(
     ("make", "text"),
     [
-        (lambda: Restart(retries=-1), "retries=-1 is no count: give 0 or more"),
-        (lambda: Restart(retries=True), "retries=True is no whole number"),
-        (lambda: ANY_RESTART(retries=1.5), "retries=1.5 is no whole number"),
+        (lambda: Restart(retries=-1), "retries=-1 must be 0 or more"),
+        (lambda: Restart(retries=True), "retries=True must be an integer"),
+        (lambda: ANY_RESTART(retries=1.5), "retries=1.5 must be an integer"),
         (lambda: Restart(within_s=0), "within_s=0 must be greater than 0 and at most 1e[+]09 sec"),
         (lambda: Restart(within_s=math.nan), "within_s=nan must be greater than 0"),
         (lambda: Restart(backoff_s=-1), "backoff_s=-1 must be 0 or more"),
         (lambda: Restart(backoff_s=math.nan), "backoff_s=nan must be 0 or more"),
-        (lambda: ANY_RESTART(backoff_s="1"), "backoff_s='1' is no number: give seconds"),
+        (lambda: ANY_RESTART(backoff_s="1"), "backoff_s='1' must be a number"),
         (lambda: Restart(backoff_max_s=math.inf), "backoff_max_s=inf must be 0 or more"),
-        (lambda: ANY_GROUP(Resume()), r"directive=Resume\(\) is none for a group: give Restart"),
-        (lambda: ANY_GROUP(AllForOne(Stop())), r"directive=AllForOne\(.* is none for a group"),
-        (lambda: ANY_GROUP(Escalate()), r"directive=Escalate\(\) is none for a group"),
-        (lambda: ANY_GROUP(Stop), "is none for a group"),
+        (lambda: ANY_GROUP(Resume()), r"directive=Resume\(\) must be Restart"),
+        (lambda: ANY_GROUP(AllForOne(Stop())), r"directive=AllForOne\(.* must be Restart"),
+        (lambda: ANY_GROUP(Escalate()), r"directive=Escalate\(\) must be Restart"),
+        (lambda: ANY_GROUP(Stop), "directive=<class .*Stop"),
     ],
 )
 def test_supervision_that_makes_no_sense_is_refused_where_it_is_made(make: Any, text: str) -> None:
@@ -505,6 +505,6 @@ def test_supervision_that_makes_no_sense_is_refused_where_it_is_made(make: Any, 
 @pytest.mark.parametrize("supervision", [Restart, "x", AllForOne, 0, False])
 def test_what_is_no_supervision_is_refused_at_spawn(supervision: Any) -> None:
     stage = Stage()
-    with pytest.raises(TypeError, match=r"/user/a: supervision=.* is none: give Restart\(\)"):
+    with pytest.raises(TypeError, match=r"/user/a: supervision=.*Restart\(\)"):
         stage.runtime.spawn(Noisy, [], name="a", supervision=supervision)
     assert stage.runtime.actor_count == 0

@@ -90,7 +90,7 @@ async def test_too_little_is_proven_anew_first() -> None:
 
 async def test_more_than_there_ever_is_is_refused_at_once() -> None:
     _, _, authority = gated()
-    with pytest.raises(AuthorityTooShortError, match=r"3 s were asked for.*2\.5 s at most"):
+    with pytest.raises(AuthorityTooShortError, match=r"3 s of authority.*2\.5 s at most"):
         async with authority.at_least(3.0):
             pytest.fail("it was begun")
 
@@ -101,7 +101,7 @@ async def test_a_proof_that_came_late_begins_nothing() -> None:
     await asyncio.sleep(0)
     gate.extend(clock.now + CONTACT_S)
     clock.now += 0.5
-    with pytest.raises(AuthorityTooShortError, match="the proof took too long"):
+    with pytest.raises(AuthorityTooShortError, match="took too long"):
         await task
 
 
@@ -130,7 +130,7 @@ async def test_a_lease_is_proven_by_its_store() -> None:
     await authority.prove()
     assert lease.valid_until > before
     store.delete("x")
-    with pytest.raises(AuthorityTooShortError, match="can not be proven now"):
+    with pytest.raises(AuthorityTooShortError, match="lease cannot be renewed"):
         await authority.prove()
     assert math.isinf(authority.valid_until)
     await lease.close()
