@@ -1,4 +1,4 @@
-"""What an actor may do: handlers, asks, context, timers, stash."""
+"""The actor API: handlers, asks, context, timers and stash."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ class Counter(Actor):
         raise KeyError(msg.text)
 
 
-def test_ask_is_answered_with_what_the_handler_returns() -> None:
+def test_ask_returns_the_handlers_result() -> None:
     stage = Stage()
     counter = stage.runtime.spawn(Counter, 40)
 
@@ -83,7 +83,7 @@ def test_ask_is_answered_with_what_the_handler_returns() -> None:
     assert stage.letters == []
 
 
-def test_async_handler_may_await_and_takes_one_message_at_a_time() -> None:
+def test_async_handlers_run_one_at_a_time() -> None:
     stage = Stage()
     counter = stage.runtime.spawn(Counter)
 
@@ -96,7 +96,7 @@ def test_async_handler_may_await_and_takes_one_message_at_a_time() -> None:
     stage.run(main())
 
 
-def test_messages_arrive_in_order_whatever_the_kind_of_handler() -> None:
+def test_plain_and_async_handlers_keep_message_order() -> None:
     class Mixed(Actor):
         seen: list[str]
 
@@ -160,14 +160,13 @@ def test_handler_is_found_by_class_then_by_base_then_receive() -> None:
 @pytest.mark.parametrize(
     ("hook", "mend"), [("post_stop", "self, reason"), ("pre_restart", "self, error, message")]
 )
-def test_a_hook_that_cannot_be_called_is_an_error_at_definition(hook: str, mend: str) -> None:
-    """Not at the first stop or failure, when it is needed."""
+def test_hook_with_wrong_signature_fails_at_class_definition(hook: str, mend: str) -> None:
     with pytest.raises(TypeError, match=rf"Careless.{hook} .* write def {hook}\({mend}\)"):
         type("Careless", (Actor,), {hook: lambda self: None})
     type("Liberal", (Actor,), {hook: lambda *anything: None})
 
 
-def test_two_handlers_of_one_class_for_one_type_are_an_error_at_definition() -> None:
+def test_duplicate_handlers_fail_at_class_definition() -> None:
     with pytest.raises(TypeError, match="one and two both handle Greet"):
 
         class Torn(Actor):
@@ -180,7 +179,7 @@ def test_two_handlers_of_one_class_for_one_type_are_an_error_at_definition() -> 
                 pass
 
 
-def test_on_takes_classes() -> None:
+def test_on_requires_classes() -> None:
     with pytest.raises(TypeError, match="@on takes"):
         on()
     with pytest.raises(TypeError, match="@on takes"):
@@ -199,7 +198,7 @@ def test_unhandled_message_is_a_dead_letter_and_its_ask_fails() -> None:
     assert stage.letters[1].message == "text"
 
 
-def test_ask_times_out_and_a_late_answer_hurts_nobody() -> None:
+def test_ask_times_out_and_ignores_a_late_reply() -> None:
     stage = Stage()
     counter = stage.runtime.spawn(Counter, name="c")
 
@@ -243,8 +242,7 @@ def test_handler_that_raises_fails_the_ask_with_type_and_text(cls: type[Ask[Any]
     assert [failure.during for failure in stage.failures] == [cls.__name__]
 
 
-def test_wrong_field_is_refused_where_it_is_sent() -> None:
-    """Our own mistake raises at `tell`; the actor never sees the message."""
+def test_invalid_field_raises_at_the_sender() -> None:
     stage = Stage()
     counter = stage.runtime.spawn(Counter)
     with pytest.raises(MessageError, match=r"Add\.amount: expected int, got str"):
@@ -254,7 +252,7 @@ def test_wrong_field_is_refused_where_it_is_sent() -> None:
     assert stage.run(counter.ask(Add(1))) == 1
 
 
-def test_answer_of_another_type_fails_the_ask_and_is_reported() -> None:
+def test_reply_of_wrong_type_fails_the_ask_and_is_reported() -> None:
     class Wrong(Actor):
         @on(Add)
         def add(self, msg: Add) -> str:
@@ -267,7 +265,7 @@ def test_answer_of_another_type_fails_the_ask_and_is_reported() -> None:
     assert [(f.during, f.outcome) for f in stage.failures] == [("answer", "resume")]
 
 
-def test_reply_before_the_end_and_forward() -> None:
+def test_early_reply_and_forward() -> None:
     class Front(Actor):
         def __init__(self, behind: ActorRef[Any]) -> None:
             self.behind = behind
@@ -301,7 +299,7 @@ def test_reply_before_the_end_and_forward() -> None:
     assert seen == [Greet("instead")]
 
 
-def test_context_knows_self_sender_parent_children_and_path() -> None:
+def test_context_exposes_self_sender_parent_children_and_path() -> None:
     facts: dict[str, Any] = {}
 
     class Child(Actor):
@@ -395,8 +393,8 @@ def test_timers_once_every_replace_cancel() -> None:
     assert seen[2:] == [(3.0, "replaced", False)]
 
 
-def test_slow_actor_gets_one_tick_and_not_many() -> None:
-    """A mailbox is not flooded by the actor's own timer, and a cancelled tick never comes."""
+def test_ticks_are_coalesced_for_a_slow_actor() -> None:
+    """A cancelled tick is not delivered either."""
     stage = Stage()
     seen: list[Any] = []
     ref = stage.runtime.spawn(Ticking, seen)
@@ -408,7 +406,7 @@ def test_slow_actor_gets_one_tick_and_not_many() -> None:
     assert [name for _, name, _ in seen] == ["after", "once"]
 
 
-def test_timers_end_with_a_restart_and_with_the_actor() -> None:
+def test_restart_and_stop_cancel_timers() -> None:
     for order in ("break", "stop"):
         stage = Stage()
         seen: list[Any] = []
@@ -438,7 +436,7 @@ def test_timer_delays_are_checked(delay_s: float) -> None:
     assert stage.failures == []
 
 
-def test_timer_key_without_a_hash_is_refused_and_nothing_is_started() -> None:
+def test_unhashable_timer_key_is_rejected() -> None:
     class Lists(Actor):
         def pre_start(self) -> None:
             timers, key = self.context.timers, ["order", 1]
@@ -459,7 +457,7 @@ def test_timer_key_without_a_hash_is_refused_and_nothing_is_started() -> None:
 
 
 @pytest.mark.parametrize("timeout_s", [None, "5", float("inf"), float("nan"), 0.0])
-def test_timeouts_of_ask_are_checked(timeout_s: Any) -> None:
+def test_ask_timeouts_are_validated(timeout_s: Any) -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Stashing, [])
     text = r"timeout_s=.* must be greater than 0 and less than 1e\+09 seconds"
@@ -490,7 +488,7 @@ class Stashing(Actor):
         return msg.amount
 
 
-def test_stashed_messages_come_back_in_order_and_before_the_rest() -> None:
+def test_unstashed_messages_go_to_the_front_in_order() -> None:
     stage = Stage()
     seen: list[str] = []
     ref = stage.runtime.spawn(Stashing, seen)

@@ -16,13 +16,13 @@ from tests.support.runtimes import Add, Greet, Stage, Unheard
 
 @message("test.behaviour.door")
 class Door(Ask[str]):
-    """Open it, close it, lock it, break it."""
+    """An action on the door: open, close, lock or break."""
 
     what: str
 
 
 class Lock(Actor):
-    """A door: what it answers depends on what happened before."""
+    """A door whose reply depends on its current behaviour."""
 
     def __init__(self, log: list[str]) -> None:
         self.log = log
@@ -66,7 +66,7 @@ class Lock(Actor):
             self.context.stash()
 
 
-def test_behaviour_takes_every_message_from_the_next_one_on() -> None:
+def test_become_applies_from_the_next_message() -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Lock, log)
@@ -85,7 +85,7 @@ def test_behaviour_takes_every_message_from_the_next_one_on() -> None:
     ]
 
 
-def test_what_a_behaviour_does_not_want_is_unhandled() -> None:
+def test_behaviour_can_mark_a_message_unhandled() -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Lock, [], name="l")
     stage.run(ref.ask(Door("open")))
@@ -99,7 +99,7 @@ def test_what_a_behaviour_does_not_want_is_unhandled() -> None:
     ]
 
 
-def test_restart_begins_with_the_handlers() -> None:
+def test_restart_resets_the_behaviour() -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Lock, [], supervision=Restart(backoff_s=0.0))
     stage.run(ref.ask(Door("open")))
@@ -107,7 +107,7 @@ def test_restart_begins_with_the_handlers() -> None:
     assert stage.run(ref.ask(Door("knock"))) == "closed: knock"
 
 
-def test_stash_waits_for_another_behaviour() -> None:
+def test_stashed_messages_reach_the_next_behaviour() -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Lock, log)
@@ -119,7 +119,7 @@ def test_stash_waits_for_another_behaviour() -> None:
     assert log == ["waited", "closed: a", "closed: b", "closed: c"]
 
 
-def test_timers_death_watch_and_senders_reach_a_behaviour_as_well() -> None:
+def test_behaviour_receives_timers_terminations_and_senders() -> None:
     class Watcher(Actor):
         def pre_start(self) -> None:
             self.context.become(self.take)
@@ -148,7 +148,7 @@ def test_timers_death_watch_and_senders_reach_a_behaviour_as_well() -> None:
     assert [by for _, by in seen] == ["/user/other", None, None]
 
 
-def test_what_cannot_be_called_is_no_behaviour() -> None:
+def test_become_rejects_a_non_callable() -> None:
     class Wrong(Actor):
         @on(Add)
         def add(self, msg: Add) -> int:
@@ -162,7 +162,7 @@ def test_what_cannot_be_called_is_no_behaviour() -> None:
     assert stage.failures[0].text.startswith("3 is not callable")
 
 
-def test_stash_of_a_failing_handler_comes_back_in_order_after_a_restart() -> None:
+def test_restart_unstashes_messages_in_order() -> None:
     class Stashing(Actor):
         def __init__(self, log: list[str]) -> None:
             self.log = log

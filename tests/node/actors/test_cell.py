@@ -1,4 +1,4 @@
-"""A cell against hostile user code: what is raised, and coroutines that take no notice (I-27)."""
+"""User code that raises unusual exceptions or ignores cancellation (I-27)."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Hang(Ask[int]):
 
 
 class CustomError(BaseException):
-    """No `Exception`."""
+    """Not an `Exception`."""
 
 
 RAISED: dict[str, Callable[[], BaseException]] = {
@@ -84,9 +84,7 @@ class Hostile(Actor):
 @pytest.mark.parametrize("is_async", [False, True])
 @pytest.mark.parametrize("what", RAISED)
 @pytest.mark.parametrize("policy", [Restart(), Stop(), Resume()])
-def test_whatever_a_handler_raises_is_a_failure_of_its_actor(
-    is_async: bool, what: str, policy: Any
-) -> None:
+def test_any_exception_in_a_handler_fails_the_actor(is_async: bool, what: str, policy: Any) -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Hostile, log, "handler", what, is_async, supervision=policy)
@@ -109,9 +107,7 @@ def test_whatever_a_handler_raises_is_a_failure_of_its_actor(
 @pytest.mark.parametrize("is_async", [False, True])
 @pytest.mark.parametrize("what", RAISED)
 @pytest.mark.parametrize("where", HOOKS)
-def test_whatever_a_hook_raises_never_wedges_the_cell(
-    where: str, what: str, is_async: bool
-) -> None:
+def test_exception_in_a_hook_does_not_hang_the_actor(where: str, what: str, is_async: bool) -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Hostile, log, where, what, is_async)
@@ -126,7 +122,7 @@ def test_whatever_a_hook_raises_never_wedges_the_cell(
 
 
 @pytest.mark.parametrize("what", RAISED)
-def test_whatever_post_stop_raises_at_the_end_the_actor_has_ended(what: str) -> None:
+def test_actor_stops_even_if_post_stop_raises(what: str) -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Hostile, [], "post_stop", what, False)
     stage.settle()
@@ -137,7 +133,7 @@ def test_whatever_post_stop_raises_at_the_end_the_actor_has_ended(what: str) -> 
 
 
 @pytest.mark.parametrize("what", RAISED)
-def test_subscriber_that_raises_anything_does_not_wedge_an_actor(what: str) -> None:
+def test_failing_subscriber_does_not_hang_an_actor(what: str) -> None:
     def raises(event: object) -> None:
         raise RAISED[what]()
 
@@ -149,7 +145,7 @@ def test_subscriber_that_raises_anything_does_not_wedge_an_actor(what: str) -> N
 
 
 class Interrupted(Actor):
-    """Ctrl-C arrives while it works."""
+    """Receives Ctrl-C in a handler."""
 
     def __init__(self, where: str) -> None:
         self.where = where
@@ -172,9 +168,7 @@ class Interrupted(Actor):
 
 @pytest.mark.parametrize("policy", [Restart(backoff_s=0.0), Resume()])
 @pytest.mark.parametrize("where", ["plain", "async", "post_stop"])
-def test_keyboard_interrupt_ends_the_run_of_the_loop_and_the_actors_live_on(
-    where: str, policy: Any
-) -> None:
+def test_keyboard_interrupt_stops_the_loop_but_not_the_actors(where: str, policy: Any) -> None:
     loop = asyncio.new_event_loop()
     runtime = Runtime(loop=loop, clock=loop.time, rng=random.Random(1))
     try:
@@ -196,8 +190,8 @@ def test_keyboard_interrupt_ends_the_run_of_the_loop_and_the_actors_live_on(
 
 
 @pytest.mark.parametrize("is_async", [False, True])
-def test_keyboard_interrupt_out_of_a_subscriber_wedges_no_actor(is_async: bool) -> None:
-    """Ctrl-C may come anywhere, also while a failure is being told."""
+def test_keyboard_interrupt_in_a_subscriber_does_not_hang_an_actor(is_async: bool) -> None:
+    """Ctrl-C can arrive while a failure is being published."""
 
     def interrupted(event: ActorFailed) -> None:
         raise KeyboardInterrupt
@@ -234,9 +228,9 @@ def test_keyboard_interrupt_out_of_a_subscriber_wedges_no_actor(is_async: bool) 
 
 
 class Stubborn(Actor):
-    """Takes no notice of being cancelled; `acts` grows as long as it acts."""
+    """Ignores cancellation. `acts` grows for as long as it runs."""
 
-    release = False  # ends the worst of them, once a test is over
+    release = False  # lets its coroutines end after a test
 
     def __init__(self, acts: list[float], ended: list[str], end: str = "") -> None:
         self.acts, self.ended, self.end = acts, ended, end
@@ -300,10 +294,10 @@ WAYS = ("swallow", "swallow_all", "wait_for_one_that_swallows")
 
 
 @pytest.mark.parametrize("how", WAYS)
-def test_handler_that_swallows_cancellation_is_abandoned_and_never_acts_again(
+def test_handler_that_swallows_cancellation_is_abandoned(
     stage: Stage, how: str, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """Stopped means that it does not act any more: it is cancelled 3 times, then left."""
+    """It is cancelled three times, and never runs after the stop."""
     acts: list[float] = []
     ended: list[str] = []
     ref = stage.runtime.spawn(Stubborn, acts, ended, name="s")
@@ -326,9 +320,7 @@ def test_handler_that_swallows_cancellation_is_abandoned_and_never_acts_again(
 
 
 @pytest.mark.parametrize("how", WAYS)
-def test_post_stop_that_swallows_cancellation_is_abandoned_and_just_ends(
-    stage: Stage, how: str
-) -> None:
+def test_post_stop_that_swallows_cancellation_is_abandoned(stage: Stage, how: str) -> None:
     acts: list[float] = []
     ref = stage.runtime.spawn(Stubborn, acts, [], how)
     stage.settle()
@@ -343,7 +335,7 @@ def test_post_stop_that_swallows_cancellation_is_abandoned_and_just_ends(
 
 @pytest.mark.parametrize("end", ["", *WAYS])
 @pytest.mark.parametrize("how", WAYS)
-def test_nothing_acts_once_shutdown_has_returned(stage: Stage, how: str, end: str) -> None:
+def test_no_user_code_runs_after_shutdown_returns(stage: Stage, how: str, end: str) -> None:
     acts: list[float] = []
     runtime = stage.runtime
 
@@ -370,7 +362,7 @@ def test_nothing_acts_once_shutdown_has_returned(stage: Stage, how: str, end: st
     assert len(acts) == seen
 
 
-def test_abandon_all_ends_every_actor_at_once_whatever_it_does(stage: Stage) -> None:
+def test_abandon_all_stops_every_actor_immediately(stage: Stage) -> None:
     class Waiting(Actor):
         def pre_start(self) -> Any:
             return asyncio.sleep(100.0)
@@ -398,7 +390,7 @@ def test_abandon_all_ends_every_actor_at_once_whatever_it_does(stage: Stage) -> 
     assert len(ended) == 2
 
 
-def test_actor_may_end_everything_from_its_own_handler(stage: Stage) -> None:
+def test_handler_can_abandon_all_actors(stage: Stage) -> None:
     class Ender(Actor):
         @on(Greet)
         def greet(self, msg: Greet) -> None:
@@ -451,7 +443,7 @@ def test_timeout_in_a_handler_works_after_another_one_was_cancelled() -> None:
     assert seen == ["timeout"]
 
 
-def test_handler_that_cleans_up_when_cancelled_may_still_await(stage: Stage) -> None:
+def test_cancelled_handler_can_await_during_cleanup(stage: Stage) -> None:
     class Tidy(Actor):
         @on(Hang)
         async def hang(self, msg: Hang) -> int:
@@ -500,7 +492,7 @@ class Ticking(Actor):
 
 
 @pytest.mark.parametrize("end", ["stop", "restart"])
-def test_timers_cannot_be_started_in_post_stop_and_none_outlives_its_instance(end: str) -> None:
+def test_post_stop_cannot_start_timers_and_no_timer_outlives_its_instance(end: str) -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Ticking, log)
@@ -516,7 +508,7 @@ def test_timers_cannot_be_started_in_post_stop_and_none_outlives_its_instance(en
     assert log.count("tick of post_stop") == 0
 
 
-def test_dead_letters_tell_the_message_of_a_timer_not_the_tick(
+def test_dead_letter_of_a_timer_holds_its_message(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     class Timed(Actor):

@@ -1,4 +1,4 @@
-"""Every directive at every place where user code fails; groups; the order in which things end."""
+"""Each supervision strategy at each failure site, `AllForOne` groups, and stop order."""
 
 from __future__ import annotations
 
@@ -53,13 +53,13 @@ PLACES = (
 
 @message("test.directives.fail")
 class Fail(Ask[int]):
-    """Fail there."""
+    """Triggers the failure."""
 
     place: str
 
 
 class Unlucky(Actor):
-    """Fails once at its place; later instances do not."""
+    """Fails once at the given place. Later instances do not fail."""
 
     def __init__(self, log: list[str], place: str) -> None:
         self.log, self.place = log, place
@@ -121,7 +121,7 @@ class Unlucky(Actor):
 
 
 class Parent(Actor):
-    """Has one such child, and another one in its group."""
+    """Spawns an `Unlucky` and a sibling in the same group."""
 
     def __init__(self, log: list[str], place: str, policy: Supervision) -> None:
         self.log, self.place, self.policy = log, place, policy
@@ -132,10 +132,10 @@ class Parent(Actor):
 
 
 def expected(policy: str, place: str) -> tuple[str, bool]:
-    """What is reported of the first failure, and whether the actor is there afterwards."""
+    """Return the first failure's outcome, and whether the actor exists afterwards."""
     is_start = place.startswith(("constructor", "pre_start"))
     if policy == "escalate":
-        return "escalate", True  # the parent restarts, and builds it anew
+        return "escalate", True  # the parent restarts and spawns it again
     if policy == "resume":
         return ("stop", False) if is_start else ("resume", True)
     return ("restart", True) if policy in ("restart", "all restart") else ("stop", False)
@@ -143,7 +143,7 @@ def expected(policy: str, place: str) -> tuple[str, bool]:
 
 @pytest.mark.parametrize("place", PLACES)
 @pytest.mark.parametrize("policy", POLICIES)
-def test_directive_decides_wherever_user_code_fails(policy: str, place: str) -> None:
+def test_directive_applies_wherever_user_code_fails(policy: str, place: str) -> None:
     stage = Stage()
     log: list[str] = []
     stage.runtime.spawn(Parent, log, place, POLICIES[policy], name="p", supervision=FAST)
@@ -155,7 +155,7 @@ def test_directive_decides_wherever_user_code_fails(policy: str, place: str) -> 
     outcome, lives = expected(policy, place)
     own = [f for f in stage.failures if f.path == "/user/p/c"]
     assert own[0].outcome == outcome
-    # What a hook raises besides is reported and changes nothing.
+    # Further exceptions from hooks are reported and otherwise ignored.
     assert {f.outcome for f in own[1:]} <= {"resume"}
     if lives:
         assert stage.run(ref.ask(Add(3))) == 3
@@ -172,7 +172,7 @@ def test_directive_decides_wherever_user_code_fails(policy: str, place: str) -> 
 
 
 class Sibling(Actor):
-    """One of a group; notes what happens to it."""
+    """A group member that records its lifecycle."""
 
     def __init__(self, log: list[str], label: str) -> None:
         self.log, self.label = log, label
@@ -210,7 +210,7 @@ class Sibling(Actor):
 
 
 class Family(Actor):
-    """Two children that share their fate, and one that does not."""
+    """Has two `AllForOne` children and an independent one."""
 
     def __init__(self, log: list[str], policy: Supervision) -> None:
         self.log, self.policy = log, policy
@@ -253,7 +253,7 @@ def test_group_restarts_together_and_keeps_its_mailboxes() -> None:
     assert [failure.path for failure in stage.failures] == ["/user/f/a"]
 
 
-def test_group_restart_comes_before_what_waits() -> None:
+def test_group_restart_precedes_queued_messages() -> None:
     stage = Stage()
     log, refs = family(stage, AllForOne(FAST))
     refs["a"].tell(Greet("break"))
@@ -278,7 +278,7 @@ def test_group_stops_together() -> None:
         stage.run(refs["b"].ask(Add(1)))
 
 
-def test_budget_of_a_group_is_shared() -> None:
+def test_group_shares_its_restart_limit() -> None:
     stage = Stage()
     log, refs = family(stage, AllForOne(Restart(retries=3, backoff_s=0.0)))
     for label in ("a", "b", "a", "b"):
@@ -304,7 +304,7 @@ def test_group_waits_for_the_backoff_together() -> None:
 
 
 @pytest.mark.parametrize("how", ["slow", "hangs", "stubborn"])
-def test_sibling_in_a_handler_has_the_stop_timeout_for_it(how: str) -> None:
+def test_stop_timeout_applies_to_a_busy_sibling(how: str) -> None:
     stage = Stage(stop_timeout_s=5.0)
     log, refs = family(stage, AllForOne(FAST))
     asking = stage.loop.create_task(refs["b"].ask(Fail(how), timeout_s=100.0))
@@ -325,7 +325,7 @@ def test_sibling_in_a_handler_has_the_stop_timeout_for_it(how: str) -> None:
     assert stage.run(refs["a"].ask(Add(1))) == 1
 
 
-def test_sibling_that_is_to_stop_stops() -> None:
+def test_stopping_sibling_is_not_restarted() -> None:
     stage = Stage()
     log, refs = family(stage, AllForOne(FAST))
     asking = stage.loop.create_task(refs["b"].ask(Fail("slow"), timeout_s=100.0))
@@ -338,14 +338,14 @@ def test_sibling_that_is_to_stop_stops() -> None:
     assert "b built" not in log
 
 
-def test_group_is_for_children() -> None:
+def test_all_for_one_requires_a_parent() -> None:
     stage = Stage()
     with pytest.raises(ValueError, match=r"/user/s has no siblings"):
         stage.runtime.spawn(Sibling, [], "s", name="s", supervision=AllForOne())
 
 
 class Tree(Actor):
-    """Spawns as many children as its plan says, and notes its end."""
+    """Spawns children according to a plan, and records its stop."""
 
     def __init__(self, log: list[str], plan: list[Any], is_slow: bool) -> None:
         self.log, self.plan, self.is_slow = log, plan, is_slow
@@ -372,8 +372,8 @@ Plans: st.SearchStrategy[list[Any]] = st.recursive(
 
 
 @given(plan=Plans, end=st.sampled_from(["stop", "shutdown", "now", "restart", "kill"]))
-def test_children_end_before_their_parents_however_they_end(plan: list[Any], end: str) -> None:
-    """I-27: stopped means that `post_stop` is done, also those of all children before."""
+def test_children_always_stop_before_their_parents(plan: list[Any], end: str) -> None:
+    """I-27: an actor has stopped only when its own and its children's `post_stop` are done."""
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Tree, log, plan, end == "stop", name="t", supervision=FAST)
@@ -394,7 +394,7 @@ def test_children_end_before_their_parents_however_they_end(plan: list[Any], end
         stage.run_for(10.0)
     else:
         stage.runtime.abandon_all()
-    if end != "now":  # then no async hook is begun
+    if end != "now":  # an immediate stop skips async hooks
         assert set(log) == paths
         assert len(log) == len(paths)
     for path in log:
@@ -408,8 +408,7 @@ def test_children_end_before_their_parents_however_they_end(plan: list[Any], end
         assert stage.runtime.not_ended() == ()
 
 
-def test_watcher_sees_all_messages_of_the_dead_before_terminated() -> None:
-    """So the news of an end does not overtake messages, as other news of the runtime do."""
+def test_terminated_follows_the_stopped_actors_messages() -> None:
 
     class Talker(Actor):
         def __init__(self, whom: Any) -> None:
@@ -438,7 +437,7 @@ def test_watcher_sees_all_messages_of_the_dead_before_terminated() -> None:
     assert seen == [*range(500), "end"]
 
 
-def test_kill_and_failures_of_children_come_before_what_waits() -> None:
+def test_kill_and_child_failures_precede_queued_messages() -> None:
     class Escalating(Actor):
         def __init__(self) -> None:
             self.child = self.context.spawn(Unlucky, [], "handler", supervision=Escalate())

@@ -1,4 +1,4 @@
-"""Lines per text and period are few, whatever the paths, and what is left out is told."""
+"""Log lines are rate-limited across all paths, and suppressed lines are counted."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def test_many_recipients_of_dead_letters_do_not_flood_the_log(
     assert caplog.records[-1].__dict__["left_out"] == 2
 
 
-def test_flood_over_many_periods_stays_within_the_budget_and_every_line_is_accounted_for(
+def test_long_flood_stays_within_the_limit_and_every_line_is_counted(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     stage = Stage()
@@ -54,7 +54,7 @@ def test_texts_are_independent_and_bounded(caplog: pytest.LogCaptureFixture) -> 
     assert stage.runtime._limiter.dropped_count == 5
 
 
-def test_shutdown_tells_what_was_left_out_and_leaves_no_timer(
+def test_shutdown_logs_the_summary_and_leaves_no_timer(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     stage = Stage()

@@ -1,4 +1,4 @@
-"""Bounded mailboxes: what is dropped, what fails, who waits, and that nothing is lost unseen."""
+"""Bounded mailboxes: overflow policies and backpressure."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Item(Ask[str]):
 
 
 class Slow(Actor):
-    """Takes 10 ms for each, and notes how many wait at most."""
+    """Takes 10 ms per message, and records the largest queue length."""
 
     def __init__(self, seen: list[Any], pause_s: float = 0.01) -> None:
         self.seen = seen
@@ -54,7 +54,7 @@ class Slow(Actor):
 def slow(stage: Stage, when_full: WhenFull | None, seen: list[Any], bound: int = 2) -> Any:
     ref = stage.runtime.spawn(Slow, seen, mailbox_max=bound, when_full=when_full, name="slow")
     stage.settle()
-    ref.tell(Item("first", 0))  # under way, so that the mailbox is empty again
+    ref.tell(Item("first", 0))  # dequeued at once, so the mailbox is empty again
     stage.settle()
     return ref
 
@@ -63,7 +63,7 @@ def items(count: int, sender: str = "a") -> list[Item]:
     return [Item(sender, number) for number in range(count)]
 
 
-def test_drop_makes_the_newest_a_dead_letter_and_fails_its_ask_at_once() -> None:
+def test_drop_policy_dead_letters_the_newest_message_and_fails_its_ask() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = slow(stage, "drop", seen)
@@ -80,7 +80,7 @@ def test_drop_makes_the_newest_a_dead_letter_and_fails_its_ask_at_once() -> None
     assert seen == [Item("first", 0), *items(2)]
 
 
-def test_fail_raises_at_the_sender_in_this_process() -> None:
+def test_fail_policy_raises_at_a_local_sender() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = slow(stage, "fail", seen)
@@ -102,7 +102,7 @@ def test_fail_raises_at_the_sender_in_this_process() -> None:
     assert seen[-1] == Item("c", 0)
 
 
-def test_fail_towards_another_node_fails_the_ask_and_drops_the_tell() -> None:
+def test_fail_policy_fails_a_remote_ask_and_drops_a_remote_tell() -> None:
     pair = Pair()
     seen: list[Any] = []
     local = pair.far.spawn(Slow, seen, mailbox_max=1, when_full="fail", name="slow")
@@ -122,7 +122,7 @@ def test_fail_towards_another_node_fails_the_ask_and_drops_the_tell() -> None:
     assert seen == items(1)
 
 
-def test_wait_lets_senders_wait_in_order_and_tells_only_what_fits() -> None:
+def test_wait_policy_blocks_sends_in_order_and_drops_excess_tells() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = slow(stage, "wait", seen)
@@ -143,7 +143,7 @@ def test_wait_lets_senders_wait_in_order_and_tells_only_what_fits() -> None:
     assert ref._cell.actor.waiting_max <= 2
 
 
-def test_wait_lets_asks_wait_within_their_timeout() -> None:
+def test_wait_policy_blocks_asks_until_their_timeout() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = slow(stage, "wait", seen, bound=1)
@@ -157,12 +157,12 @@ def test_wait_lets_asks_wait_within_their_timeout() -> None:
     assert [type(answer).__name__ for answer in answers[3:9]] == ["AskTimeoutError"] * 6
     assert answers[9] == "a9"
     stage.run_for(1.0)
-    # Those whose asker had given up before there was room were not handled.
+    # Asks that timed out while blocked were not handled.
     assert len(seen) <= 6
     assert stage.letters == []
 
 
-def test_send_that_finds_no_room_in_time_says_so_and_sends_nothing() -> None:
+def test_send_that_times_out_delivers_nothing() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = slow(stage, "wait", seen, bound=1)
@@ -175,14 +175,14 @@ def test_send_that_finds_no_room_in_time_says_so_and_sends_nothing() -> None:
 
 
 @pytest.mark.parametrize("timeout_s", [0.0, -1.0, float("nan"), float("inf")])
-def test_timeouts_of_send_are_checked(timeout_s: float) -> None:
+def test_send_timeouts_are_validated(timeout_s: float) -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Collector, [])
     with pytest.raises(ValueError, match="must be greater than 0"):
         stage.run(ref.send(Greet("a"), timeout_s=timeout_s))
 
 
-def test_cancelled_sender_leaves_its_place_to_the_next() -> None:
+def test_cancelled_sender_does_not_block_the_next() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = slow(stage, "wait", seen, bound=1)
@@ -196,7 +196,7 @@ def test_cancelled_sender_leaves_its_place_to_the_next() -> None:
 
 
 @pytest.mark.parametrize("end", ["stop", "fail", "now"])
-def test_end_of_the_actor_ends_the_waiting_and_what_waited_is_dead(end: str) -> None:
+def test_stop_releases_blocked_senders_and_dead_letters_their_messages(end: str) -> None:
     class Breaks(Slow):
         @on(Greet)
         def greet(self, msg: Greet) -> None:
@@ -231,7 +231,7 @@ def test_end_of_the_actor_ends_the_waiting_and_what_waited_is_dead(end: str) -> 
     ]
 
 
-def test_restart_keeps_those_that_wait() -> None:
+def test_restart_keeps_blocked_senders() -> None:
     class Breaks(Slow):
         @on(Greet)
         def greet(self, msg: Greet) -> None:
@@ -247,7 +247,7 @@ def test_restart_keeps_those_that_wait() -> None:
     assert all(task.done() for task in sends)
 
 
-def test_actor_cannot_wait_for_room_in_its_own_mailbox() -> None:
+def test_actor_cannot_block_on_its_own_mailbox() -> None:
     class Selfish(Actor):
         @on(Greet)
         async def greet(self, msg: Greet) -> None:
@@ -276,15 +276,15 @@ def test_actor_cannot_wait_for_room_in_its_own_mailbox() -> None:
         ({"mailbox_max": 0}, "mailbox_max=0 leaves no room"),
         ({"mailbox_max": 1, "when_full": "explode"}, "none of drop, fail, wait"),
         ({"when_full": "wait"}, "without mailbox_max"),
-        ({"stash_max": -1}, "stash_max=-1 is no count"),
+        ({"stash_max": -1}, "stash_max=-1"),
     ],
 )
-def test_bounds_that_make_no_sense_are_refused(options: dict[str, Any], error: str) -> None:
+def test_invalid_bounds_are_rejected(options: dict[str, Any], error: str) -> None:
     with pytest.raises(ValueError, match=error):
         Stage().runtime.spawn(Collector, [], **options)
 
 
-def test_sender_without_a_bound_still_leaves_the_actor_its_turns() -> None:
+def test_send_to_an_unbounded_mailbox_does_not_starve_the_actor() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = stage.runtime.spawn(Collector, seen)
@@ -301,7 +301,7 @@ def test_sender_without_a_bound_still_leaves_the_actor_its_turns() -> None:
     assert max(most) < 200
 
 
-def test_send_checks_its_message_as_tell_does() -> None:
+def test_send_validates_its_message() -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Collector, [])
     with pytest.raises(MessageError):
@@ -325,10 +325,10 @@ def test_send_to_another_node_arrives() -> None:
     pauses=st.lists(st.sampled_from([0.0, 0.005, 0.03]), min_size=5, max_size=5),
     timeout_s=st.none() | st.sampled_from([0.02, 0.5]),
 )
-def test_every_message_is_handled_once_in_order_or_its_sender_is_told(
+def test_every_message_is_handled_once_in_order_or_its_send_fails(
     bound: int, counts: list[int], pauses: list[float], timeout_s: float | None
 ) -> None:
-    """What `send` returned from is handled; what raised is not; the bound always holds."""
+    """A message is handled exactly if its `send` returned, and the bound always holds."""
     stage = Stage()
     seen: list[Any] = []
     ref: Any = stage.runtime.spawn(Slow, seen, mailbox_max=bound, when_full="wait")
@@ -356,7 +356,7 @@ def test_every_message_is_handled_once_in_order_or_its_sender_is_told(
 
 
 def test_put_returns_errors_and_never_raises_them() -> None:
-    """What came over the wire is put by a listener, which an exception would end."""
+    """An exception would end the listener that enqueues remote messages."""
     stage = Stage(A)
     ref = slow(stage, "fail", [], bound=1)
     cell = ref._cell
@@ -367,7 +367,7 @@ def test_put_returns_errors_and_never_raises_them() -> None:
     assert stage.whys() == ["MAILBOX_FULL", "NOT_SENT", "MAILBOX_FULL"]
 
 
-def test_ask_to_an_actor_that_failed_says_why_it_is_gone() -> None:
+def test_ask_to_a_failed_actor_reports_the_failure() -> None:
     class Brittle(Actor):
         @on(Add)
         def add(self, msg: Add) -> int:
@@ -384,8 +384,8 @@ def test_ask_to_an_actor_that_failed_says_why_it_is_gone() -> None:
 
 @pytest.mark.parametrize("bound", [True, 1.5, "2"])
 @pytest.mark.parametrize("key", ["mailbox_max", "stash_max"])
-def test_bounds_are_whole_numbers(key: str, bound: Any) -> None:
+def test_bounds_must_be_integers(key: str, bound: Any) -> None:
     stage = Stage()
-    with pytest.raises(TypeError, match=f"{key}={bound!r} is no whole number: give a count"):
+    with pytest.raises(TypeError, match=f"{key}={bound!r}"):
         stage.runtime.spawn(Collector, [], **{key: bound})
     assert stage.runtime.actor_count == 0

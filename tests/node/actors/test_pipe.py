@@ -17,20 +17,20 @@ from tests.support.runtimes import Add, Greet, Stage
 
 @message("test.pipe.do")
 class Do(Ask[str]):
-    """Begin something."""
+    """Starts a pipe."""
 
     what: str
 
 
 @message("test.pipe.done")
 class Done:
-    """It has ended."""
+    """The outcome of a pipe."""
 
     text: str
 
 
 class Busy(Actor):
-    """Begins things and notes how they end."""
+    """Starts pipes and records their outcomes."""
 
     def __init__(self, log: list[str]) -> None:
         self.log = log
@@ -105,7 +105,7 @@ def busy(stage: Stage, policy: Any = None) -> tuple[Any, list[str]]:
     return ref, log
 
 
-def test_outcome_comes_back_as_a_message_while_the_actor_goes_on() -> None:
+def test_outcome_arrives_as_a_message_without_blocking_the_actor() -> None:
     stage = Stage()
     ref, log = busy(stage)
     assert stage.run(ref.ask(Do("later"))) == "begun"
@@ -114,7 +114,7 @@ def test_outcome_comes_back_as_a_message_while_the_actor_goes_on() -> None:
     assert log == ["built", "meanwhile", "acts", "done later"]
 
 
-def test_error_is_told_or_is_a_failure_of_the_actor() -> None:
+def test_error_goes_to_on_error_or_fails_the_actor() -> None:
     stage = Stage()
     ref, log = busy(stage, Restart(backoff_s=0.0))
     ref.tell(Add(1))
@@ -129,7 +129,7 @@ def test_error_is_told_or_is_a_failure_of_the_actor() -> None:
     ]
 
 
-def test_cancellation_from_within_is_a_failure_and_wedges_nothing() -> None:
+def test_unexpected_cancellation_fails_the_actor() -> None:
     stage = Stage()
     ref, log = busy(stage, Resume())
     ref.tell(Do("cancels"))
@@ -141,7 +141,7 @@ def test_cancellation_from_within_is_a_failure_and_wedges_nothing() -> None:
 
 
 @pytest.mark.parametrize("end", ["stop", "restart"])
-def test_what_is_on_its_way_ends_before_post_stop_and_tells_nothing(end: str) -> None:
+def test_running_pipe_ends_before_post_stop_and_delivers_nothing(end: str) -> None:
     stage = Stage()
     ref, log = busy(stage, Restart(backoff_s=0.0))
     ref.tell(Do("later"))
@@ -156,7 +156,7 @@ def test_what_is_on_its_way_ends_before_post_stop_and_tells_nothing(end: str) ->
     assert "abandoned coroutines" not in stage.runtime.counters
 
 
-def test_one_that_takes_no_notice_is_abandoned_and_never_acts_again() -> None:
+def test_pipe_that_ignores_cancellation_is_abandoned() -> None:
     stage = Stage(stop_timeout_s=2.0)
     ref, log = busy(stage)
     ref.tell(Do("stubborn"))
@@ -173,7 +173,7 @@ def test_one_that_takes_no_notice_is_abandoned_and_never_acts_again() -> None:
 
 @pytest.mark.parametrize("what", ["later", "stubborn", "tidy"])
 @pytest.mark.parametrize("is_begun", [False, True])
-def test_end_within_the_call_ends_pipes_as_well(what: str, is_begun: bool) -> None:
+def test_immediate_stop_abandons_pipes(what: str, is_begun: bool) -> None:
     stage = Stage()
     ref, log = busy(stage)
     ref.tell(Do(what))
@@ -186,7 +186,7 @@ def test_end_within_the_call_ends_pipes_as_well(what: str, is_begun: bool) -> No
     assert len(log) == seen
 
 
-def test_outcome_that_waits_in_the_mailbox_ends_with_the_instance() -> None:
+def test_queued_outcome_is_discarded_with_the_instance() -> None:
     stage = Stage()
     ref, log = busy(stage, Restart(backoff_s=0.0))
 
@@ -203,7 +203,7 @@ def test_outcome_that_waits_in_the_mailbox_ends_with_the_instance() -> None:
 
 
 @pytest.mark.parametrize("kind", ["future", "task", "result itself", "none"])
-def test_any_awaitable_will_do_and_none_is_no_message(kind: str) -> None:
+def test_any_awaitable_is_accepted_and_none_is_not_delivered(kind: str) -> None:
     class Awaiting(Actor):
         def pre_start(self) -> None:
             future: asyncio.Future[str] = asyncio.get_running_loop().create_future()
@@ -228,7 +228,7 @@ def test_any_awaitable_will_do_and_none_is_no_message(kind: str) -> None:
     assert seen == ([] if kind == "none" else [Done("x")])
 
 
-def test_mapping_that_raises_is_a_failure_of_the_actor() -> None:
+def test_mapping_that_raises_fails_the_actor() -> None:
     class Mapping(Actor):
         @on(Add)
         def add(self, msg: Add) -> int:
@@ -243,7 +243,7 @@ def test_mapping_that_raises_is_a_failure_of_the_actor() -> None:
     assert stage.runtime.actor_count == 0
 
 
-def test_instance_that_ends_begins_nothing_and_leaves_no_warning() -> None:
+def test_ending_instance_cannot_pipe_and_leaves_no_warning() -> None:
     class Late(Actor):
         def post_stop(self, reason: StopReason, /) -> None:
             self.context.pipe_to_self(asyncio.sleep(1.0))
@@ -272,7 +272,7 @@ def test_pipes_are_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
     assert log.count("done later") == 4
 
 
-def test_outcomes_come_past_a_full_mailbox_and_can_be_stashed() -> None:
+def test_outcomes_bypass_a_full_mailbox_and_can_be_stashed() -> None:
     class Full(Actor):
         def __init__(self) -> None:
             self.is_open = False

@@ -1,4 +1,4 @@
-"""Whose turn it is: fairness between actors and with the loop, and who kept it for too long."""
+"""Scheduling: fairness among actors and with the event loop, and reports of a blocked loop."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ who: contextvars.ContextVar[str] = contextvars.ContextVar("who", default="nobody
 
 @message("test.pump.work")
 class Work(Ask[int]):
-    """Takes so long, on the clock of the test."""
+    """Work that takes this long on the test's clock."""
 
     seconds: float
 
 
 class Hand:
-    """A clock that only goes on when work is done, on a loop in virtual time."""
+    """A clock that advances only when work is done, on a virtual-time loop."""
 
     def __init__(self, **settings: Any) -> None:
         self.now = 100.0
@@ -43,7 +43,7 @@ class Hand:
         self.runtime.events.subscribe(LoopBlocked, self.blocked.append)
 
     def gaps(self, until: Callable[[], bool]) -> list[float]:
-        """What goes by between two turns of the loop, until something is so."""
+        """Return the times between loop iterations until `until()` is true."""
         gaps: list[float] = []
 
         def turn(before: float) -> None:
@@ -57,7 +57,7 @@ class Hand:
 
 
 class Worker(Actor):
-    """Moves the clock on."""
+    """Advances the clock."""
 
     def __init__(self, hand: Hand) -> None:
         self.hand = hand
@@ -76,7 +76,7 @@ class Worker(Actor):
         return self.done
 
 
-def test_second_actor_is_answered_after_one_batch_of_the_first_with_a_full_mailbox(
+def test_busy_actor_delays_another_by_one_batch(
     how_many: HowMany,
 ) -> None:
     count = how_many(short=20_000, long=100_000)
@@ -97,7 +97,7 @@ def test_second_actor_is_answered_after_one_batch_of_the_first_with_a_full_mailb
     assert seen == list(range(count))
 
 
-def test_actors_that_are_ready_take_turns_of_a_batch() -> None:
+def test_ready_actors_alternate_by_batch() -> None:
     stage = Stage()
     order: list[tuple[str, int]] = []
 
@@ -119,8 +119,8 @@ def test_actors_that_are_ready_take_turns_of_a_batch() -> None:
 
 @pytest.mark.parametrize("seconds", [0.000_01, 0.0005, 0.002, 0.01])
 @pytest.mark.parametrize("kind", ["plain", "async"])
-def test_busy_actor_keeps_the_loop_for_50_ms_at_most(seconds: float, kind: str) -> None:
-    """Acks, timers and sockets get their turn, whatever waits in mailboxes."""
+def test_busy_actor_blocks_the_loop_for_50_ms_at_most(seconds: float, kind: str) -> None:
+    """Acks, timers and sockets are served however full the mailboxes are."""
     hand = Hand()
     worker = hand.runtime.spawn(Worker, hand)
     hand.stage.settle()
@@ -132,11 +132,11 @@ def test_busy_actor_keeps_the_loop_for_50_ms_at_most(seconds: float, kind: str) 
     assert cell is not None
     gaps = hand.gaps(lambda: not cell.mailbox and cell.current is None)
     assert max(gaps) <= 0.050
-    # Once it is known to be slow the loop is kept for one handler, or for one pump.
+    # Once the actor is known to be slow, it blocks for one handler or one time slice.
     assert max(gaps[len(gaps) // 2 :]) <= seconds + PUMP_S + 1e-9
 
 
-def test_many_slow_actors_keep_the_loop_for_one_handler_each_time() -> None:
+def test_slow_actors_block_the_loop_for_one_handler_at_a_time() -> None:
     hand = Hand()
     for _ in range(50):
         worker = hand.runtime.spawn(Worker, hand)
@@ -147,7 +147,7 @@ def test_many_slow_actors_keep_the_loop_for_one_handler_each_time() -> None:
     assert max(gaps) <= 0.004 + PUMP_S + 1e-9
 
 
-def test_spawning_thousands_leaves_the_loop_its_turns() -> None:
+def test_spawning_thousands_does_not_starve_the_loop() -> None:
     hand = Hand()
 
     class Costly(Actor):
@@ -160,8 +160,8 @@ def test_spawning_thousands_leaves_the_loop_its_turns() -> None:
     assert max(gaps) <= PUMP_S + 0.0002
 
 
-def test_in_virtual_time_an_actor_that_tells_itself_for_ever_is_found_and_not_waited_for() -> None:
-    """The clock stands still meanwhile, so every ready actor gets one turn."""
+def test_livelock_is_detected_in_virtual_time() -> None:
+    """The clock does not advance, so every ready actor gets one turn."""
 
     class Restless(Actor):
         def receive(self, message: Any, /) -> None:
@@ -183,7 +183,7 @@ def test_in_virtual_time_an_actor_that_tells_itself_for_ever_is_found_and_not_wa
     assert len(turns) == 3
 
 
-def test_whoever_delivers_may_pump_in_the_same_turn_of_the_loop() -> None:
+def test_delivering_callback_can_pump_in_the_same_loop_iteration() -> None:
     stage = Stage()
     seen: list[Any] = []
     ref = stage.runtime.spawn(Collector, seen)
@@ -201,7 +201,7 @@ def test_whoever_delivers_may_pump_in_the_same_turn_of_the_loop() -> None:
     assert seen == [1, 2]
 
 
-def test_pump_within_a_turn_does_nothing() -> None:
+def test_nested_pump_does_nothing() -> None:
     class Nested(Actor):
         def receive(self, message: Any, /) -> None:
             other.tell(message)
@@ -218,7 +218,7 @@ def test_pump_within_a_turn_does_nothing() -> None:
     assert seen == [1]
 
 
-def test_cells_woken_by_others_run_in_the_same_turn_of_the_loop() -> None:
+def test_woken_actors_run_in_the_same_loop_iteration() -> None:
     class Relay(Actor):
         def __init__(self, following: Any) -> None:
             self.following = following
@@ -241,8 +241,8 @@ def test_cells_woken_by_others_run_in_the_same_turn_of_the_loop() -> None:
 
 
 @pytest.mark.parametrize("is_async", [False, True])
-def test_context_variables_of_a_sender_do_not_reach_the_actor_nor_back(is_async: bool) -> None:
-    """I-141: what one request has bound is not seen in another's work."""
+def test_context_variables_do_not_leak_between_sender_and_actor(is_async: bool) -> None:
+    """I-141: a value that one request sets is invisible to another."""
 
     class Reads(Actor):
         @on(Greet)
@@ -274,7 +274,7 @@ def test_context_variables_of_a_sender_do_not_reach_the_actor_nor_back(is_async:
 
 
 class Blocker(Actor):
-    """Blocks, wherever it is told to."""
+    """Blocks the loop at the given place."""
 
     def __init__(self, hand: Hand, where: str) -> None:
         self.hand, self.where = hand, where
@@ -326,7 +326,7 @@ class Blocker(Actor):
         ("behaviour", "Blocker.other(Greet)"),
     ],
 )
-def test_whoever_blocks_the_loop_is_named(
+def test_actor_that_blocks_the_loop_is_reported(
     where: str, handler: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     hand = Hand()
@@ -347,7 +347,7 @@ def test_whoever_blocks_the_loop_is_named(
     assert line.__dict__["took_s"] == 0.25
 
 
-def test_of_many_fast_messages_the_slow_one_is_told_as_one_of_a_few_and_then_by_name() -> None:
+def test_slow_message_is_reported_within_its_batch_and_then_exactly() -> None:
     hand = Hand()
     worker = hand.runtime.spawn(Worker, hand)
     for _ in range(100):
@@ -373,7 +373,7 @@ def test_blocking_is_logged_once_per_period_and_counted_each_time(
     assert len(caplog.records) == 1
 
 
-def test_threshold_of_what_is_reported_is_a_setting() -> None:
+def test_blocking_threshold_is_configurable() -> None:
     hand = Hand(blocked_after_s=1.0)
     worker = hand.runtime.spawn(Worker, hand)
     worker.tell(Work(0.9))
@@ -381,7 +381,7 @@ def test_threshold_of_what_is_reported_is_a_setting() -> None:
     assert hand.blocked == []
 
 
-async def test_on_a_real_loop_a_blocking_handler_is_reported_and_timers_go_on() -> None:
+async def test_blocking_handler_is_reported_on_a_real_loop_and_timers_continue() -> None:
     class Spinning(Actor):
         def receive(self, message: Any, /) -> None:
             end_s = time.monotonic() + message
@@ -408,7 +408,7 @@ async def test_on_a_real_loop_a_blocking_handler_is_reported_and_timers_go_on() 
 
 
 class TreacherousKey:
-    """Cannot be looked up any more once it `breaks`: it fails the machinery, not the actor."""
+    """A key whose lookup raises once it `breaks`, which fails the runtime and not the actor."""
 
     breaks = False
 
@@ -419,10 +419,10 @@ class TreacherousKey:
 
 
 @pytest.mark.parametrize("is_awaiting", [False, True])
-def test_turn_that_fails_is_counted_and_logged_and_stops_nobody(
+def test_failed_turn_is_counted_and_logged_and_stops_no_actor(
     is_awaiting: bool, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """Neither the actor whose turn it was nor the others, in the pump as in a task."""
+    """This holds in the pump and in a handler task."""
 
     class Timed(Actor):
         def pre_start(self) -> None:

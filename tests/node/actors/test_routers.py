@@ -1,4 +1,4 @@
-"""Routers: who gets a message, that asks are answered, and that the dead leave the ring."""
+"""Routers: routing strategies, asks, and removal of stopped routees."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ from tests.support.runtimes import A, Add, Greet, Pair, Stage
 
 @message("test.routers.who")
 class Who(Ask[str]):
-    """Answered with the name of whoever got it."""
+    """Asks for the routee's name."""
 
     key: str = ""
 
 
 class Worker(Actor):
-    """Says who it is; stops, breaks or keeps silent when it is told to."""
+    """Replies with its name. On request it stops, fails or does not reply."""
 
     def __init__(self, log: list[str] | None = None) -> None:
         self.name = self.context.path.rpartition("/")[2]
@@ -78,7 +78,7 @@ def asked(stage: Stage, ref: Any, *messages: Ask[Any]) -> list[Any]:
     return stage.run(main())
 
 
-def test_round_robin_goes_round() -> None:
+def test_round_robin_cycles_through_routees() -> None:
     stage = Stage()
     ref, _ = router(stage, RoundRobin())
     assert asked(stage, ref, *[Who()] * 7) == ["0", "1", "2", "0", "1", "2", "0"]
@@ -96,7 +96,7 @@ def test_random_choice_is_fair_and_the_same_for_the_same_seed() -> None:
     assert len(Counter(first)) == 4
 
 
-def test_broadcast_reaches_all_and_the_first_answer_counts() -> None:
+def test_broadcast_reaches_all_routees_and_the_first_reply_wins() -> None:
     stage = Stage()
     ref, log = router(stage, Broadcast())
     assert asked(stage, ref, Who()) == ["0"]
@@ -105,7 +105,7 @@ def test_broadcast_reaches_all_and_the_first_answer_counts() -> None:
     assert log == ["0", "1", "2", "0 hi", "1 hi", "2 hi"]
 
 
-def test_consistent_hash_keeps_a_key_where_it_is() -> None:
+def test_consistent_hash_sends_a_key_to_the_same_routee() -> None:
     stage = Stage()
     ref, _ = router(stage, ConsistentHash(lambda msg: msg.key), 5)
     keys = [Who(str(number)) for number in range(200)]
@@ -129,7 +129,7 @@ def test_when_a_routee_ends_only_its_keys_move() -> None:
 
 
 @given(st.sets(st.text(max_size=8) | st.binary(max_size=8) | st.integers(), min_size=1))
-def test_every_key_has_one_owner_whatever_it_is(keys: set[Any]) -> None:
+def test_every_key_has_one_owner(keys: set[Any]) -> None:
     stage = Stage()
     refs = [stage.runtime.ref_at(A, f"/user/r/{number}") for number in range(7)]
     ring, reversed_ring = Ring(refs), Ring(refs[::-1])
@@ -145,7 +145,7 @@ def test_shares_of_a_ring_are_about_equal() -> None:
 
 
 @pytest.mark.parametrize("routing", ROUTINGS, ids=lambda routing: type(routing).__name__)
-def test_dead_routees_leave_and_after_the_last_the_router_ends(routing: Routing) -> None:
+def test_stopped_routees_are_removed_and_the_router_stops_after_the_last(routing: Routing) -> None:
     class Watcher(Actor):
         def pre_start(self) -> None:
             self.context.watch(ref)
@@ -189,7 +189,7 @@ def test_routees_are_children_and_end_before_the_router() -> None:
 
 
 @pytest.mark.parametrize("key", [lambda msg: 1 / 0, lambda msg: 1.5, lambda msg: None])
-def test_key_that_raises_or_is_none_loses_the_message_and_nothing_else(key: Any) -> None:
+def test_bad_key_drops_only_its_message(key: Any) -> None:
     stage = Stage()
     ref, log = router(stage, ConsistentHash(lambda msg: key(msg) if msg.key == "bad" else msg.key))
     with pytest.raises(ActorFailedError):
@@ -199,7 +199,7 @@ def test_key_that_raises_or_is_none_loses_the_message_and_nothing_else(key: Any)
     assert len(log) == 1
 
 
-def test_sender_goes_with_the_message() -> None:
+def test_sender_is_preserved() -> None:
     class Echo(Actor):
         @on(Greet)
         def greet(self, msg: Greet) -> None:
@@ -214,7 +214,7 @@ def test_sender_goes_with_the_message() -> None:
     assert senders == ["/user/me"]
 
 
-def test_asks_of_other_nodes_are_answered_by_routees() -> None:
+def test_routees_reply_to_remote_asks() -> None:
     pair = Pair()
     local = pair.far.spawn(Router, Pool(Worker, count=3), RoundRobin())
 
@@ -225,16 +225,16 @@ def test_asks_of_other_nodes_are_answered_by_routees() -> None:
     assert pair.run(main()) == ["0", "1", "2", "0"]
 
 
-def test_bounds_of_a_pool() -> None:
+def test_pool_count_is_bounded() -> None:
     for count in (0, -1, 10_001):
-        with pytest.raises(ValueError, match="count=.* from 1 to 10000"):
+        with pytest.raises(ValueError, match=f"count={count} must be from 1 to 10000"):
             Pool(Worker, count=count)
     stage = Stage()
     with pytest.raises(TypeError):
         stage.runtime.spawn(Router, Pool(Worker))
 
 
-def test_asks_in_great_number_are_all_answered() -> None:
+def test_many_concurrent_asks_all_get_replies() -> None:
     stage = Stage()
     ref, _ = router(stage, RoundRobin(), 4)
 
@@ -255,14 +255,14 @@ def test_asks_in_great_number_are_all_answered() -> None:
         (Pool(Worker), lambda msg: msg, "routing=<function .* must be"),
     ],
 )
-def test_arguments_of_a_router_are_checked_by_spawn(pool: Any, routing: Any, text: str) -> None:
+def test_spawn_validates_router_arguments(pool: Any, routing: Any, text: str) -> None:
     stage = Stage()
     with pytest.raises(TypeError, match=text):
         stage.runtime.spawn(Router, pool, routing)
     assert stage.runtime.actor_count == 0
 
 
-def test_derived_router_has_a_constructor_of_its_own() -> None:
+def test_router_subclass_can_define_its_own_constructor() -> None:
     class Twins(Router):
         def __init__(self, actor: type[Actor], routing: Any) -> None:
             super().__init__(Pool(actor, count=2), routing)
@@ -284,6 +284,6 @@ def test_derived_router_has_a_constructor_of_its_own() -> None:
         (lambda: ConsistentHash("user"), "key='user' must be a function"),  # type: ignore[arg-type]
     ],
 )
-def test_what_a_router_is_given_is_checked_where_it_is_made(make: Any, text: str) -> None:
+def test_pool_and_routing_validate_their_arguments(make: Any, text: str) -> None:
     with pytest.raises(TypeError, match=text):
         make()

@@ -1,4 +1,4 @@
-"""Failures, restarts and stops: who runs when, and what becomes of the messages."""
+"""Failures, restarts and stops: hook order and the fate of queued messages."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class Hang(Ask[int]):
 
 
 class Noisy(Actor):
-    """Writes down what happens to it; breaks on "break"."""
+    """Records its lifecycle, and fails on "break"."""
 
     def __init__(self, log: list[str], label: str = "it", children: int = 0) -> None:
         self.log = log
@@ -130,7 +130,7 @@ def test_children_of_a_stopped_actor_stop_before_it_and_their_mailboxes_are_drai
     assert stage.runtime.actor_count == 0
 
 
-def test_budget_of_restarts_and_backoff() -> None:
+def test_restart_limit_and_backoff() -> None:
     """Each restart waits twice as long as the one before; then the actor stops (I-32)."""
 
     class Brittle(Actor):
@@ -182,7 +182,7 @@ def test_restart_delay(
         assert known[-1] == now
 
 
-def test_messages_wait_during_backoff_and_a_stop_order_drains_them() -> None:
+def test_stop_during_backoff_drains_queued_messages() -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Noisy, log, supervision=Restart(backoff_s=5.0))
@@ -196,7 +196,7 @@ def test_messages_wait_during_backoff_and_a_stop_order_drains_them() -> None:
     assert stage.letters == []
 
 
-def test_stop_order_during_backoff_with_nothing_waiting_builds_nothing() -> None:
+def test_stop_during_backoff_with_an_empty_mailbox_creates_no_instance() -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Noisy, log, supervision=Restart(backoff_s=5.0))
@@ -222,7 +222,7 @@ def test_resume_keeps_the_instance() -> None:
     assert log == ["it built"]
 
 
-def test_stop_policy_stops_and_what_waits_is_dead() -> None:
+def test_stop_strategy_dead_letters_queued_messages() -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Noisy, log, supervision=Stop())
@@ -235,7 +235,7 @@ def test_stop_policy_stops_and_what_waits_is_dead() -> None:
     assert isinstance(asking.exception(), DeadActorError)
 
 
-def test_escalated_failure_is_one_of_the_parent() -> None:
+def test_escalation_fails_the_parent() -> None:
     class Parent(Actor):
         def __init__(self, log: list[str]) -> None:
             self.log = log
@@ -340,7 +340,7 @@ class BadEnd(Actor):
 
 @pytest.mark.parametrize(("how", "at_s"), [("raises", 0.0), ("raises late", 0.5), ("sleeps", 5.0)])
 def test_post_stop_that_fails_or_hangs_is_reported_and_ends(how: str, at_s: float) -> None:
-    """I-27: `stopped` is terminated, and comes within the stop timeout."""
+    """I-27: the actor terminates within the stop timeout."""
     stage = Stage()
     ref = stage.runtime.spawn(BadEnd, how)
     stage.settle()
@@ -351,7 +351,7 @@ def test_post_stop_that_fails_or_hangs_is_reported_and_ends(how: str, at_s: floa
     assert stage.runtime.actor_count == 0
 
 
-def test_handler_that_hangs_is_cancelled_after_the_stop_timeout_and_the_drain_goes_on() -> None:
+def test_hung_handler_is_cancelled_after_the_stop_timeout_and_the_drain_continues() -> None:
     stage = Stage(stop_timeout_s=2.0)
     log: list[str] = []
     ref = stage.runtime.spawn(Noisy, log)
@@ -378,8 +378,8 @@ def test_each_handler_of_a_drain_has_its_own_stop_timeout() -> None:
     assert stage.loop.time() == 6.0
 
 
-def test_handler_that_ignores_a_cancel_but_ends_is_not_called_stopped_before() -> None:
-    """I-27: the end of the code counts, not our wish."""
+def test_actor_is_not_stopped_until_its_cancelled_handler_returns() -> None:
+    """I-27: stopped means terminated, not merely requested to stop."""
     stage = Stage(stop_timeout_s=1.0)
     ref = stage.runtime.spawn(Noisy, [])
     ref.tell(Hang(1.6, heeds_cancel=False))
@@ -389,7 +389,7 @@ def test_handler_that_ignores_a_cancel_but_ends_is_not_called_stopped_before() -
     assert stage.loop.time() == 1.6
 
 
-def test_stop_without_drain_leaves_the_mailbox_to_the_dead_letters() -> None:
+def test_stop_without_drain_dead_letters_the_mailbox() -> None:
     stage = Stage()
     log: list[str] = []
     ref = stage.runtime.spawn(Noisy, log)
@@ -403,7 +403,7 @@ def test_stop_without_drain_leaves_the_mailbox_to_the_dead_letters() -> None:
     assert stage.whys() == ["STOPPED"]
 
 
-def test_actor_may_stop_itself_and_spawns_nothing_afterwards() -> None:
+def test_actor_can_stop_itself_and_cannot_spawn_afterwards() -> None:
     class Selfish(Actor):
         def __init__(self, log: list[str]) -> None:
             self.log = log
@@ -453,7 +453,7 @@ def test_stash_goes_back_into_the_mailbox_at_a_restart() -> None:
     assert log == ["built", "built", "a", "b", "c"]
 
 
-def test_error_without_a_text_is_a_failure_like_any_other() -> None:
+def test_error_whose_str_raises_is_an_ordinary_failure() -> None:
     class MuteError(Exception):
         def __str__(self) -> str:
             raise ValueError("no text")
@@ -470,7 +470,7 @@ def test_error_without_a_text_is_a_failure_like_any_other() -> None:
     assert stage.runtime.actor_count == 0
 
 
-def test_reason_reads_as_words() -> None:
+def test_stop_reason_is_human_readable() -> None:
     assert str(StopReason(StopCause.HANDED_OVER)) == "handed over"
     assert str(StopReason(StopCause.FAILED, "x")) == "failed: x"
 
@@ -497,13 +497,13 @@ ANY_GROUP: Any = AllForOne
         (lambda: ANY_GROUP(Stop), "directive=<class .*Stop"),
     ],
 )
-def test_supervision_that_makes_no_sense_is_refused_where_it_is_made(make: Any, text: str) -> None:
+def test_strategies_validate_their_arguments(make: Any, text: str) -> None:
     with pytest.raises((ValueError, TypeError), match=text):
         make()
 
 
 @pytest.mark.parametrize("supervision", [Restart, "x", AllForOne, 0, False])
-def test_what_is_no_supervision_is_refused_at_spawn(supervision: Any) -> None:
+def test_spawn_rejects_invalid_supervision(supervision: Any) -> None:
     stage = Stage()
     with pytest.raises(TypeError, match=r"/user/a: supervision=.*Restart\(\)"):
         stage.runtime.spawn(Noisy, [], name="a", supervision=supervision)

@@ -1,4 +1,4 @@
-"""The wheel on which all asks of a process wait: never early, hardly late, and idle when empty."""
+"""The timer wheel for ask timeouts: never early, barely late, and idle when empty."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.runtimes import Add, Stage
 
 
 class Waiting:
-    """An entry that notes when it ended."""
+    """An entry that records when it expired."""
 
     def __init__(self, stage: Stage, timeout_s: float) -> None:
         self.bucket: Bucket | None = None
@@ -48,7 +48,7 @@ def wheel_of(stage: Stage) -> TimerWheel:
 Steps = st.lists(
     st.tuples(
         st.floats(0.001, 100.0) | st.sampled_from([0.5, 5.0]),  # its timeout
-        st.floats(0.0, 3.0),  # what goes by until the next one
+        st.floats(0.0, 3.0),  # the delay before the next entry
         st.none() | st.floats(0.0, 120.0),  # when it is answered
     ),
     max_size=30,
@@ -56,7 +56,7 @@ Steps = st.lists(
 
 
 @given(Steps)
-def test_none_ends_early_nor_more_than_a_hundredth_late_nor_after_its_answer(
+def test_entry_never_expires_early_over_one_percent_late_or_after_removal(
     steps: list[tuple[float, float, float | None]],
 ) -> None:
     stage = Stage()
@@ -105,7 +105,7 @@ def test_thousands_share_a_few_timers_and_an_empty_wheel_arms_none() -> None:
     assert all(entry.ended_at is None for entry in entries)
 
 
-def test_an_earlier_one_is_armed_in_place_of_a_later_one() -> None:
+def test_earlier_deadline_rearms_the_timer() -> None:
     stage = Stage()
     wheel = wheel_of(stage)
     late, early = Waiting(stage, 1_000.0), Waiting(stage, 0.1)
@@ -118,7 +118,7 @@ def test_an_earlier_one_is_armed_in_place_of_a_later_one() -> None:
     assert not wheel.is_armed
 
 
-def test_one_that_ends_may_take_the_next_one_along_and_add_another() -> None:
+def test_expiring_entry_can_remove_and_add_entries() -> None:
     stage = Stage()
     wheel = wheel_of(stage)
     second, third = Waiting(stage, 1.0), Waiting(stage, 1.0)
@@ -137,7 +137,7 @@ def test_one_that_ends_may_take_the_next_one_along_and_add_another() -> None:
     assert third.ended_at >= 2.0
 
 
-def test_asks_of_all_kinds_leave_nothing_behind(how_many: HowMany) -> None:
+def test_finished_asks_leave_no_entry_or_timer(how_many: HowMany) -> None:
     """Answered, timed out or cancelled: no entry, no timer."""
     stage = Stage()
     silent = stage.runtime.resolve("/user/silent")
@@ -158,8 +158,8 @@ def test_asks_of_all_kinds_leave_nothing_behind(how_many: HowMany) -> None:
     assert not stage.runtime.ask_timers.is_armed
 
 
-async def test_on_a_real_loop_none_ends_early() -> None:
-    """uvloop's own timers may: they are rounded to milliseconds."""
+async def test_no_entry_expires_early_on_a_real_loop() -> None:
+    """uvloop's own timers can fire early, because they are rounded to milliseconds."""
     ended: list[float] = []
 
     class Real:

@@ -1,4 +1,4 @@
-"""`authority.prove` and `authority.at_least`: nothing is begun that cannot end in time."""
+"""`Authority.prove` and `Authority.at_least`."""
 
 from __future__ import annotations
 
@@ -47,17 +47,17 @@ async def soon(fact: Callable[[], bool]) -> None:
             await asyncio.sleep(0)
 
 
-async def test_without_a_gate_it_is_proven_and_never_too_short() -> None:
+async def test_ungated_authority_is_always_sufficient() -> None:
     await ALWAYS.prove()
     async with ALWAYS.at_least(1e6) as authority:
         assert authority.held
 
 
-async def test_a_proof_is_one_that_began_after_the_question() -> None:
+async def test_prove_needs_a_round_trip_that_began_after_the_call() -> None:
     clock, gate, authority = gated()
     proof = asyncio.create_task(authority.prove())
     await asyncio.sleep(0)
-    gate.extend(clock.now + CONTACT_S - 0.001)  # of a ping sent just before
+    gate.extend(clock.now + CONTACT_S - 0.001)  # the ack of an earlier ping
     await asyncio.sleep(0)
     assert not proof.done()
     gate.extend(clock.now + CONTACT_S)
@@ -65,13 +65,13 @@ async def test_a_proof_is_one_that_began_after_the_question() -> None:
     await proof
 
 
-async def test_what_is_left_is_enough_without_a_proof() -> None:
+async def test_enough_remaining_time_needs_no_renewal() -> None:
     _, _, authority = gated()
     async with authority.at_least(0.9):
         pass
 
 
-async def test_too_little_is_proven_anew_first() -> None:
+async def test_too_little_remaining_time_renews_first() -> None:
     clock, gate, authority = gated()
     begun = []
 
@@ -88,14 +88,14 @@ async def test_too_little_is_proven_anew_first() -> None:
     assert begun == [100.1]
 
 
-async def test_more_than_there_ever_is_is_refused_at_once() -> None:
+async def test_request_above_the_maximum_fails_immediately() -> None:
     _, _, authority = gated()
     with pytest.raises(AuthorityTooShortError, match=r"3 s of authority.*2\.5 s at most"):
         async with authority.at_least(3.0):
             pytest.fail("it was begun")
 
 
-async def test_a_proof_that_came_late_begins_nothing() -> None:
+async def test_late_renewal_does_not_run_the_block() -> None:
     clock, gate, authority = gated()
     task = asyncio.create_task(authority.at_least(2.4).__aenter__())
     await asyncio.sleep(0)
@@ -105,7 +105,7 @@ async def test_a_proof_that_came_late_begins_nothing() -> None:
         await task
 
 
-async def test_one_that_waits_and_is_cancelled_leaves_nothing_behind() -> None:
+async def test_cancelled_waiter_is_removed() -> None:
     _, gate, authority = gated()
     task = asyncio.create_task(authority.prove())
     await asyncio.sleep(0)
@@ -115,8 +115,8 @@ async def test_one_that_waits_and_is_cancelled_leaves_nothing_behind() -> None:
     assert gate._waiting == []
 
 
-async def test_a_lease_is_proven_by_its_store() -> None:
-    """What nobody can prove is not begun."""
+async def test_prove_renews_the_lease_in_its_store() -> None:
+    """The block does not run if the store is unavailable."""
     store = MemoryStore()
     lease = Lease(store, LeaseSettings(name="x", owner="me", ttl_s=15.0))
     assert await lease.acquire()
@@ -148,8 +148,8 @@ class Till(Actor):
             return authority.remaining_s()
 
 
-def test_in_a_cluster() -> None:
-    """With a strategy: a bill that fits is paid, one that cannot fit is an error of the ask."""
+def test_at_least_in_a_cluster() -> None:
+    """With a downing strategy, a short block runs and one that can never fit fails the ask."""
     refs: dict[str, ActorRef[Charge]] = {}
 
     def setup(system: ActorSystem) -> None:

@@ -1,7 +1,6 @@
-"""No step of a gated actor begins while its node may not act, and nothing is lost by waiting.
+"""A gated actor starts no step without authority, and loses nothing while it waits.
 
-The oracle is a gate that the test moves by hand: what user code did is compared with where the test
-had put it.
+The tests move the gate directly, and compare the steps of user code with its position.
 """
 
 from __future__ import annotations
@@ -51,38 +50,38 @@ FAST = Restart(backoff_s=0.0)
 
 @dataclass(frozen=True)
 class Do:
-    """Call this with the actor; what it returns is what the handler returns."""
+    """Calls a function with the actor, and returns its result from the handler."""
 
     act: Callable[[Any], Any]
 
 
 @dataclass(frozen=True)
 class DoLater:
-    """As `Do`, by a coroutine function as a handler."""
+    """Like `Do`, with an async handler."""
 
     act: Callable[[Any], Coroutine[Any, Any, Any]]
 
 
 @dataclass(frozen=True)
 class Note:
-    """Written down."""
+    """A text for the actor to record."""
 
     text: str
 
 
 class Doer(Actor):
-    """Writes down each step it takes, and does what it is told."""
+    """Records each of its steps, and runs the functions that it is sent."""
 
     def __init__(self, log: list[str], *hooks: Callable[[Doer, str], Any]) -> None:
         self.log, self.hooks = log, hooks
         self.note("built")
 
     def note(self, text: str) -> None:
-        """A step."""
+        """Record a step."""
         self.log.append(text)
 
     def hook(self, name: str) -> Any:
-        """What the test put there."""
+        """Run the function that the test installed for this hook."""
         self.note(name)
         results = [hook(self, name) for hook in self.hooks]
         return next((result for result in results if result is not None), None)
@@ -132,7 +131,7 @@ class Doer(Actor):
 
 
 class Gated(Stage):
-    """A stage with one gated actor, and its gate at hand."""
+    """A stage with one gated actor and control of its gate."""
 
     def __init__(
         self,
@@ -159,25 +158,25 @@ class Gated(Stage):
         self.settle()
 
     def has_started(self) -> None:
-        """The first instance runs."""
+        """Record that the first instance is running."""
         self.started += 1
 
     def shut(self) -> None:
-        """No step begins from here on."""
+        """Close the gate."""
         self.runtime.gate.extend(CLOSED)
 
     def open(self) -> None:
-        """Steps begin again."""
+        """Open the gate."""
         self.runtime.gate.extend(math.inf)
         self.settle()
 
     def take(self) -> list[str]:
-        """What was written since the last call."""
+        """Return the entries recorded since the last call."""
         taken, self.log[:] = list(self.log), []
         return taken
 
     def count(self, name: str) -> int:
-        """A counter."""
+        """Return an authority counter."""
         return self.runtime.counters.get(f"authority: {name}", 0)
 
 
@@ -194,7 +193,7 @@ def gate_of(now: list[float]) -> tuple[Gate, list[str], list[Callable[[], None]]
     return Gate(lambda: now[0], turns.append, counted.append), counted, turns
 
 
-def test_a_gate_closes_by_time_alone_and_opens_in_order() -> None:
+def test_gate_closes_by_time_alone_and_resumes_in_order() -> None:
     now = [0.0]
     gate, counted, turns = gate_of(now)
     first, second, third = (lambda: None), (lambda: None), (lambda: None)
@@ -217,14 +216,14 @@ def test_a_gate_closes_by_time_alone_and_opens_in_order() -> None:
     assert (turns, gate.held_count) == ([first, second], 0)
 
 
-def test_without_a_gate_nobody_looks_at_the_clock() -> None:
+def test_gate_without_a_deadline_does_not_read_the_clock() -> None:
     def clock() -> float:
         raise AssertionError
 
     assert Gate(clock, lambda _resume: None, lambda _name: None).is_open_now
 
 
-def test_what_an_actor_is_told_of_its_authority() -> None:
+def test_context_exposes_the_actors_authority() -> None:
     stage = Gated()
     seen: list[Any] = []
 
@@ -254,7 +253,7 @@ def test_what_an_actor_is_told_of_its_authority() -> None:
 # Messages
 
 
-def test_messages_wait_in_order_and_asks_with_them() -> None:
+def test_messages_and_asks_wait_in_order() -> None:
     stage = Gated()
     stage.take()
     stage.shut()
@@ -275,7 +274,7 @@ async def _result(task: asyncio.Task[Any]) -> Any:
     return await task
 
 
-def test_a_gate_that_closes_again_before_their_turn_keeps_the_order_of_the_held() -> None:
+def test_gate_that_closes_again_keeps_held_actors_in_order() -> None:
     stage = Gated()
     others = [
         stage.runtime.spawn_at(f"/singleton/{name}", Doer, (stage.log,), gated=True)
@@ -295,11 +294,11 @@ def test_a_gate_that_closes_again_before_their_turn_keeps_the_order_of_the_held(
     assert stage.take() == ["c", "a", "b"]
 
 
-def test_the_gate_is_asked_before_each_message_not_before_each_turn() -> None:
+def test_gate_is_checked_before_each_message() -> None:
     stage = Gated()
     for number in range(20):
         stage.ref.tell(Note(str(number)))
-    stage.settle()  # its pace is as high as it gets
+    stage.settle()  # its pace has reached the maximum
     stage.take()
     stage.ref.tell(Note("before"))
     stage.ref.tell(Do(lambda _actor: stage.shut()))
@@ -310,7 +309,7 @@ def test_the_gate_is_asked_before_each_message_not_before_each_turn() -> None:
     assert stage.take() == ["after"]
 
 
-def test_others_have_no_gate() -> None:
+def test_ordinary_actors_are_not_gated() -> None:
     stage = Gated()
     free: list[str] = []
     ref = stage.runtime.spawn(Doer, free)
@@ -390,9 +389,7 @@ def bring_behaviour(stage: Gated) -> None:
         (bring_behaviour, ["it"]),
     ],
 )
-def test_whatever_lies_in_the_mailbox_waits(
-    bring: Callable[[Gated], None], comes: list[str]
-) -> None:
+def test_every_kind_of_mailbox_item_waits(bring: Callable[[Gated], None], comes: list[str]) -> None:
     stage = Gated()
     stage.take()
     bring(stage)
@@ -406,7 +403,7 @@ def test_whatever_lies_in_the_mailbox_waits(
 
 
 def steps_after_the_loss(stage: Gated) -> list[str]:
-    """What a handler does that is in the middle of its work when the gate closes."""
+    """Return the steps of a handler that is awaiting when the gate closes."""
     stage.ref.tell(Add(1))
     stage.run_for(1.5)
     stage.take()
@@ -422,16 +419,16 @@ def test_a_coroutine_is_not_resumed_without_authority() -> None:
     assert stage.count("losses") == 1
     stage.ref.tell(Note("next"))
     stage.open()
-    assert stage.take() == ["next"]  # the same instance goes on
+    assert stage.take() == ["next"]  # the same instance continues
 
 
-def test_a_gate_asked_per_message_only_is_found() -> None:
-    """The test above can fail: this is the fault it is for."""
+def test_gate_checked_only_per_message_is_detected() -> None:
+    """Injects the fault that the previous test must detect."""
     with sabotage("gate-per-message"):
         assert steps_after_the_loss(Gated()) == ["add 1.1", "add 1.2", "clean 1"]
 
 
-def test_one_that_awaits_while_the_gate_was_closed_never_hears_of_it() -> None:
+def test_await_that_spans_a_closed_gate_is_unaffected() -> None:
     stage = Gated()
     stage.take()
     asking = stage.loop.create_task(stage.ref.ask(Add(1), timeout_s=60.0))
@@ -443,7 +440,7 @@ def test_one_that_awaits_while_the_gate_was_closed_never_hears_of_it() -> None:
     assert stage.take() == ["add 1", "add 1.0", "add 1.1", "add 1.2", "clean 1"]
 
 
-def test_what_it_was_asked_fails_and_what_follows_waits() -> None:
+def test_loss_fails_the_current_ask_and_later_messages_wait() -> None:
     stage = Gated()
     first = stage.loop.create_task(stage.ref.ask(Add(1), timeout_s=60.0))
     second = stage.loop.create_task(stage.ref.ask(Add(2), timeout_s=60.0))
@@ -458,7 +455,7 @@ def test_what_it_was_asked_fails_and_what_follows_waits() -> None:
 
 
 @pytest.mark.parametrize("version", [1, 2])
-def test_that_error_travels(version: int) -> None:
+def test_authority_lost_error_reaches_a_remote_asker(version: int) -> None:
     pair = Pair(version)
     log: list[str] = []
     pair.far.spawn_at("/singleton/one", Doer, (log,), gated=True)
@@ -479,7 +476,7 @@ async def _swallow_all(actor: Doer) -> None:
             actor.note(type(error).__name__)
 
 
-def test_not_even_one_that_ignores_its_close_goes_on() -> None:
+def test_coroutine_that_ignores_close_is_not_resumed() -> None:
     stage = Gated()
     stage.ref.tell(Do(_swallow_all))
     stage.settle()
@@ -508,7 +505,7 @@ async def _swallow(actor: Doer, times: int) -> int:
     return 5
 
 
-def test_one_that_takes_no_notice_hears_it_again_and_is_abandoned(
+def test_handler_that_ignores_the_loss_is_cancelled_again_and_abandoned(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     stage = Gated()
@@ -526,7 +523,7 @@ def test_one_that_takes_no_notice_hears_it_again_and_is_abandoned(
 
 @pytest.mark.parametrize("how", ["returned", "reply"])
 @pytest.mark.parametrize("is_open", [False, True])
-def test_an_answer_of_a_coroutine_counts_only_with_authority(how: str, is_open: bool) -> None:
+def test_async_handlers_reply_needs_authority(how: str, is_open: bool) -> None:
     stage = Gated()
 
     class Asked(Doer):
@@ -550,8 +547,8 @@ def test_an_answer_of_a_coroutine_counts_only_with_authority(how: str, is_open: 
 
 
 @pytest.mark.parametrize("how", ["returned", "reply"])
-def test_an_answer_of_a_plain_handler_goes_out(how: str) -> None:
-    """Its one step was begun in time."""
+def test_plain_handlers_reply_is_delivered_without_authority(how: str) -> None:
+    """Its only step started with authority."""
     stage = Gated()
 
     class Asked(Doer):
@@ -567,7 +564,7 @@ def test_an_answer_of_a_plain_handler_goes_out(how: str) -> None:
     assert stage.run(ref.ask(Add(4))) == 4
 
 
-def test_who_passes_an_ask_on_does_not_fail_it() -> None:
+def test_forwarded_ask_is_not_failed_by_a_loss() -> None:
     stage = Gated()
     other = stage.runtime.spawn(Doer, [])
 
@@ -587,13 +584,13 @@ def test_who_passes_an_ask_on_does_not_fail_it() -> None:
 
 
 def close_before_its_first_step(stage: Gated, tell: Callable[[], None]) -> None:
-    """The task of a coroutine begins in a later turn of the loop than its handler was called."""
+    """Close the gate between the call of a handler and the first step of its task."""
     tell()
     stage.loop.call_soon(stage.shut)
     stage.run_for(5.0)
 
 
-def test_a_coroutine_that_has_not_begun_is_held_with_its_message() -> None:
+def test_unstarted_coroutine_is_held_with_its_message() -> None:
     stage = Gated()
     stage.take()
     sender = stage.runtime.spawn(Doer, [], name="sender")
@@ -617,8 +614,8 @@ def test_a_coroutine_that_has_not_begun_is_held_with_its_message() -> None:
 
 
 @pytest.mark.parametrize("what", ["tick", "end", "pipe", "behaviour"])
-def test_so_is_what_was_taken_out_already(what: str) -> None:
-    """A tick, the word of an end, an outcome: taken out once, handled once."""
+def test_unwrapped_item_is_put_back_and_handled_once(what: str) -> None:
+    """A timer tick, a `Terminated` or a pipe's outcome."""
     stage = Gated()
     other = stage.runtime.spawn(Doer, [], name="other")
     done = stage.loop.create_future()
@@ -660,7 +657,7 @@ def test_so_is_what_was_taken_out_already(what: str) -> None:
     assert expected not in stage.take()
 
 
-def test_a_plain_handler_that_makes_a_coroutine_does_not_run_twice() -> None:
+def test_plain_handler_that_returns_a_coroutine_does_not_run_twice() -> None:
     stage = Gated()
     stage.take()
 
@@ -674,7 +671,7 @@ def test_a_plain_handler_that_makes_a_coroutine_does_not_run_twice() -> None:
     assert stage.take() == []
 
 
-def test_groups_and_waits_of_asyncio_let_the_loss_through() -> None:
+def test_asyncio_groups_and_waits_propagate_the_loss() -> None:
     stage = Gated()
 
     async def group(actor: Doer) -> None:
@@ -743,7 +740,7 @@ def test_a_lock_that_was_just_granted_goes_to_the_next(
     assert (letters(stage), stage.failures) == (["AUTHORITY_LOST"], [])
 
 
-def test_what_it_raises_besides_is_a_failure() -> None:
+def test_other_exception_during_a_loss_is_a_failure() -> None:
     stage = Gated(supervision=Resume())
 
     async def fail(_actor: Doer) -> None:
@@ -759,7 +756,7 @@ def test_what_it_raises_besides_is_a_failure() -> None:
     assert [failure.text for failure in stage.failures] == ["in the clean-up"]
 
 
-def test_check_ends_a_handler_without_a_failure_but_only_when_it_is_lost() -> None:
+def test_check_ends_a_handler_without_failure_only_after_a_real_loss() -> None:
     stage = Gated(supervision=Stop())
 
     def act(actor: Doer) -> None:
@@ -782,7 +779,7 @@ def test_check_ends_a_handler_without_a_failure_but_only_when_it_is_lost() -> No
     assert [failure.type_name for failure in stage.failures] == ["AuthorityLost"]
 
 
-def test_a_loss_that_ends_after_the_gate_has_opened_is_still_one() -> None:
+def test_loss_that_unwinds_after_the_gate_reopens_is_not_a_failure() -> None:
     stage = Gated(supervision=Stop())
     tidied = stage.loop.create_future()
 
@@ -814,7 +811,7 @@ def test_a_loss_that_ends_after_the_gate_has_opened_is_still_one() -> None:
 # Starts
 
 
-def test_a_start_waits_and_is_told_once() -> None:
+def test_start_waits_for_authority_and_is_reported_once() -> None:
     stage = Gated(is_open=False)
     stage.ref.tell(Note("early"))
     stage.run_for(60.0)
@@ -823,7 +820,7 @@ def test_a_start_waits_and_is_told_once() -> None:
     assert (stage.take(), stage.started) == (["built", "pre_start", "early"], 1)
 
 
-def test_children_inherit_the_gate_also_of_restarted_ones() -> None:
+def test_children_inherit_the_gate_across_restarts() -> None:
     stage = Gated()
     refs: dict[str, ActorRef[Any]] = {}
 
@@ -853,7 +850,7 @@ def _raise(actor: Doer) -> None:
 
 
 def overrun_and_fail(stage: Gated) -> Do:
-    """A step that was begun in time and fails after the loss."""
+    """A step that starts with authority and fails after the loss."""
 
     def act(actor: Doer) -> None:
         stage.shut()
@@ -863,8 +860,8 @@ def overrun_and_fail(stage: Gated) -> Do:
 
 
 @pytest.mark.parametrize("where", ["constructor", "pre_start", "awaits", "not begun", "overran"])
-def test_a_start_without_authority_is_begun_anew(where: str) -> None:
-    """What is half built ends in order, and nobody counts it as a failure."""
+def test_start_interrupted_by_a_loss_is_repeated(where: str) -> None:
+    """The partly started instance stops gracefully, and no failure is counted."""
     stage = Gated(is_open=False)
     built: list[int] = []
     own: list[str] = []
@@ -929,8 +926,8 @@ def test_a_start_without_authority_is_begun_anew(where: str) -> None:
     assert len(stage.runtime.not_ended()) == 3
 
 
-def test_a_start_that_only_says_so_is_a_failure() -> None:
-    """Else it would be begun anew for ever, without any wait."""
+def test_start_that_raises_authority_lost_with_authority_is_a_failure() -> None:
+    """Otherwise the start would be repeated forever without backoff."""
     stage = Stage()
     built: list[float] = []
 
@@ -954,8 +951,8 @@ def test_a_start_that_only_says_so_is_a_failure() -> None:
 
 
 @pytest.mark.parametrize("supervision", [FAST, Restart(backoff_s=0.5)])
-def test_a_restart_waits(supervision: Supervision) -> None:
-    """The step was begun in time and failed after the loss: the instance ends, the next waits."""
+def test_restart_waits_for_authority(supervision: Supervision) -> None:
+    """A step fails after the loss: the instance ends, and the next one waits."""
     stage = Gated(supervision=supervision)
     stage.take()
     stage.ref.tell(overrun_and_fail(stage))
@@ -967,7 +964,7 @@ def test_a_restart_waits(supervision: Supervision) -> None:
     assert [failure.outcome for failure in stage.failures] == ["restart"]
 
 
-def test_a_pre_restart_is_not_resumed() -> None:
+def test_pre_restart_is_not_resumed_without_authority() -> None:
     async def flush(actor: Doer) -> None:
         await asyncio.sleep(1.0)
         actor.note("flushed")
@@ -988,7 +985,7 @@ def test_a_pre_restart_is_not_resumed() -> None:
 
 
 @pytest.mark.parametrize("whose", ["escalated", "sibling", "stop"])
-def test_failures_of_others_need_no_authority(whose: str) -> None:
+def test_child_and_sibling_failures_need_no_authority(whose: str) -> None:
     stage = Gated()
     log: list[str] = []
     child: list[ActorRef[Any]] = []
@@ -1015,7 +1012,7 @@ def test_failures_of_others_need_no_authority(whose: str) -> None:
     stage.settle()
     stage.shut()
     for ref in (root, child[1]):
-        ref.tell(Note("waits"))  # so that both are held when they hear of it
+        ref.tell(Note("waits"))  # so that both are held when the failure arrives
     stage.run_for(5.0)
     ends = log.count("post_stop, held: False")
     left = stage.runtime.not_ended()
@@ -1031,7 +1028,7 @@ def test_failures_of_others_need_no_authority(whose: str) -> None:
     assert log.count("built") == (2 if whose == "stop" else 4)
 
 
-def test_a_siblings_failure_comes_before_what_has_not_begun() -> None:
+def test_sibling_failure_precedes_an_unstarted_handler() -> None:
     stage = Gated()
     log: list[str] = []
     group: list[ActorRef[Any]] = []
@@ -1110,7 +1107,7 @@ def test_a_stop_does_not_wait_for_the_gate(at: str, drain: bool) -> None:
     assert (stage.failures, stage.runtime.gate.held_count) == ([], 0)
 
 
-def test_an_ask_of_one_that_stops_without_authority_fails() -> None:
+def test_ask_fails_if_the_actor_stops_without_authority() -> None:
     stage = Gated()
     stage.shut()
     asking = stage.loop.create_task(stage.ref.ask(Add(1), timeout_s=60.0))
@@ -1121,7 +1118,7 @@ def test_an_ask_of_one_that_stops_without_authority_fails() -> None:
 
 
 @pytest.mark.parametrize("when", ["stop", "restart"])
-def test_a_post_stop_goes_on_without_authority(when: str) -> None:
+def test_post_stop_runs_without_authority(when: str) -> None:
     stage = Gated()
 
     class Tidy(Doer):
@@ -1145,8 +1142,8 @@ def test_a_post_stop_goes_on_without_authority(when: str) -> None:
 
 
 @pytest.mark.parametrize("how", ["shutdown", "kill", "abandon_all"])
-def test_the_end_of_all_does_not_wait_for_the_gate(how: str) -> None:
-    """I-99: who is downed stops all that runs on it, at once, although it may not act any more."""
+def test_shutdown_does_not_wait_for_the_gate(how: str) -> None:
+    """I-99: a downed node stops all its actors immediately, without authority."""
     stage = Gated()
     child: list[str] = []
     stage.ref.tell(Do(lambda actor: actor.context.spawn(Doer, child)))
@@ -1188,7 +1185,7 @@ def pipe(stage: Gated, coroutine: Callable[[], Any], *, has_on_error: bool = Tru
 
 
 @pytest.mark.parametrize("has_on_error", [True, False])
-def test_a_pipe_is_not_resumed_and_its_actor_may_hear_of_it(has_on_error: bool) -> None:
+def test_pipe_is_not_resumed_and_reports_the_loss_to_on_error(has_on_error: bool) -> None:
     stage = Gated()
     stage.take()
 
@@ -1213,7 +1210,7 @@ def test_a_pipe_is_not_resumed_and_its_actor_may_hear_of_it(has_on_error: bool) 
     assert not cell._dependents.pipes
 
 
-def test_a_pipe_that_has_not_begun_waits() -> None:
+def test_unstarted_pipe_waits_for_authority() -> None:
     stage = Gated()
     stage.take()
 
@@ -1240,7 +1237,7 @@ def test_a_pipe_that_has_not_begun_waits() -> None:
     assert stage.runtime.gate.held_count == 0
 
 
-def test_a_future_that_is_piped_loses_nothing() -> None:
+def test_piped_future_keeps_its_result() -> None:
     stage = Gated()
     stage.take()
     future = stage.loop.create_future()
@@ -1255,7 +1252,7 @@ def test_a_future_that_is_piped_loses_nothing() -> None:
 
 
 @pytest.mark.parametrize("survives", [AuthorityLost, BaseException])
-def test_a_pipe_that_takes_no_notice_is_abandoned(survives: type[BaseException]) -> None:
+def test_pipe_that_ignores_the_loss_is_abandoned(survives: type[BaseException]) -> None:
     stage = Gated()
 
     async def stubborn() -> str:
@@ -1284,9 +1281,8 @@ def test_a_pipe_that_takes_no_notice_is_abandoned(survives: type[BaseException])
 # Pauses
 
 
-def test_a_node_that_stood_still_begins_nothing_before_it_is_extended() -> None:
-    """As SIGSTOP: the gate has closed by the clock while nothing ran, and what came meanwhile, and
-    what was due meanwhile, is there at once."""
+def test_paused_node_runs_nothing_until_the_gate_is_extended() -> None:
+    """Like SIGSTOP: the gate expires while nothing runs, then all due work is ready at once."""
     with World(seed=3) as world:
         runtime = world.system().runtime
         steps: list[tuple[float, str]] = []
@@ -1373,7 +1369,7 @@ with asyncio.Runner(loop_factory=LOOPS[sys.argv[1]]) as runner:
 """
 
 
-def test_a_process_that_was_stopped_begins_no_step_when_it_goes_on() -> None:
+def test_paused_process_starts_no_step_when_it_resumes() -> None:
     """The same with a real SIGSTOP, on a real loop."""
     with subprocess.Popen(
         [sys.executable, "-c", SCRIPT, loop_name()], stdout=subprocess.PIPE, text=True
@@ -1390,16 +1386,16 @@ def test_a_process_that_was_stopped_begins_no_step_when_it_goes_on() -> None:
     assert lines[-1][0] == "end"
     steps = [float(at) for word, at in lines if word == "step"]
     assert len(steps) >= 50
-    # One that was under way when the signal came was begun before.
+    # A step that the signal interrupted had started before it.
     assert len([at for at in steps if at >= float(until)]) <= 1
 
 
-# Whatever happens
+# Random schedules
 
 
 @st.composite
 def plans(draw: st.DrawFn) -> list[tuple[str, float]]:
-    """Moves of the gate, messages, and time that goes by."""
+    """Draw a sequence of gate changes, messages and delays."""
     kinds = st.sampled_from(
         ["told", "toil", "ask", "tick", "pipe", "shut", "open", "until", "time"]
     )
@@ -1407,7 +1403,7 @@ def plans(draw: st.DrawFn) -> list[tuple[str, float]]:
 
 
 class Tally:
-    """A gate moved by hand, and what a `Counting` did while it was where."""
+    """Controls a gate, and records the steps of a `Counting` against its position."""
 
     def __init__(self) -> None:
         self.stage = Stage()
@@ -1419,18 +1415,18 @@ class Tally:
         self.ref = self.stage.runtime.spawn_at("/singleton/one", Counting, (self,), gated=True)
 
     def move(self, instant: float) -> None:
-        """Let steps begin until then."""
+        """Set the gate's deadline."""
         self.until = instant
         self.stage.runtime.gate.extend(instant)
 
     def step(self) -> None:
-        """User code has begun a step."""
+        """Record that user code started a step."""
         now = self.stage.loop.time()
         if not now < self.until:
             self.breaches.append(f"a step at {now}, allowed until {self.until}")
 
     def do(self, number: int, kind: str, s: float) -> None:
-        """One move of a plan."""
+        """Perform one action of a plan."""
         stage, ref = self.stage, self.ref
         if kind == "told":
             ref.tell(Greet(str(number)))
@@ -1452,7 +1448,7 @@ class Tally:
 
 
 class Counting(Actor):
-    """Tells its tally of each step."""
+    """Reports each step to its `Tally`."""
 
     def __init__(self, tally: Tally) -> None:
         self.tally = tally
@@ -1489,7 +1485,7 @@ class Counting(Actor):
         msg.act(self)
 
     async def fetch(self) -> str:
-        """For a pipe."""
+        """The coroutine to pipe."""
         self.tally.step()
         await asyncio.sleep(0.2)
         self.tally.step()
@@ -1501,10 +1497,10 @@ def _pipe(actor: Counting) -> None:
 
 
 @given(plans())
-def test_whenever_the_gate_moves_no_step_begins_closed_and_nothing_is_lost(
+def test_random_gate_changes_start_no_step_while_closed_and_lose_no_message(
     plan: list[tuple[str, float]],
 ) -> None:
-    """Each message is handled once and in order, or is a dead letter after it was begun."""
+    """Each message is handled once and in order, or is a dead letter after its handler began."""
     tally = Tally()
     stage, seen = tally.stage, tally.seen
     for number, (kind, s) in enumerate(plan):
@@ -1532,8 +1528,8 @@ def _every(interval_s: float, actor: Actor) -> None:
     actor.context.timers.every("t", interval_s, Note("tick"))
 
 
-async def test_on_a_real_loop_no_step_begins_after_the_end() -> None:
-    """Resumes 2,000 times a second against a gate of 0.1 s, with callbacks that keep the loop."""
+async def test_no_step_starts_after_the_deadline_on_a_real_loop() -> None:
+    """Resumes 2,000 times a second against a 0.1 s gate, while callbacks block the loop."""
     clock = time.monotonic
     loop = asyncio.get_running_loop()
     runtime = Runtime(loop=loop, clock=clock, rng=random.Random(1))
@@ -1572,6 +1568,6 @@ async def test_on_a_real_loop_no_step_begins_after_the_end() -> None:
             refs[1].tell(Greet("x"))
             await asyncio.sleep(0.001)
     assert steps[0] > 50
-    # Those that were begun in time and interrupted by the kernel before they looked at the clock.
+    # Allow for steps that started in time but were preempted before they read the clock.
     assert len(late) <= 3
     await runtime.shutdown()
