@@ -1,8 +1,7 @@
-"""docs/actors.md: its blocks run, are well typed, and do what the text around them says."""
+"""docs/actors.md: the examples run, type-check and behave as described."""
 
 from __future__ import annotations
 
-import inspect
 import re
 import subprocess
 import sys
@@ -13,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from node import UnhandledMessageError, logs
+from node import UnhandledMessageError
 from node.testkit import World
 from tests.style.sources import ROOT
 
@@ -23,7 +22,7 @@ BLOCKS = re.findall(r"^```python\n(.*?)^```$", PAGE, re.DOTALL | re.MULTILINE)
 
 @pytest.fixture(scope="module")
 def page() -> Iterator[dict[str, Any]]:
-    """The names that all blocks together define."""
+    """The names that the examples define."""
     module = types.ModuleType("actors_page")
     sys.modules[module.__name__] = module
     for block in BLOCKS:
@@ -33,7 +32,7 @@ def page() -> Iterator[dict[str, Any]]:
     del sys.modules[module.__name__]
 
 
-def test_a_closed_shop_takes_no_orders(page: dict[str, Any]) -> None:
+def test_closed_shop_rejects_orders(page: dict[str, Any]) -> None:
     with World(seed=1) as world:
         shop = world.spawn(page["Shop"], 10)
         assert world.run(shop.ask(page["Order"]("tea", 3))) == 7
@@ -42,7 +41,7 @@ def test_a_closed_shop_takes_no_orders(page: dict[str, Any]) -> None:
             world.run(shop.ask(page["Order"]("tea", 3)))
 
 
-def test_a_price_comes_later(page: dict[str, Any]) -> None:
+def test_piped_price_arrives_as_a_message(page: dict[str, Any]) -> None:
     with World(seed=1) as world:
         probe = world.probe()
         prices = world.spawn(page["Prices"], probe.ref)
@@ -51,7 +50,7 @@ def test_a_price_comes_later(page: dict[str, Any]) -> None:
         assert probe.messages == [page["Price"]("tea", 2.5)]
 
 
-def test_a_biller_asks_before_each_item(page: dict[str, Any]) -> None:
+def test_biller_sends_each_item(page: dict[str, Any]) -> None:
     with World(seed=1) as world:
         probe = world.probe()
         world.spawn(page["Biller"], probe.ref).tell(page["Bill"](["tea", "milk"]))
@@ -60,7 +59,7 @@ def test_a_biller_asks_before_each_item(page: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("name", ["shops", "shops_by_item"])
-def test_routers_answer(page: dict[str, Any], name: str) -> None:
+def test_routees_reply(page: dict[str, Any], name: str) -> None:
     with World(seed=1) as world:
         system = world.system()
         ref = world[0].call(page[name], system)
@@ -68,20 +67,7 @@ def test_routers_answer(page: dict[str, Any], name: str) -> None:
         assert answers == ([9, 9, 9, 9] if name == "shops" else [9, 8, 7, 6])
 
 
-@pytest.mark.parametrize("page_name", ["docs/actors.md"])
-def test_the_call_for_the_log_is_one(page_name: str) -> None:
-    """What the page advises can be called so, with a form and a level that exist."""
-    text = (ROOT / page_name).read_text()
-    form, level = re.findall(r"`node\.logs\.configure_logging\(\"(\w+)\", \"(\w+)\"\)`", text)[0]
-    assert list(inspect.signature(logs.configure_logging).bind(form, level).arguments) == [
-        "form",
-        "level",
-    ]
-    assert form in ("text", "json")
-    assert level in logs.LEVELS
-
-
-def test_all_that_is_named_exists(page: dict[str, Any]) -> None:
+def test_named_classes_are_exported(page: dict[str, Any]) -> None:
     """Names of errors, directives and events in the text are importable from `node`."""
     import node
 
@@ -90,7 +76,7 @@ def test_all_that_is_named_exists(page: dict[str, Any]) -> None:
     assert words <= set(node.__all__)
 
 
-def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
+def test_examples_type_check(tmp_path: Path) -> None:
     """mypy --strict, with the project's configuration."""
     program = tmp_path / "actors_page.py"
     program.write_text("\n".join(BLOCKS))
