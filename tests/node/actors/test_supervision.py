@@ -13,11 +13,13 @@ from node.actors.actor import Actor, on
 from node.actors.supervision import (
     AllForOne,
     Escalate,
+    Failures,
     Restart,
     Resume,
     Stop,
     StopCause,
     StopReason,
+    decide,
     restart_delay_s,
 )
 from node.errors import ActorFailedError, DeadActorError
@@ -508,3 +510,22 @@ def test_spawn_rejects_invalid_supervision(supervision: Any) -> None:
     with pytest.raises(TypeError, match=r"/user/a: supervision=.*Restart\(\)"):
         stage.runtime.spawn(Noisy, [], name="a", supervision=supervision)
     assert stage.runtime.actor_count == 0
+
+
+@pytest.mark.parametrize(
+    ("policy", "started", "stopping", "outcome"),
+    [
+        (Resume(), True, False, "resume"),
+        (Resume(), False, False, "stop"),
+        (Restart(), False, False, "restart"),
+        (Restart(), True, True, "restart"),
+        (Restart(), False, True, "stop"),
+        (AllForOne(Restart(retries=0)), True, False, "stop"),
+        (Escalate(), False, False, "escalate"),
+    ],
+)
+def test_decision_depends_on_the_strategy_and_the_lifecycle(policy, started, stopping, outcome):
+    failures = Failures()
+    decision = decide(policy, failures, ValueError("x"), 5.0, started=started, stopping=stopping)
+    assert decision[0] == outcome
+    assert list(failures.at) == ([5.0] if outcome == "restart" else [])
