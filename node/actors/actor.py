@@ -341,7 +341,7 @@ class Context:
     def _entity(self) -> tuple[str, int]:
         found = self._cell.runtime.entity_of(self._cell.path)
         if found is None:
-            raise RuntimeError(f"{self._cell.path} is not a sharded entity and has no entity_id")
+            raise RuntimeError(f"no entity_id: there is no sharded entity at {self._cell.path}")
         return found
 
     def passivate(self) -> None:
