@@ -285,7 +285,7 @@ def test_group_shares_its_restart_limit() -> None:
         refs[label].tell(Greet("break"))
         stage.run_for(0.1)
     assert log.count("a built") == 3
-    assert [line for line in log if "spent" in line] == [
+    assert [line for line in log if "exceeded" in line] == [
         "b failed: exceeded 3 restarts in 60 s; ValueError: broken"
     ]
     assert stage.runtime.not_ended() == ("/user/f", "/user/f/x")
