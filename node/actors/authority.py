@@ -159,7 +159,7 @@ class Authority:
     def remaining_s(self) -> float:
         """Return the seconds until authority expires unless renewed, or 0.0 if it is not held."""
         gate = self._gate
-        return math.inf if gate is None else max(0.0, gate.until - gate.clock())
+        return math.inf if gate is None else max(0.0, self.valid_until - gate.clock())
 
     def check(self) -> None:
         """Raise `AuthorityLost` unless authority is held. Call it before effects in a long step."""
@@ -291,11 +291,6 @@ class LeasedAuthority(Authority):
         """True while the node has contact and holds the lease."""
         assert self._gate is not None
         return self._gate.is_open_now and self._lease.check_alive()
-
-    def remaining_s(self) -> float:
-        """Return the seconds until `valid_until`, or 0.0 if it has passed."""
-        assert self._gate is not None
-        return max(0.0, self.valid_until - self._gate.clock())
 
     @property
     def longest_s(self) -> float:

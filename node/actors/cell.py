@@ -35,7 +35,7 @@ from node.actors.ask import LocalAsk
 from node.actors.authority import Authority, lost
 from node.actors.context_vars import run_in
 from node.actors.dependents import Dependents
-from node.actors.driving import CANCELS_MAX, Abandoned, Failed, cancelled_by_others, drive
+from node.actors.driving import CANCELS_MAX, Abandoned, Driven, Failed, cancelled_by_others, drive
 from node.actors.events import Why
 from node.actors.gating.actor_gate import ActorGate
 from node.actors.gating.guard import Guard
@@ -43,7 +43,7 @@ from node.actors.gating.hook import GATED_CELL, TaskHook
 from node.actors.gating.scope import LOST_AUTHORITY, TaskScope
 from node.actors.hand_over import GOES, HANDS_OVER
 from node.actors.hand_over import HandOver as HandOver
-from node.actors.handler_task import HandlerTask
+from node.actors.handler_task import AfterHook, HandlerTask
 from node.actors.mailbox import (
     BATCH,
     BlockedSenders,
@@ -357,12 +357,9 @@ class Cell:
 
     def push(self, item: object) -> None:
         """Enqueue an item regardless of the mailbox's bound. A stopping actor drops it silently."""
-        if self.state is State.STOPPING or self.state is State.STOPPED:
-            return
-        if self.mailbox is None:
-            self.mailbox = deque()
-        self.mailbox.append(item)
-        self._wake()
+        if self.state is not State.STOPPING and self.state is not State.STOPPED:
+            self._ensure_mailbox().append(item)
+            self._wake()
 
     def _wake(self) -> None:
         if not self._scheduled:
@@ -457,7 +454,7 @@ class Cell:
             self._runner = HandlerTask(self.runtime)
         return self._runner
 
-    def _work(self) -> Coroutine[Any, Any, object] | None:
+    def _work(self) -> Driven | None:
         """Handle up to `BATCH` messages within the time slice. Return the first coroutine met."""
         mailbox, gate = self.mailbox, self._gate
         actor = self.actor
@@ -570,7 +567,7 @@ class Cell:
             item if isinstance(item, Delivery) else message, self.path, Why.UNHANDLED
         )
 
-    async def _run(self, runner: HandlerTask, coroutine: Coroutine[Any, Any, object]) -> None:
+    async def _run(self, runner: HandlerTask, coroutine: Driven) -> None:
         """Await async handlers one after another, until the mailbox is empty or the turn ends."""
         if runner.task is None and not await runner.defer(coroutine):
             return
@@ -762,7 +759,7 @@ class Cell:
         gate = self._gate
         return gate is None or gate.is_exempt or gate.authority.is_open
 
-    def _put_back(self, coroutine: Coroutine[Any, Any, object]) -> bool:
+    def _put_back(self, coroutine: Driven) -> bool:
         """Return the message to the mailbox if its handler has not run any code yet.
 
         The gate has closed between the call of the handler and the first step of its coroutine.
@@ -993,11 +990,7 @@ class Cell:
     # Hooks
 
     def _hook(
-        self,
-        call: Callable[[], object],
-        then: Callable[[BaseException | None], None],
-        *,
-        is_exempt: bool = False,
+        self, call: Callable[[], object], then: AfterHook, *, is_exempt: bool = False
     ) -> None:
         if self._gate is not None:
             self._gate.begin_hook(is_exempt=is_exempt)
@@ -1018,7 +1011,7 @@ class Cell:
             if self._must_end():
                 runner.enforce_timeout(self._must_end, self._abandon)
 
-    async def _run_hook(self, runner: HandlerTask, coroutine: Coroutine[Any, Any, object]) -> None:
+    async def _run_hook(self, runner: HandlerTask, coroutine: Driven) -> None:
         if runner.task is None and not await runner.defer(coroutine):
             return
         self.runtime.step()

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import types
 from collections.abc import Callable, Coroutine, Generator
+from dataclasses import dataclass
 from typing import Any, Protocol
 
+Driven = Coroutine[Any, Any, object]  # a coroutine of user code
 CANCELS_MAX = 3  # a coroutine that survives this many cancellations is abandoned
 
 
+@dataclass(slots=True, eq=False)
 class Failed:
     """Wraps the exception that a coroutine raised, since a result can be an exception too."""
 
-    __slots__ = ("error",)
-
-    def __init__(self, error: BaseException) -> None:
-        self.error = error
+    error: BaseException
 
 
 class Abandoned(BaseException):
@@ -25,16 +25,13 @@ class Abandoned(BaseException):
 class Owner(Protocol):
     """The `HandlerTask` or `Pipe` that runs a coroutine."""
 
-    driven: Coroutine[Any, Any, object] | None
+    driven: Driven | None
     """The coroutine. Replacing it abandons it."""
 
 
 @types.coroutine
 def drive(
-    owner: Owner,
-    coroutine: Coroutine[Any, Any, object],
-    begin_step: Callable[[], None],
-    end_step: Callable[[], object],
+    owner: Owner, coroutine: Driven, begin_step: Callable[[], None], end_step: Callable[[], object]
 ) -> Generator[Any, Any, object]:
     """Await a user coroutine, and return its result or a `Failed`.
 

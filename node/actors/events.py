@@ -80,12 +80,10 @@ class LoopBlocked:
     messages_max: int
 
 
+@dataclass(slots=True, eq=False)
 class _Subscription:
-    __slots__ = ("handler", "has_failed")
-
-    def __init__(self, handler: Callable[[Any], object]) -> None:
-        self.handler = handler
-        self.has_failed = False
+    handler: Callable[[Any], object]
+    has_failed: bool = False
 
 
 class EventStream:

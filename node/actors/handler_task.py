@@ -9,7 +9,7 @@ from contextvars import Context
 from typing import TYPE_CHECKING, Any
 
 from node.actors.context_vars import run_in, start_task
-from node.actors.driving import CANCELS_MAX
+from node.actors.driving import CANCELS_MAX, Driven
 from node.actors.gating.guard import Guard
 
 if TYPE_CHECKING:
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 CANCEL_AGAIN = 0.25  # interval between cancellations, as a share of the stop timeout
 KILLED_S = 0.3  # the stop timeout of a killed actor
 KILLED_AGAIN_S = 0.1
+AfterHook = Callable[[BaseException | None], None]
 
 
 class HandlerTask:
@@ -41,27 +42,24 @@ class HandlerTask:
 
     def __init__(self, runtime: Runtime) -> None:
         self.task: asyncio.Task[None] | None = None
-        self.driven: Coroutine[Any, Any, object] | None = None  # the user's coroutine
+        self.driven: Driven | None = None
         self.began_at = math.inf  # infinite until `driven` takes its first step
         self.cancels = 0
-        self.after_hook: Callable[[BaseException | None], None] | None = None
+        self.after_hook: AfterHook | None = None
         self._runtime = runtime
         self._is_killed = False
         self._timer: asyncio.TimerHandle | None = None
         self._callbacks: tuple[Callable[[], bool], Callable[[], None]] | None = None
 
     def start(
-        self,
-        driver: Coroutine[Any, Any, None],
-        coroutine: Coroutine[Any, Any, object],
-        variables: Context,
+        self, driver: Coroutine[Any, Any, None], coroutine: Driven, variables: Context
     ) -> None:
         """Start a task for `driver`, which awaits `coroutine`."""
         self.driven, self.began_at, self.cancels = coroutine, math.inf, 0
         self.task = None  # tells the driver that an eager task factory has started it
         self.task = start_task(self._runtime.loop, driver, variables)
 
-    async def defer(self, coroutine: Coroutine[Any, Any, object]) -> bool:
+    async def defer(self, coroutine: Driven) -> bool:
         """Undo an eager start by yielding to the loop. Return whether `coroutine` is still due."""
         await asyncio.sleep(0)
         return self.driven is coroutine

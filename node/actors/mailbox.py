@@ -10,6 +10,7 @@ from __future__ import annotations
 import asyncio
 from collections import deque
 from collections.abc import Callable, Hashable
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal
 
 from node.actors.supervision import StopReason
@@ -29,6 +30,7 @@ WhenFull = Literal["drop", "fail", "wait"]
 """
 
 
+@dataclass(slots=True, eq=False)
 class Delivery:
     """A message with its routing data. It can be buffered, enqueued or forwarded unchanged.
 
@@ -39,25 +41,13 @@ class Delivery:
     writer's shape and packed fields, which are forwarded instead so that no field is lost.
     """
 
-    __slots__ = ("asker", "hops", "message", "original", "path", "sender", "uid")
-
-    def __init__(
-        self,
-        message: object,
-        sender: ActorRef[Any] | None,
-        asker: Asker | None,
-        path: str,
-        uid: int = 0,
-        hops: int = 0,
-        original: tuple[bytes, list[Any]] | None = None,
-    ) -> None:
-        self.message = message
-        self.sender = sender
-        self.asker = asker
-        self.path = path
-        self.uid = uid
-        self.hops = hops
-        self.original = original
+    message: object
+    sender: ActorRef[Any] | None
+    asker: Asker | None
+    path: str
+    uid: int = 0
+    hops: int = 0
+    original: tuple[bytes, list[Any]] | None = None
 
     def __repr__(self) -> str:
         kind = "told" if self.asker is None else "asked"
@@ -94,51 +84,39 @@ class Signal:
     __slots__ = ()
 
 
+@dataclass(slots=True, eq=False)
 class StopMark(Signal):
     """Stops the actor when it is dequeued. With `is_first`, nothing may be unstashed before it."""
 
-    __slots__ = ("is_first", "reason")
-
-    def __init__(self, reason: StopReason, *, is_first: bool = False) -> None:
-        self.reason = reason
-        self.is_first = is_first
+    reason: StopReason
+    is_first: bool = False
 
 
+@dataclass(slots=True, eq=False)
 class ChildFailed(Signal):
     """A child of the instance `parent` escalated `error`."""
 
-    __slots__ = ("error", "parent")
-
-    def __init__(self, error: BaseException, parent: object) -> None:
-        self.error = error
-        self.parent = parent
+    error: BaseException
+    parent: object
 
 
+@dataclass(slots=True, eq=False)
 class SiblingFailed(Signal):
     """An `AllForOne` sibling of `instance` failed, so `instance` must restart too."""
 
-    __slots__ = ("delay_s", "error", "instance", "reason")
-
-    def __init__(
-        self, error: BaseException, delay_s: float, reason: StopReason, instance: object
-    ) -> None:
-        self.error = error
-        self.delay_s = delay_s
-        self.reason = reason
-        self.instance = instance
+    error: BaseException
+    delay_s: float
+    reason: StopReason
+    instance: object
 
 
+@dataclass(slots=True, eq=False)
 class TimerTick(Signal):
     """A timer, which is enqueued when due. `waiting` keeps it from being queued twice."""
 
-    __slots__ = ("due", "handle", "interval_s", "key", "message", "waiting")
-
-    def __init__(
-        self, key: Hashable, message: object, due: float, interval_s: float | None
-    ) -> None:
-        self.key = key
-        self.message = message
-        self.due = due
-        self.interval_s = interval_s
-        self.waiting = False
-        self.handle: asyncio.TimerHandle | None = None
+    key: Hashable
+    message: object
+    due: float
+    interval_s: float | None
+    waiting: bool = False
+    handle: asyncio.TimerHandle | None = None

@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 import contextvars
 import inspect
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.authority import Authority, is_loss
 from node.actors.context_vars import start_task
-from node.actors.driving import CANCELS_MAX, Abandoned, Failed, cancelled_by_others, drive
+from node.actors.driving import CANCELS_MAX, Abandoned, Driven, Failed, cancelled_by_others, drive
 from node.actors.gating.guard import Guard, runs_tasks
 from node.actors.gating.scope import LOST_AUTHORITY
 from node.actors.mailbox import Signal
@@ -50,21 +50,18 @@ class Pipe(Signal):
         on_error: Callable[[Exception], object] | None,
     ) -> None:
         self._cell = cell
-        self._awaited: Coroutine[Any, Any, object]
-        self._authority: Authority | None = None
+        self._awaited: Driven
+        self._authority = None if asyncio.isfuture(awaitable) else cell.authority
         if inspect.iscoroutine(awaitable):
-            self._awaited = cast(Coroutine[Any, Any, object], awaitable)
-            self._authority = cell.authority
+            self._awaited = cast(Driven, awaitable)
         else:
             self._awaited = _result_of(awaitable)
-            if not asyncio.isfuture(awaitable):
-                self._authority = cell.authority
         self.on_result = on_result
         self.on_error = on_error
         self.outcome: object = None
         self.message: object = None
         self.is_done = False
-        self.driven: Coroutine[Any, Any, object] | None = None
+        self.driven: Driven | None = None
         self._cancels = 0
         self._opening: asyncio.Future[None] | None = None  # done when the gate opens
         self._timer: asyncio.TimerHandle | None = None
