@@ -108,8 +108,7 @@ class Actor:
         """Return a singleton's state for its next instance, or None. Must not be async.
 
         Called after `post_stop` when the instance stops gracefully and holds authority. The limit
-        is `singleton.machine.STATE_BYTES_MAX` bytes. An exception is reported, and no state is
-        passed.
+        is `singleton.machine.STATE_BYTES_MAX` bytes. An exception is reported and passes no state.
 
         This is not persistence: the state is lost after a crash or a loss of authority, or if a
         member other than the one that requested the hand-over takes over.
@@ -369,8 +368,7 @@ class Context:
     ) -> ActorRef[Any]:
         """Start a child, which stops before this actor does, and return its reference.
 
-        Takes the arguments of `ActorSystem.spawn`. Raises `RuntimeError` if this instance is
-        ending.
+        Takes the arguments of `ActorSystem.spawn`. Raises `RuntimeError` in an ending instance.
         """
         return self._cell.spawn_child(
             cls,
@@ -432,9 +430,8 @@ class Context:
         """Run `awaitable` in its own task and deliver its outcome to this actor as a message.
 
         The message is `on_result(result)`, by default the result itself, or `on_error(exception)`.
-        None is not delivered. Both functions are called when the outcome is dequeued. An exception
-        from them, or from `awaitable` without `on_error`, fails the actor. `mailbox_max` does not
-        apply.
+        It bypasses `mailbox_max`; None is not delivered. Both functions run when the outcome is
+        dequeued. An exception from them, or from `awaitable` without `on_error`, fails the actor.
 
         A stop or restart cancels the task before `post_stop`, abandons it if it ignores that, and
         discards its outcome. Raises `RuntimeError` if the instance is ending or has 10,000 pipes.
@@ -448,16 +445,12 @@ class Context:
         self._cell.unhandled()
 
     def fail(self, error: Exception) -> None:
-        """Fail the current ask with `ActorFailedError` and report `error`, bypassing
-        supervision."""
+        """Report `error` and fail the current ask with `ActorFailedError`. The actor continues."""
         self._cell.runtime.check_thread()
         self._cell.fail_message(error)
 
     def forward(self, ref: ActorRef[Any], message: object | None = None) -> None:
-        """Send the current message, or `message` instead, to `ref`, which then owes the reply.
-
-        The original sender is preserved.
-        """
+        """Pass the current message, or `message`, to `ref`, keeping its sender. `ref` replies."""
         self._cell.runtime.check_thread()
         self._cell.forward((ref,), message)
 

@@ -179,8 +179,7 @@ class Authority:
         """Return an async context manager that requires `seconds` of remaining authority.
 
         On entry it renews authority if less is left. If that is not enough, it raises
-        `AuthorityTooShortError` without running the block. It does not interrupt a block that takes
-        longer.
+        `AuthorityTooShortError` without running the block. A block that overruns is not stopped.
         """
         return AtLeast(self, seconds)
 
@@ -191,8 +190,7 @@ class Authority:
 
     @property
     def grace_s(self) -> float:
-        """Seconds from a loss of authority until waiting handlers have been cancelled and their
-        cleanup is over."""
+        """Seconds from a loss of authority until cancelled handlers must have cleaned up."""
         return math.inf if self._gate is None else self._gate.grace_s
 
     def watch(self, callback: Callable[[], None]) -> None:
@@ -314,8 +312,7 @@ class LeasedAuthority(Authority):
             await self._gate.reaches(until)
 
 
-ALWAYS = Authority()
-"""The authority of actors that are not gated."""
+ALWAYS = Authority()  # for actors that are not gated
 
 
 def lost(path: str) -> AuthorityLost:

@@ -83,7 +83,6 @@ if TYPE_CHECKING:
     from node.actors.ask import Asker
     from node.actors.runtime import Runtime
 
-
 STASH_MAX = 1_000
 PIPES_MAX = 10_000
 PACE_MAX = 4
@@ -244,8 +243,7 @@ class Cell:
     def put(self, item: object) -> TenureError | None:
         """Enqueue a bare message or a `Delivery`, or make it a dead letter.
 
-        Return the error, if any, that a local sender should raise. Raises only `WrongThreadError`
-        and `WrongProcessError`.
+        Return an error for a local sender to raise. Raises only in the wrong thread or process.
         """
         if self.closed:
             self._refuse(item, Why.STOPPED)
@@ -292,8 +290,7 @@ class Cell:
     def offer(self, item: object) -> asyncio.Future[None] | None:
         """Like `put`, but with backpressure: return a future if the sender has to wait.
 
-        Raises the error that `put` returns, or `MailboxFullError` if the actor would wait for
-        itself.
+        Raises the error that `put` returns, or `MailboxFullError` to prevent a deadlock.
         """
         mailbox = self.mailbox
         is_full = mailbox is not None and len(mailbox) >= self.mailbox_max
@@ -720,8 +717,7 @@ class Cell:
     def _may_begin(self, gate: ActorGate) -> bool:
         """Return whether a gated cell may handle its next message.
 
-        Without authority, a pending stop and the failures of children and siblings are processed,
-        and everything else waits.
+        Without authority, only a stop and the failures of children and siblings are processed.
         """
         gate.is_in_coroutine = gate.is_lost = False
         self._pace = 1  # check the gate before every message

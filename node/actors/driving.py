@@ -25,8 +25,7 @@ class Abandoned(BaseException):
 class Owner(Protocol):
     """The `HandlerTask` or `Pipe` that runs a coroutine."""
 
-    driven: Driven | None
-    """The coroutine. Replacing it abandons it."""
+    driven: Driven | None  # replacing the coroutine abandons it
 
 
 @types.coroutine

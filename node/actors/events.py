@@ -91,8 +91,7 @@ class EventStream:
 
     def __init__(self) -> None:
         self._subscriptions: dict[type, list[_Subscription]] = {}
-        self.failures = 0
-        """The number of exceptions that subscribers have raised."""
+        self.failures = 0  # exceptions raised by subscribers
 
     def subscribe(self, kind: type[E], handler: Callable[[E], object]) -> Callable[[], None]:
         """Call `handler` with every event that is an instance of `kind`.
@@ -115,8 +114,7 @@ class EventStream:
     def publish(self, event: object) -> None:
         """Deliver `event` to its subscribers, in subscription order for each class.
 
-        A subscriber's exceptions are counted, and its first is logged. Only `KeyboardInterrupt`
-        propagates.
+        Except for Ctrl-C, a subscriber's errors are only counted, and its first is logged.
         """
         if not self._subscriptions:
             return

@@ -28,8 +28,7 @@ Key = str | bytes | int
 class Pool:
     """A router's routees: `count` instances of `actor(*args)`, spawned with these options.
 
-    Raises `TypeError` for an argument of the wrong type, `ValueError` unless `count` is 1 to
-    10,000.
+    Raises `TypeError` for a wrong argument type, and `ValueError` unless `count` is 1 to 10,000.
     """
 
     actor: type[Actor]

@@ -22,8 +22,7 @@ REARM_MIN_S = 0.001  # uvloop's timers may come half a millisecond early
 class Entry(Protocol):
     """An object with a timeout."""
 
-    bucket: Bucket | None
-    """Set by the wheel."""
+    bucket: Bucket | None  # set by the wheel
 
     def expire(self) -> None:
         """Handle the timeout. Called once, on the loop's thread, and must not raise."""
