@@ -313,12 +313,12 @@ class Cell:
         """Why an ask that is queued here has no reply yet, for its timeout error."""
         state = State.STOPPING if self.closed else self.state
         if state is State.RUNNING:
-            return "it runs here, and has not answered"
-        doing = "waits for its restart" if state is State.BACKOFF else f"is {state.value}"
+            return "the actor is running here and has not replied"
+        doing = "waiting to restart" if state is State.BACKOFF else state.value
         failures = self._failures
         if failures is not None and failures.count:
             doing += f"; {times_failed(failures.count, failures.last)}"
-        return f"held here, it {doing}"
+        return f"buffered here; the actor is {doing}"
 
     @property
     def waiting_count(self) -> int:
@@ -1098,7 +1098,7 @@ class Cell:
 
     def watch(self, ref: ActorRef[Any]) -> None:
         """Subscribe to the termination of `ref`. Raises `TypeError` for a singleton or entity."""
-        if self.runtime.path_handler(ref.path, ref.uid) is not None:
+        if self.runtime.router(ref.path, ref.uid) is not None:
             raise TypeError(
                 f"{ref.path} cannot be watched: a singleton or entity outlives its instances; "
                 "have it send a message instead"

@@ -176,8 +176,6 @@ class Runtime:
             return None
         return self._routers.get(path[: path.find("/", 1) + 1])
 
-    path_handler = router
-
     def entity_of(self, path: str) -> tuple[str, int] | None:
         """Return the id and shard of the sharded entity at or above `path`, if any."""
         router = self.router(path, 0)

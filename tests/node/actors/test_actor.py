@@ -460,7 +460,7 @@ def test_unhashable_timer_key_is_rejected() -> None:
 def test_ask_timeouts_are_validated(timeout_s: Any) -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Stashing, [])
-    text = r"timeout_s=.* must be greater than 0 and less than 1e\+09 seconds"
+    text = r"timeout_s=.* greater than 0 and less than 1e\+09 seconds"
     with pytest.raises(ValueError, match=text):
         stage.run(ref.ask(Add(1), timeout_s=timeout_s))
     assert len(stage.runtime.ask_timers) == 0

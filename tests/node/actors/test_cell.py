@@ -284,7 +284,7 @@ def stage() -> Any:
     stage = Stage(stop_timeout_s=2.0)
     yield stage
     Stubborn.release = True
-    for left in stage.runtime._abandoned:
+    for left in stage.runtime.diagnostics.abandoned:
         if hasattr(left, "close"):
             left.close()
     stage.run_for(1.0)
@@ -384,7 +384,7 @@ def test_abandon_all_stops_every_actor_immediately(stage: Stage) -> None:
     )
     assert runtime.not_ended() == ()
     assert ended == ["post_stop", "post_stop"]
-    with pytest.raises(RuntimeError, match="the system is ending"):
+    with pytest.raises(RuntimeError, match="the system is shutting down"):
         runtime.spawn(Waiting)
     stage.run_for(200.0)
     assert len(ended) == 2

@@ -41,8 +41,10 @@ def test_long_flood_stays_within_the_limit_and_every_line_is_counted(
     assert len(caplog.records) <= (periods + 1) * (PATHS_MAX + 1)
     told = [record.__dict__["left_out"] for record in caplog.records]
     written = [record for record in caplog.records if record.message == "text"]
-    at_end = sum(left for _, left in stage.runtime._limiter._texts["text"].paths.values())
-    unsaid = stage.runtime._limiter._texts["text"].left_out
+    at_end = sum(
+        left for _, left in stage.runtime.diagnostics.limiter._texts["text"].paths.values()
+    )
+    unsaid = stage.runtime.diagnostics.limiter._texts["text"].left_out
     assert len(written) + sum(told) + at_end + unsaid == 6_000
 
 
@@ -51,7 +53,7 @@ def test_texts_are_independent_and_bounded(caplog: pytest.LogCaptureFixture) -> 
     for i in range(TEXTS_MAX + 5):
         stage.runtime.log(f"text {i}", "/user/x", level=logging.ERROR)
     assert len(caplog.records) == TEXTS_MAX
-    assert stage.runtime._limiter.dropped_count == 5
+    assert stage.runtime.diagnostics.limiter.dropped_count == 5
 
 
 def test_shutdown_logs_the_summary_and_leaves_no_timer(

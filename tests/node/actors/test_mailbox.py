@@ -167,7 +167,7 @@ def test_send_that_times_out_delivers_nothing() -> None:
     seen: list[Any] = []
     ref = slow(stage, "wait", seen, bound=1)
     ref.tell(Item("a", 0))
-    with pytest.raises(SendTimeoutError, match=r"no room for .*/user/slow within 0.005 s; it was"):
+    with pytest.raises(SendTimeoutError, match=r"/user/slow within 0.005 s.* not sent"):
         stage.run(ref.send(Item("a", 1), timeout_s=0.005))
     stage.run_for(1.0)
     assert seen == [Item("first", 0), Item("a", 0)]
@@ -178,7 +178,7 @@ def test_send_that_times_out_delivers_nothing() -> None:
 def test_send_timeouts_are_validated(timeout_s: float) -> None:
     stage = Stage()
     ref = stage.runtime.spawn(Collector, [])
-    with pytest.raises(ValueError, match="must be greater than 0"):
+    with pytest.raises(ValueError, match=f"invalid timeout_s={timeout_s}"):
         stage.run(ref.send(Greet("a"), timeout_s=timeout_s))
 
 
@@ -273,8 +273,8 @@ def test_actor_cannot_block_on_its_own_mailbox() -> None:
 @pytest.mark.parametrize(
     ("options", "error"),
     [
-        ({"mailbox_max": 0}, "mailbox_max=0 leaves no room"),
-        ({"mailbox_max": 1, "when_full": "explode"}, "none of drop, fail, wait"),
+        ({"mailbox_max": 0}, "mailbox_max=0"),
+        ({"mailbox_max": 1, "when_full": "explode"}, "when_full='explode'"),
         ({"when_full": "wait"}, "without mailbox_max"),
         ({"stash_max": -1}, "stash_max=-1"),
     ],
@@ -362,7 +362,7 @@ def test_put_returns_errors_and_never_raises_them() -> None:
     cell = ref._cell
     assert cell.put(Item("a", 0)) is None
     assert isinstance(cell.put(Item("a", 1)), MailboxFullError)
-    asker = RemoteAsk(stage.runtime.remote, B, 7, Item)
+    asker = RemoteAsk(stage.runtime.remote._replies, B, 7, Item)
     stage.runtime.deliver(Delivery(Item("a", 2), None, asker, ref.path, ref.uid), B)
     assert stage.whys() == ["MAILBOX_FULL", "NOT_SENT", "MAILBOX_FULL"]
 

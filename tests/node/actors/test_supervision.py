@@ -507,7 +507,7 @@ def test_strategies_validate_their_arguments(make: Any, text: str) -> None:
 @pytest.mark.parametrize("supervision", [Restart, "x", AllForOne, 0, False])
 def test_spawn_rejects_invalid_supervision(supervision: Any) -> None:
     stage = Stage()
-    with pytest.raises(TypeError, match=r"/user/a: supervision=.*Restart\(\)"):
+    with pytest.raises(TypeError, match=r"/user/a: invalid supervision=.*Restart\(\)"):
         stage.runtime.spawn(Noisy, [], name="a", supervision=supervision)
     assert stage.runtime.actor_count == 0
 

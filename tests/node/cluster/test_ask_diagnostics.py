@@ -122,7 +122,7 @@ def test_a_singleton_here_that_is_busy_is_said_to_run_here() -> None:
         world.until_all_up()
         told = refused(world, "a", singleton(world, "a"), Hang())
         assert told == (
-            "no answer from singleton one within 3 s: it runs here, and has not answered"
+            "no answer from singleton one within 3 s: the actor is running here and has not replied"
         )
 
 
@@ -153,8 +153,8 @@ def test_an_entity_that_cannot_be_built_says_its_last_failure() -> None:
         world.until_all_up()
         told = refused(world, "a", accounts(world, "a", actor=Account)["broken"])
         assert told == (
-            "no answer from entity acc/broken within 3 s: held here, it waits for its restart; "
-            "it failed 5 times, last: ValueError: no till here"
+            "no answer from entity acc/broken within 3 s: buffered here; the actor is waiting to "
+            "restart; it failed 5 times, last: ValueError: no till here"
         )
 
 
@@ -191,7 +191,7 @@ def test_an_entity_elsewhere_is_named_with_its_node_and_one_here_is_said_to_run_
             f"no answer from entity acc/e1 within 3 s: sent to {there}, which did not reply"
         )
         assert refused(world, "b", refs["e2"], Hang()) == (
-            "no answer from entity acc/e2 within 3 s: it runs here, and has not answered"
+            "no answer from entity acc/e2 within 3 s: the actor is running here and has not replied"
         )
 
 

@@ -489,7 +489,7 @@ def test_coroutine_that_ignores_close_is_not_resumed() -> None:
     stage.run_for(100.0)
     assert stage.take() == []
     stage.log.append("release")
-    for left in stage.runtime._abandoned:
+    for left in stage.runtime.diagnostics.abandoned:
         if hasattr(left, "close"):
             left.close()
 
@@ -1273,7 +1273,7 @@ def test_pipe_that_ignores_the_loss_is_abandoned(survives: type[BaseException]) 
     assert stage.log == ["AuthorityCancelled"] * (CANCELS_MAX - 1) + ["AuthorityLost", *close]
     assert stage.runtime.counters["abandoned coroutines"] == 1
     stage.log.append("release")
-    for left in stage.runtime._abandoned:
+    for left in stage.runtime.diagnostics.abandoned:
         if hasattr(left, "close"):
             left.close()
 
