@@ -1,7 +1,6 @@
-"""Measure start, join, failover after SIGKILL, hand-over, memory, simulated time.
+"""`python -m bench smoke`: startup, join, failover, memory and simulation speed.
 
-Decides what each metric measures. All instants are CLOCK_BOOTTIME, those of members as they wrote
-them into their histories; nothing is read by polling. Called by `python -m bench smoke`.
+Times come from the members' history files, so polling does not affect them.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ from node.system.history import boottime_s
 SINGLETON = "counter"
 IDLE_S = 5.0
 
-# What a member without --http imports, and nothing else: the floor under join3_s.
+# The imports of a member without --http: a lower bound for join3_s.
 IMPORTS = """
 import asyncio, uvloop, node.cli, node.system, node.zmq_environment
 from node.system.history import boottime_s
@@ -154,7 +153,7 @@ def _join_http(members: Members) -> list[float]:
 
 
 def _failover(members: Members) -> list[float]:
-    """One cluster: join, kill the host, let the next host leave."""
+    """Form a cluster, kill the host, then let the next host leave."""
     _, join_s = _join3(members, http=False)
     first = members.host_of(SINGLETON)
     killed_at_s = members.end(first, signal.SIGKILL)

@@ -1,9 +1,7 @@
-"""The second act of `make demo`: one fault, and what becomes of it at each of the three levels.
+"""The second part of `make demo`: the same fault at each of the three protection levels.
 
-Decides the fault (the host is cut off from the others where networks can be made, else it is
-stopped) and how the three clusters are shown side by side. Who acted when is what the subject
-itself wrote. Timings are shortened so that it can be watched; `python -m bench failover` has the
-defaults. Called by `bench.demo`.
+As root the host is partitioned; otherwise it is paused. Timeouts are shortened to keep the demo
+brief, whereas `python -m bench failover` uses the defaults.
 """
 
 from __future__ import annotations
@@ -48,7 +46,7 @@ NOBODY, ACTS, TWO = "·", "█", "▓"
 
 @dataclass
 class Level:
-    """One level: its cluster, and the instance that acted when the fault came."""
+    """One protection level, its cluster and the time of its fault."""
 
     name: str
     cluster: Cluster
@@ -56,7 +54,7 @@ class Level:
     fault_s: float = 0.0
 
     def spans(self) -> list[tuple[Instance, list[tuple[float, float]]]]:
-        """When each instance acted since shortly before the fault."""
+        """Return each instance's intervals of activity since a second before the fault."""
         found = []
         for one in self.cluster.steps.instances.values():
             spans = spans_of(one.steps_from(self.fault_s - 1.0))
@@ -65,7 +63,7 @@ class Level:
         return found
 
     def bar(self, now_s: float) -> Text:
-        """Who acts when, from a second before the fault on."""
+        """Draw which instance ran when."""
         text = Text()
         spans = self.spans()
         for cell in range(CELLS):
@@ -86,7 +84,7 @@ class Level:
         return text
 
     def gap_s(self) -> float:
-        """The longest time in which nobody began a step."""
+        """Return the longest time in which no instance started a step."""
         steps = sorted(
             at_s
             for one in self.cluster.steps.instances.values()
@@ -125,8 +123,7 @@ class _Part:
 
 
 def play(console: Console, directory: Path) -> list[tuple[str, float, float]]:
-    """Show it; per level its name, how long nobody acted, and how long two did. Raises
-    `NotSeenError` when a cluster does not come about."""
+    """Run the comparison. Return each level's name, gap and overlap. Raises `NotSeenError`."""
     with ExitStack() as stack:
         levels = _start(stack, directory)
         cuts = can_make_networks()

@@ -1,9 +1,8 @@
-"""`make demo-sharding`: carts by id on real processes, while one joins, one leaves, one is killed.
+"""`make demo-sharding`: sharded shopping carts while members join, leave and crash.
 
-Decides the order of the acts and how they are shown. This process is a member too, one that hosts
-nothing: it asks every cart again and again, so that what it says of pauses is what a customer saw.
-Exits 0 when every ask of the graceful acts was answered and all carts answer in the end, 1 with the
-members' logs when not, 130 on Ctrl-C; in every case none of its processes is left.
+This process is a member that hosts nothing and keeps asking every cart, so the reported latency is
+what a client sees. The exit code is 0 if no ask fails during the join and the leave and all carts
+recover after the crash, 1 otherwise, and 130 on Ctrl-C. No process is left behind.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ from node import ActorSystem, Entities, TenureError
 from node.system.history import boottime_s
 
 CARTS = 120
-ROUND_S = 0.05  # each cart is asked so often
+ROUND_S = 0.05  # Pause between two asks to one cart.
 CALM_S = 1.5
 POLL_S = 0.02
 APP = "examples.carts:setup"
@@ -37,7 +36,7 @@ COLOURS = {"a": "cyan", "b": "magenta", "c": "yellow", "d": "green"}
 
 @dataclass
 class Act:
-    """What the customer saw of one act."""
+    """The client's statistics for one scene."""
 
     asked: int = 0
     failed: int = 0
@@ -47,14 +46,14 @@ class Act:
 
 @dataclass
 class Customer:
-    """Asks all carts in turn; `act` is what it writes its findings into."""
+    """Keeps asking all carts and records the results in `act`."""
 
     carts: Entities[AddItem]
     act: Act = field(default_factory=Act)
     stopping: bool = False
 
     async def shop(self, number: int) -> None:
-        """One cart, for ever: the next ask leaves when the last is answered."""
+        """Ask one cart repeatedly, one ask at a time."""
         cart_id = f"cart-{number}"
         while not self.stopping:
             act, began_s = self.act, boottime_s()
@@ -69,7 +68,7 @@ class Customer:
 
 
 class Stage:
-    """Bars of shards per member, redrawn while something happens."""
+    """Shows the number of shards per member live."""
 
     def __init__(self, members: Members, system: ActorSystem, console: Console, live: Live) -> None:
         self._members = members
@@ -79,22 +78,19 @@ class Stage:
         self.shards_used = 0
 
     def say(self, text: str, style: str = "bold") -> None:
-        """A line of the narrator."""
         self._console.print(Text(text, style))
 
     def show(self) -> None:
-        """The bars as they are now, to stay."""
         self._console.print(self.bars())
 
     def counts(self) -> dict[str, int]:
-        """Shards per member, by its name, as this process knows them."""
+        """Return the shard counts by member name, as known to this process."""
         (row,) = self._system.cluster.sharding.state()
         counts: dict[str, int] = row["counts"]
         names = {member.address: member.name for member in self._members.members}
         return {names.get(address, address): count for address, count in counts.items()}
 
     def bars(self) -> Text:
-        """One bar per member: a block is a shard."""
         counts, text = self.counts(), Text()
         for member in self._members.members:
             count = counts.get(member.name, 0)
@@ -104,7 +100,6 @@ class Stage:
         return text
 
     async def wait(self, what: str, fact: Callable[[], bool], timeout_s: float = 20.0) -> None:
-        """Wait for a fact. Raises `NotSeenError`."""
         until = boottime_s() + timeout_s
         while not fact():
             if boottime_s() > until:
@@ -114,19 +109,18 @@ class Stage:
         self._live.update(self.bars())
 
     async def calm(self) -> None:
-        """Let the audience look."""
         until = boottime_s() + CALM_S
         await self.wait("time passes", lambda: boottime_s() > until)
 
     def is_even(self, names: str) -> bool:
-        """All shards that have carts live at these members, spread evenly."""
+        """Return whether all used shards are spread evenly over exactly these members."""
         counts = self.counts()
         even = sum(counts.values()) == self.shards_used and sorted(counts) == sorted(names)
         return even and max(counts.values()) - min(counts.values()) <= 1
 
 
 async def play(members: Members, console: Console, live: Live) -> bool:
-    """The acts; True when everything was answered that had to be."""
+    """Run the scenes and return whether all required asks succeeded."""
     three = members.start_three(app=APP, arguments=PROTECTION)
     port, seed = free_port(), three[0].address
     system = ActorSystem(port=port, seeds=[seed], protection="downing")
@@ -149,7 +143,6 @@ async def play(members: Members, console: Console, live: Live) -> bool:
 
 
 async def joins(members: Members, stage: Stage, customer: Customer, seed: str) -> bool:
-    """A fourth process takes its part."""
     stage.say("A fourth process joins, and gets its part, a few shards at a time.")
     customer.act = act = Act()
     port = free_port()
@@ -160,7 +153,6 @@ async def joins(members: Members, stage: Stage, customer: Customer, seed: str) -
 
 
 async def leaves(member: Member, stage: Stage, customer: Customer) -> bool:
-    """One is asked to leave: its shards go first."""
     stage.say(f"{member.name} is asked to leave (SIGTERM): its shards move, then it goes.")
     customer.act = act = Act()
     member.process.send_signal(signal.SIGTERM)
@@ -171,7 +163,6 @@ async def leaves(member: Member, stage: Stage, customer: Customer) -> bool:
 
 
 async def killed(member: Member, stage: Stage, customer: Customer) -> bool:
-    """One is killed: what was on its way to it is lost, its carts are built elsewhere."""
     stage.say(f"kill -9 of {member.name}: its kernel proves the crash, its carts start elsewhere.")
     customer.act = act = Act()
     member.process.kill()
@@ -184,7 +175,7 @@ async def killed(member: Member, stage: Stage, customer: Customer) -> bool:
 
 
 def told(stage: Stage, act: Act) -> bool:
-    """Say what the customer saw; True when nothing failed."""
+    """Print the scene's statistics and return whether every ask succeeded."""
     lost = f"{act.failed} failed ({act.why})" if act.failed else "none failed"
     text = f"{act.asked} asks, {lost}; the longest took {act.longest_s * 1000:.0f} ms."
     stage.show()
@@ -193,7 +184,6 @@ def told(stage: Stage, act: Act) -> bool:
 
 
 def main() -> int:
-    """Run the demo; returns the exit code."""
     logging.getLogger().setLevel(logging.ERROR)
     console = Console()
     console = console if console.is_terminal else Console(width=120)

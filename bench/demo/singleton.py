@@ -1,9 +1,7 @@
-"""`make demo`: three real processes, kill -9 of the host, then a graceful leave, told live; then
-one fault at each of the three levels, side by side (`bench.demo.levels`).
+"""`make demo`: kill a singleton's host, let the next host leave, then compare protection levels.
 
-Decides the order of the acts and how they are shown. Every instant comes from the members' own
-histories (CLOCK_BOOTTIME). Exits 0 when both hand-overs happened, 1 with the members' logs when
-not, 130 on Ctrl-C; in every case none of its processes is left.
+All times come from the members' history files. The exit code is 0 after both handovers, 1 on
+failure and 130 on Ctrl-C. No process is left behind.
 """
 
 from __future__ import annotations
@@ -23,7 +21,7 @@ from bench.harness.processes import Line, Member, Members, NotSeenError
 from node.system.history import boottime_s
 
 SINGLETON = "counter"
-CALM_S = 1.5  # between two acts, so that an eye can follow
+CALM_S = 1.5  # A pause between scenes, so that the viewer can follow.
 COLOURS = {"a": "cyan", "b": "magenta", "c": "yellow"}
 CELLS = 64
 
@@ -31,7 +29,7 @@ HOSTS, RUNS, ENDED, NOT_YET = "█", "─", " ", " "
 
 
 class Stage:
-    """Shows what the members write while it happens: a line per fact, and a bar per member."""
+    """Shows the members live: one line per event and one timeline bar per member."""
 
     def __init__(self, members: Members, console: Console, live: Live) -> None:
         self.begun_at_s = boottime_s()
@@ -42,11 +40,10 @@ class Stage:
         self._ends: dict[str, tuple[float, str]] = {}
 
     def say(self, text: str, style: str = "bold") -> None:
-        """A line of the narrator."""
         self._console.print(Text(text, style))
 
     def wait(self, what: str, fact: Callable[[], Any], timeout_s: float = 10.0) -> Any:
-        """Wait for a fact, and show what happens meanwhile."""
+        """Wait for a condition while updating the display."""
 
         def shown_and_true() -> Any:
             self.show()
@@ -55,16 +52,14 @@ class Stage:
         return self._members.wait(what, shown_and_true, timeout_s)
 
     def calm(self) -> None:
-        """Let the audience look."""
         until = boottime_s() + CALM_S
         self.wait("time passes", lambda: boottime_s() > until)
 
     def ended(self, member: Member, at_s: float, how: str) -> None:
-        """Remember the end of a member, for its bar."""
         self._ends[member.name] = (at_s, how)
 
     def show(self) -> None:
-        """Print the facts that are new, in the order of their instants."""
+        """Print new events in chronological order."""
         fresh: list[tuple[Line, Member]] = []
         for member in self._members.members:
             lines = member.history()
@@ -77,13 +72,11 @@ class Stage:
         self._live.update(self.bars())
 
     def fact(self, at_s: float, member: Member, text: str, style: str = "") -> None:
-        """One line of the timeline."""
         line = Text(f"{at_s - self.begun_at_s:8.3f} s  ", "dim")
         line.append(f"{member.name}  ", COLOURS[member.name]).append(text, style)
         self._console.print(line)
 
     def bars(self) -> Text:
-        """One bar per member over the whole time: alive, hosting, ended."""
         now_s = boottime_s()
         cell_s = max(now_s - self.begun_at_s, 1.0) / CELLS
         text = Text()
@@ -99,7 +92,7 @@ class Stage:
         return text
 
     def _words(self, line: Line) -> tuple[str, str] | None:
-        """How a fact reads; None for those the demo does not tell."""
+        """Return an event's text and style, or None to hide it."""
         names = {member.address: member.name for member in self._members.members}
         about = names.get((line.detail.split() or [""])[0], "?")
         if line.singleton == SINGLETON:
@@ -115,7 +108,7 @@ class Stage:
 
 
 def play(members: Members, stage: Stage) -> tuple[float, float]:
-    """The acts. Returns the gap after SIGKILL and that after the leave, both in seconds."""
+    """Run the scenes. Return the gaps in seconds after the kill and after the leave."""
     stage.say("Three processes start; each is told only the address of the first.")
     three = members.start_three()
     stage.wait("all see three up", lambda: all(len(one.up_members()) == 3 for one in three))
@@ -151,14 +144,13 @@ def play(members: Members, stage: Stage) -> tuple[float, float]:
 
 
 def main() -> int:
-    """Run the demo; returns the exit code."""
     console = Console()
     console = console if console.is_terminal else Console(width=120)
     with (
         tempfile.TemporaryDirectory(prefix="tenure-demo-") as directory,
         Members(Path(directory)) as members,
     ):
-        # Without a terminal there is nothing to redraw: the bars are printed once, at the end.
+        # Without a terminal, the bars are printed once at the end.
         with Live(console=console, auto_refresh=console.is_terminal, transient=True) as live:
             stage = Stage(members, console, live)
             try:
@@ -179,7 +171,6 @@ def main() -> int:
 
 
 def second_act(console: Console, directory: Path) -> int:
-    """The three levels side by side; returns the exit code."""
     try:
         found = demo_levels.play(console, directory)
     except NotSeenError as error:
@@ -195,7 +186,6 @@ def second_act(console: Console, directory: Path) -> int:
 
 
 def _hosting(member: Member, end_at_s: float) -> list[tuple[float, float]]:
-    """The spans in which `member` hosted the counter."""
     starts = [line.at_s for line in member.seen("started", singleton=SINGLETON)]
     stops = [line.at_s for line in member.seen("stopped", singleton=SINGLETON)]
     stops += [end_at_s] * (len(starts) - len(stops))
@@ -209,7 +199,7 @@ def _mark(
     end_at_s: float,
     spans: list[tuple[float, float]],
 ) -> str:
-    """What a cell ending at `at_s` shows; the shortest hosting still gets a cell."""
+    """Return the character for the cell that ends at `at_s`. Any hosting period fills a cell."""
     if at_s < member.started_at_s:
         return NOT_YET
     if any(begin <= at_s and at_s - cell_s <= end for begin, end in spans):

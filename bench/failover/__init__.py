@@ -1,1 +1,1 @@
-"""Failover, measured: each level of protection against each fault, with real processes."""
+"""The failover benchmark: each protection level against each fault."""

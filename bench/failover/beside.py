@@ -1,8 +1,4 @@
-"""Other frameworks beside ours: a kill of the process that has an actor.
-
-Decides which adapter of `bench/peers` is run, and in which environment; what it measures is its
-own. Called by `bench.failover.command` for `--peers`.
-"""
+"""Measure another library's failover with its script in `bench/failover/peers`."""
 
 from __future__ import annotations
 
@@ -19,7 +15,7 @@ ROUND_S = 100.0
 
 
 def measure(peer: str, rounds: int) -> Row:
-    """Its row. Raises `NotAvailableError` where it cannot be had."""
+    """Return the peer's row. Raises `NotAvailableError` if it cannot be installed."""
     python = interpreter_of(PEERS[peer], CACHE)
     failures = []
     gaps: list[float] = []

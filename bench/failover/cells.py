@@ -1,9 +1,6 @@
-"""The cells of the failover bench, each one level against one fault, and how they are run.
+"""Run the *cells* of the failover benchmark, one level and fault each, in parallel processes.
 
-Decides on what network a cell runs, and which cells may run beside each other. Where something is
-cut the members are in network namespaces of their own, or behind proxies, and no crash is proven,
-as between hosts; the other faults run on loopback. Does not decide what a round does or what its
-figures should be. Called by `bench.failover.command`.
+Partitions use network namespaces or proxies with crash evidence off. Other faults use loopback.
 """
 
 from __future__ import annotations
@@ -35,13 +32,12 @@ CUT = ("partition", "partition-store", "one-way", "store-cut-host")
 STORE_CUT = ("partition-store", "store-cut-host")
 CLUSTERS_MAX = 3
 LEAVE_WORK_EVERY_S = 0.005
-"""A gap of 20 ms shows only between steps that are closer than that, and a message can be lost in
-it only if one is on its way."""
+"""A leave takes about 20 ms, so measuring its gap and losses needs more frequent messages."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """All that a process needs to measure one cell. `network`: by what hosts are cut apart."""
+    """The parameters of one cell. `network` is the mechanism for partitions."""
 
     level: str
     fault: str
@@ -55,22 +51,24 @@ class Cell:
 
     @property
     def applies(self) -> bool:
-        """False for a fault of a store that is not there, or that cannot be cut off."""
+        """False for a store fault if there is no store, or none that can be partitioned."""
         if self.fault in STORE_CUT:
             return self.level in UNDER_LEASE and self.store != "sqlite" and not self.sharded
         return self.level in UNDER_LEASE or self.fault != "store-outage"
 
     @property
     def needs_quiet(self) -> bool:
-        """Its gap is milliseconds: the start of a process of another cell would show in it."""
+        """Whether the gap is so short that another cell's process starts would distort it."""
         return self.fault == "leave" or (self.fault == "crash" and self.level != "lease")
 
 
 def measure_all(
     cells: Sequence[Cell], jobs: int, one_more: Callable[[], None]
 ) -> Generator[tuple[Cell, Samples | NotPossibleError]]:
-    """Each cell as it ends, `jobs` at a time, those that need quiet alone; `one_more` is called
-    after each round. Closing it ends what runs. Raises RuntimeError when a cell's process dies."""
+    """Yield each finished cell, running `jobs` at a time and calling `one_more` after each round.
+
+    Closing the generator stops the running cells. Raises RuntimeError if a cell's process dies.
+    """
     yield from _measure_beside([cell for cell in cells if cell.needs_quiet], 1, one_more)
     yield from _measure_beside([cell for cell in cells if not cell.needs_quiet], jobs, one_more)
 
@@ -78,7 +76,7 @@ def measure_all(
 def _measure_beside(
     cells: Sequence[Cell], jobs: int, one_more: Callable[[], None]
 ) -> Generator[tuple[Cell, Samples | NotPossibleError]]:
-    # No pool: it neither tells of rounds nor lets a worker that is ended take its members along.
+    # A pool could neither report rounds nor let a terminated worker stop its members.
     context = multiprocessing.get_context("spawn")
     waiting = deque(cells)
     running: dict[Connection, tuple[Cell, BaseProcess]] = {}
@@ -115,11 +113,11 @@ def _measure_beside(
 
 
 def _work(cell: Cell, pipe: Connection) -> None:
-    """The process of one cell: sends None after each round, then the outcome."""
+    """Run one cell, sending None after each round and then the outcome."""
     endings = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
     def end(number: int, _frame: object) -> None:
-        # Ctrl-C comes from the terminal and again from the parent: that must not end the clean-up.
+        # Ctrl-C arrives from the terminal and again from the parent; cleanup must survive both.
         for ending in endings:
             signal.signal(ending, lambda *_: None)
         sys.exit(128 + number)

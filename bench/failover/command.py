@@ -1,8 +1,4 @@
-"""`python -m bench failover`: each level of protection against each fault.
-
-Decides which cells run, what their figures should be, and where they go. How a cell is run is
-`bench.failover.cells`. Called by `bench.__main__`.
-"""
+"""`python -m bench failover`: measure each protection level against each fault."""
 
 from __future__ import annotations
 
@@ -28,7 +24,7 @@ LEVELS = ("none", "downing", "lease", "lease+guard")
 TTL_S, QUICK_TTL_S = 15.0, 3.0
 JOBS_PER_CORE = 2
 ZERO = ("acting_overlap_s", "authoritative_overlap_s", "steps_after_pause", "fenced_off")
-"""Asked to be 0 in every round, wherever the level promises it."""
+"""Metrics that must be 0 in every round at levels other than none."""
 SHOWN = (
     "unavailable_s", "hand_over_s", "takeover_s", "after_expiry_s", "acting_overlap_s",
     "after_heal_s", "steps_after_pause", "return_s",
@@ -183,7 +179,7 @@ def _write(
     notes: Sequence[str],
     ttl_s: float,
 ) -> None:
-    """A long run that is stopped leaves what it has."""
+    """Save the results so far, so that an interrupted run keeps them."""
     content = report.report("failover", settings, rows)
     for entry in content["rows"]:  # type: ignore[attr-defined]
         about = entry["note"].partition(";")[0]
@@ -218,10 +214,7 @@ def target_of(
     ttl_s: float = TTL_S,
     sharded: bool = False,
 ) -> float | None:
-    """The most a figure should be; None where nothing is asked, or where it is to be shown only.
-
-    sharded: of an entity, which is built at its next message, and whose lease is its coordinator's.
-    """
+    """Return a metric's upper bound, or None. With `sharded`, the subject is an entity."""
     if metric in ZERO and level != "none":
         return 0.0
     if metric in ("handled_twice", "not_warned"):
@@ -237,7 +230,7 @@ def target_of(
         case "none", "partition", "after_heal_s":
             return 3.0
         case _, "store-outage", "acts_without_store_s":
-            return ttl_s - ttl_s / 6  # its deadline, had it renewed in the last instant
+            return ttl_s - ttl_s / 6  # The holder's deadline after a last-moment renewal.
         case "lease+guard", "crash", "unavailable_s":
             return 1.0
         case "none", "crash", "unavailable_s":
@@ -270,13 +263,13 @@ def _target_of_entity(metric: str, level: str, fault: str) -> float | None:
         case _, "leave", "lost":
             return 0.0
         case (("lease" | "lease+guard"), "store-outage", "unavailable_s"):
-            return 0.1 + TICK_S  # whose shard has a home goes on
+            return 0.1 + TICK_S  # Allocated shards keep running.
     return None
 
 
 def rows_of(cell: Cell, samples: Samples) -> list[Row]:
-    """A row per metric of the cell; what must never be is judged by the worst round. A round that
-    failed, or whose counts do not add up, is an error in each."""
+    """Return the cell's rows. Safety metrics use the worst round, and any failure fails every
+    row."""
     level, fault, ttl_s, sharded = cell.level, cell.fault, cell.ttl_s, cell.sharded
     expected_s = None if sharded else unavailable_s(level, fault, Windows(ttl_s=ttl_s))
     found = []

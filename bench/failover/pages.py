@@ -1,7 +1,4 @@
-"""The results of the failover bench as pages: a matrix in Markdown, pictures, one HTML page.
-
-Decides how they look, nothing that is measured. Called by `bench.failover.command`.
-"""
+"""Present failover results as a matrix of levels and faults, in Markdown and as timelines."""
 
 from __future__ import annotations
 
@@ -183,7 +180,7 @@ def _heading(
 
 
 def _timeline(axis: Axes, picture: Picture) -> None:
-    """A row per node that had an instance, the host that the fault befell on top."""
+    """Draw one row per node that ran an instance, with the failed host on top."""
     nodes = list(dict.fromkeys(picture.node_of.values()))
     twice = [
         (name, max(begin, other_begin), min(end, other_end))

@@ -1,8 +1,4 @@
-"""What a failover should take by the settings, before it is measured. The arithmetic of
-docs/failover.md; seconds without a single step, as least and most.
-
-Decides nothing else. Called by `bench.failover.command`.
-"""
+"""Predict failover gaps from the settings, with the formulas of docs/protection-levels.md."""
 
 from __future__ import annotations
 
@@ -15,10 +11,10 @@ from singleton.machine import HEARSAY_S
 
 @dataclass(frozen=True, slots=True)
 class Windows:
-    """The settings that matter, with the defaults of the preset `lan`.
+    """The relevant settings, with the defaults of the `lan` preset.
 
-    detection_s: until every other member holds a silent one unreachable; what is left of the new
-    instance's instants in bench/results/partition.md (N=3) without `down_after_s`.
+    `detection_s` is the time until all members mark a silent one unreachable: the takeover times
+    for three members in bench/results/partition.md, less `down_after_s`.
     """
 
     detection_s: tuple[float, float] = (2.0, 3.5)
@@ -28,11 +24,11 @@ class Windows:
     ttl_s: float = 15.0
     acquire_retry_interval_s: float = 5.0
     steps_s: float = 0.15
-    """Between two steps of the subject, and to start one."""
+    """Allowance for the interval between steps and for starting an instance."""
 
 
 def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | None:
-    """None where the arithmetic gives no figure."""
+    """Return the shortest and longest expected gap, or None if there is no formula."""
     leased = level.startswith("lease")
     left_s = (w.ttl_s * 2 / 3, w.ttl_s)
     match fault:
@@ -43,20 +39,20 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
         case "crash":
             return 0.0, w.steps_s + 0.45
         case "crash-unproven":
-            # Its port refuses, which the others may notice at once.
+            # The port refuses connections, which the others may notice at once.
             return _replaced_s(level, w, (0.0, w.detection_s[1]), ttl_counts=level == "lease")
         case "pause" | "pause-mid" | "pause-short":
             pause_s = PAUSES[fault] * (w.ttl_s if leased else LEVEL_PAUSE_TTL_S)
             least_s, most_s = _replaced_s(level, w, w.detection_s, ttl_counts=leased)
             if pause_s > most_s:
                 return least_s, most_s
-            # Whether it goes on or is replaced is a race; a lease that it lost is asked for again.
+            # Resuming races with replacement, and a lost lease must be acquired again.
             retry_s = w.acquire_retry_interval_s if leased else 0.0
             return min(pause_s, least_s), max(most_s, pause_s + retry_s + w.steps_s + 0.5)
         case "partition" | "one-way" if level == "none":
-            return 0.0, 2 * w.steps_s  # the old one acts on
+            return 0.0, 2 * w.steps_s  # The old instance keeps running.
         case "partition-store" if leased:
-            # It acts for a grant after the cut, and what is left counts from its last renewal.
+            # The host runs until contact expires, but its TTL counts from the last renewal.
             least_s = w.detection_s[0] + w.down_after_s - w.contact_s
             most_s = w.detection_s[1] + w.down_after_s + w.steps_s + 0.5
             return (
@@ -64,20 +60,20 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
                 max(most_s, left_s[1] - w.contact_s + w.steps_s + 0.5),
             )
         case "partition" | "one-way":
-            # It falls silent a grant after the cut; the next one begins when it is decided.
+            # The host stops when contact expires; the successor starts after the decision.
             least_s = w.detection_s[0] + w.down_after_s - w.contact_s
             most_s = w.detection_s[1] + w.down_after_s + w.steps_s + 0.5
             if leased:
-                # It renews as long as it has contact: what is left of the ttl counts from then.
+                # The host renews while it has contact, so the remaining TTL counts from then.
                 return max(least_s, left_s[0]), max(most_s, left_s[1] + w.steps_s + 0.5)
             return least_s, most_s
         case "store-cut-host" if leased:
-            # From its deadline until it is unfit: the ttl from its last renewal. With a short ttl
-            # the others must first have had time to look at the store, after a renewal has failed.
+            # From the holder's deadline until it is unfit, one TTL after its last renewal. With a
+            # short TTL, the others also need time to read the store after a failed renewal.
             looked_s = w.acquire_retry_interval_s + LOOK_TIMEOUT_MAX_S + HEARSAY_S - w.ttl_s / 2
             return w.ttl_s / 6, max(w.ttl_s / 6, looked_s) + w.steps_s + 1.5
         case "store-outage" if leased:
-            # From its deadline until the store is back, and one retry.
+            # From the holder's deadline until the store recovers, plus one retry.
             outage_s = OUTAGE_TTLS * w.ttl_s
             return (
                 outage_s - w.ttl_s,
@@ -89,7 +85,7 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
 def _replaced_s(
     level: str, w: Windows, detection_s: tuple[float, float], *, ttl_counts: bool
 ) -> tuple[float, float]:
-    """From when a host falls silent without proof until another one acts."""
+    """Return the range of times from an unproven failure until a successor runs."""
     wait_s = w.hand_over_timeout_s if level == "none" else w.down_after_s
     least_s, most_s = detection_s[0] + wait_s, detection_s[1] + wait_s
     if ttl_counts:

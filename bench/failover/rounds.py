@@ -1,9 +1,4 @@
-"""One round: a cluster acts, a fault, what came of it, and whole again.
-
-Decides what each fault does, when a round is over, and which figures it leaves. What acted, when
-and under which token is what the subject itself wrote (`bench.harness.judging`). Called by
-`bench.failover.cells`.
-"""
+"""The faults of the failover benchmark and the figures that each round yields."""
 
 from __future__ import annotations
 
@@ -26,19 +21,19 @@ FAULTS = (
 )  # fmt: skip
 SPLITS = ("partition", "partition-store", "one-way")
 WARNING = "is not proven"
-"""In the log of who takes over from a silent member at level none (S5)."""
+"""Logged by a member that takes over from a silent one at level none."""
 ACTED_S = 5.0
-"""A partition lasts until the new instance has acted for so long."""
+"""A partition lasts until the new instance has run this long."""
 PARTITION_MAX_S = 60.0
 OUTCOME_S = 150.0
 AFTER_S = 2.0
 LEVEL_PAUSE_TTL_S = 15.0
-"""A pause is a multiple of the ttl; of this where there is no lease."""
+"""Pauses are multiples of the TTL, or of this value at levels without a lease."""
 PAUSES = {"pause": 3.0, "pause-short": 0.5, "pause-mid": 1.5}
 OUTAGE_TTLS = 1.5
 SILENCE_S = 0.5
 LEAST_OVERLAP_S = 0.001
-"""Two that acted in turns did so for this long at least: 0 is that they did not."""
+"""The smallest overlap reported when steps interleave, so that 0 means that they did not."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +46,7 @@ class Mark:
 
 @dataclass
 class Picture:
-    """One round as it is drawn: who held, who acted, what was done; seconds since the fault."""
+    """The timeline of one round, in seconds since the fault: steps, authority and actions."""
 
     node_of: dict[str, str] = field(default_factory=dict)
     spans: list[tuple[str, float, float]] = field(default_factory=list)  # instance, from, to
@@ -143,10 +138,7 @@ class Rounds:
         if samples.picture is None:
             samples.picture = self._draw(over_s)
 
-    # faults
-
     def _leave(self, old: Instance) -> None:
-        """SIGTERM of the host: it leaves in order, and is started again."""
         life = self._cluster.life_of(old)
         self._mark("SIGTERM")
         at_s = self._cluster.signal(life, signal.SIGTERM)
@@ -170,8 +162,8 @@ class Rounds:
         cluster.start_one(life.host)
 
     def _partition(self, old: Instance) -> None:
-        """The host cut from all others, and from the store where that is the fault; one-way: only
-        what it says is lost."""
+        """Isolate the host, from the store too for `partition-store`. `one-way` drops its
+        output."""
         cluster = self._cluster
         host = cluster.life_of(old).host
         others = [one for one in cluster.hosts if one != host]
@@ -217,7 +209,6 @@ class Rounds:
         self._samples.add("steps_after_pause", float(len(steps)))
 
     def _store_outage(self, old: Instance) -> None:
-        """The store takes no write for one and a half ttls."""
         assert self._store is not None
         cluster = self._cluster
         with self._store.outage():
@@ -228,7 +219,7 @@ class Rounds:
         back_s = boottime_s()
         self._mark("store back")
         if self._sharded:
-            return  # how long it was silent is asked of every round
+            return  # `unavailable_s` covers this case.
         self._samples.add("acts_without_store_s", last_s - at_s)
         first_s: float = cluster.wait(
             "it acts again",
@@ -240,7 +231,7 @@ class Rounds:
         self._samples.add("return_s", first_s - back_s)
 
     def _store_cut_host(self, old: Instance) -> None:
-        """The store cut for the host alone, both ways, until another one has acted for a while."""
+        """Partition the host from the store only."""
         assert self._store is not None
         assert self._store.host is not None
         cluster, store = self._cluster, self._store.host
@@ -257,14 +248,12 @@ class Rounds:
         self._until_one_acts()
 
     def _blocked(self, old: Instance) -> None:
-        """A plain handler of the host blocks its event loop for longer than anybody waits."""
+        """Block the host's event loop in a plain handler for longer than any timeout."""
         cluster = self._cluster
         self._mark("handler blocks")
         cluster.signal(cluster.life_of(old), signal.SIGUSR2)
         cluster.wait_until(boottime_s() + PAUSES["pause-mid"] * self._ttl_s + 1.0)
         self._until_one_acts()
-
-    # what comes of it
 
     def _mark(self, what: str) -> None:
         self._marks.append(Mark(boottime_s() - self._begun_s, what))
@@ -281,7 +270,8 @@ class Rounds:
         return found
 
     def _until_acted(self, old: Instance, at_s: float) -> None:
-        """Until another one has acted for a while, or nobody does for too long."""
+        """Wait until another instance has run for `ACTED_S`, or for `PARTITION_MAX_S` if none
+        does."""
         cluster = self._cluster
         while boottime_s() < at_s + PARTITION_MAX_S:
             first_s = cluster.steps.first_of_another(old, at_s)
@@ -301,7 +291,7 @@ class Rounds:
         cluster.wait("one instance acts", one, OUTCOME_S)
 
     def _longest_silence_s(self, over_s: float) -> float:
-        """The longest time in which nobody began a step."""
+        """Return the longest time in which no instance started a step."""
         steps = sorted(
             at_s
             for one in self._cluster.steps.instances.values()
@@ -312,9 +302,9 @@ class Rounds:
         return max(later - earlier for earlier, later in itertools.pairwise(edges))
 
     def _count_messages(self, over_s: float) -> None:
-        """What was sent in the round and had time to arrive."""
+        """Count the round's messages that have had time to arrive."""
         handled = self._cluster.steps.handled
-        # What waits in the mailbox behind the coroutine is not lost: a later order must be through.
+        # Messages queued behind the coroutine are not lost, so wait for a later one.
         earlier = {number for _, number in self._read_sent()}
         self._cluster.wait(
             "a new order is handled",
@@ -355,9 +345,9 @@ class Rounds:
 def count_messages(
     sent: Sequence[tuple[float, int]], handled: Sequence[Handled], since_s: float, until_s: float
 ) -> dict[str, int]:
-    """What became of the orders (instant, number) sent between these instants, by metric.
+    """Classify the (time, number) messages sent in an interval.
 
-    Raises ValueError where what the customers wrote and what the subject wrote cannot both be true.
+    Raises ValueError if the senders' and the subject's records contradict each other.
     """
     sent_at_s = {number: at_s for at_s, number in sent}
     if len(sent_at_s) != len(sent):
@@ -395,13 +385,13 @@ def spans_of(steps: list[float]) -> list[tuple[float, float]]:
 
 
 def metrics_of(level: str, fault: str, *, sharded: bool = False) -> list[str]:
-    """What each round of this cell must have measured."""
+    """Return the metrics that every round of this level and fault must yield."""
     metrics = [
         "unavailable_s", "acting_overlap_s", "authoritative_overlap_s", "overrun_s", "sent",
         "handled_once", "handled_twice", "lost", "fenced_off",
     ]  # fmt: skip
     if level == "none":
-        metrics.remove("overrun_s")  # of a step that outlives its instance: there none is stopped
+        metrics.remove("overrun_s")  # Level none never stops an old instance.
     if fault == "leave":
         metrics.append("hand_over_s")
     if fault in SPLITS:

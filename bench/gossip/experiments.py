@@ -1,8 +1,4 @@
-"""What an experiment is: a plan of runs, a function that simulates one, and rows of the outcomes.
-
-Decides how runs are spread over processes, and that a run that fails is told in the rows that miss
-it. Does not decide what an experiment does: that is in `experiments_*`. Called by `simulate`.
-"""
+"""The structure of a simulated experiment, and a runner that spreads it over processes."""
 
 from __future__ import annotations
 
@@ -21,13 +17,12 @@ from bench.reporting.report import Row, row
 
 Outcome = Mapping[str, Any]
 
-SEEDS_MIN = 2  # of these all runs are made, however long it takes; of further ones what fits
+SEEDS_MIN = 2  # These seeds always run; further ones run if time allows.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Scale:
-    """How much of it: `members` and `seeds` override what the experiment would take; `is_full` is
-    the whole grid, `is_quick` the least that runs everything once."""
+    """The size of a run. `members` and `seeds` override the experiment's own choices."""
 
     members: tuple[int, ...] | None = None
     seeds: int | None = None
@@ -37,24 +32,21 @@ class Scale:
     def sizes(
         self, *, quick: Sequence[int], usual: Sequence[int], full: Sequence[int]
     ) -> list[int]:
-        """The numbers of members."""
         if self.members is not None:
             return list(self.members)
         return list(quick if self.is_quick else full if self.is_full else usual)
 
     def pick(self, *, quick: Any, usual: Any, full: Any) -> Any:
-        """One of three, by the scale."""
         return quick if self.is_quick else full if self.is_full else usual
 
     def seeds_of(self, *, usual: int, full: int, quick: int = 1) -> range:
-        """The seeds, from 1."""
         count = self.seeds or (quick if self.is_quick else full if self.is_full else usual)
         return range(1, count + 1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Run:
-    """One simulation: what decides it besides the code. `cell` names the conditions."""
+    """The parameters of one simulation. `cell` holds its conditions."""
 
     experiment: str
     members: int
@@ -68,14 +60,14 @@ class Run:
 
 @dataclass(slots=True)
 class Results:
-    """The outcomes of a plan, and why some are missing."""
+    """The outcomes and failures of a plan's runs."""
 
     outcomes: list[tuple[Run, Outcome]] = field(default_factory=list)
     failures: list[str] = field(default_factory=list)
     planned: int = 0
 
     def of(self, members: int | None = None, **cell: object) -> list[Outcome]:
-        """The outcomes under these conditions, by seed."""
+        """Return the outcomes under these conditions, ordered by seed."""
         found = [
             (run.seed, outcome)
             for run, outcome in self.outcomes
@@ -85,7 +77,7 @@ class Results:
         return [outcome for _, outcome in sorted(found, key=lambda one: one[0])]
 
     def sizes(self, **cell: object) -> list[int]:
-        """The numbers of members under these conditions, ascending."""
+        """Return the sorted cluster sizes that ran under these conditions."""
         return sorted(
             {
                 run.members
@@ -95,7 +87,7 @@ class Results:
         )
 
     def values(self, key: str, **cell: Any) -> list[Any]:
-        """One figure of each outcome; lists of them are joined."""
+        """Collect one figure from each outcome, flattening lists."""
         found: list[Any] = []
         for outcome in self.of(**cell):
             value = outcome[key]
@@ -131,8 +123,7 @@ class Results:
 
 
 class Experiment(NamedTuple):
-    """plan: the runs. simulate: one of them, in a process of its own. rows, plot, notes: what is
-    written of the outcomes."""
+    """`plan` lists the runs and `simulate` performs one. The other fields report the outcomes."""
 
     plan: Callable[[Scale], list[Run]]
     simulate: Callable[[Run], Outcome]
@@ -148,12 +139,11 @@ def run_all(
     *,
     extra_until: float = math.inf,
 ) -> Iterator[tuple[Run, Outcome | str]]:
-    """Each run with its outcome, or with the reason that there is none, as they end. An outcome has
-    `cpu_s` beside its own figures: what the run took of one core.
+    """Yield each finished run with its outcome, including `cpu_s`, or with an error message.
 
-    With one job all runs are made here; otherwise each in a process of its own, so that a run that
-    takes the memory of the machine takes one process and not the bench. Runs of seeds above
-    `SEEDS_MIN` come last, and none of them begins after `extra_until` (of `time.monotonic`).
+    With several jobs, each run has its own process, so that running out of memory does not end the
+    benchmark. Seeds above `SEEDS_MIN` run last and do not start after the monotonic time
+    `extra_until`.
     """
     waiting = deque(sorted(runs, key=lambda run: max(SEEDS_MIN, run.seed)))
 
@@ -204,8 +194,8 @@ def _simulate_into(
 
 def _outcome_of(simulate: Callable[[Run], Outcome], run: Run) -> Outcome | str:
     began = time.process_time()
-    # A network is millions of objects that live as long as the run, and makes next to no cycles:
-    # looking for them again and again would take a third of the time.
+    # A network has millions of long-lived objects and few cycles. Collection would take a third of
+    # the run time.
     gc.disable()
     try:
         return {**simulate(run), "cpu_s": time.process_time() - began}

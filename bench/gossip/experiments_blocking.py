@@ -1,10 +1,9 @@
-"""S3 and S4: members that do not run for a while, as in Lifeguard's interval and threshold tests.
+"""Simulated pauses, after the interval and threshold tests of the Lifeguard paper.
 
-A blocked member is *frozen* (it does nothing: what arrives waits, its timers pass) or *stalled*
-(nothing comes in or goes out, but its timers run: harder, for it goes on to judge). A declaration
-about a member that was never blocked is false, at whatever observer; healthy observers are counted
-apart. S3 compares with plain SWIM on the same network under the same seeds, S4 with Lifeguard's own
-timing (alpha 5) on the same machines. Called by `simulate`.
+A *frozen* member does nothing, and its input waits. A *stalled* member has no I/O but its timers
+run, so it keeps suspecting others. A verdict about a member that never paused is false. Repeated
+pauses (S3) are compared with plain SWIM under the same seeds, and a single pause (S4) with
+Lifeguard's own timing (alpha 5).
 """
 
 from __future__ import annotations
@@ -54,7 +53,7 @@ def _figures(network: Network, judge: Judge, blocked: list[int]) -> Outcome:
     }
 
 
-# S3: blocked again and again
+# Repeated pauses
 
 
 def _plan_s3(scale: Scale) -> list[Run]:
@@ -84,7 +83,7 @@ def _plan_s3(scale: Scale) -> list[Run]:
         for pause_s in pauses
         for detector in (PLAIN, OURS)
         for kind in (FROZEN, STALLED)
-        # Stalled members of plain SWIM accuse everybody: minutes of work for one cell.
+        # Stalled plain-SWIM members suspect all others, which takes minutes to simulate.
         if kind == FROZEN or scale.is_full or (
             seed == 1 and count == counts[len(counts) // 2]
             and blocked_s in stalled_s and pause_s == pauses[0]
@@ -110,8 +109,7 @@ def _simulate_s3(run: Run) -> Outcome:
 
 
 def _totals(results: Results, key: str, detector: str, **cell: object) -> dict[int, int]:
-    """By seed, over all cells, or those with these conditions; only seeds that ran in all of them,
-    or sums could not be compared."""
+    """Sum a figure per seed, keeping only seeds that ran in every matching configuration."""
     by_seed: dict[int, list[int]] = {}
     for run, outcome in results.outcomes:
         if run.cell["detector"] == detector and cell.items() <= run.cell.items():
@@ -121,7 +119,7 @@ def _totals(results: Results, key: str, detector: str, **cell: object) -> dict[i
 
 
 def _percents(ours: dict[int, int], plain: dict[int, int]) -> list[float]:
-    """Ours of plain SWIM's, by seed."""
+    """Return tenure's figure as a percentage of plain SWIM's, per seed."""
     return [100.0 * ours[seed] / plain[seed] for seed in ours if plain.get(seed)]
 
 
@@ -178,7 +176,7 @@ def _notes_s3(results: Results) -> list[str]:
 S3 = Experiment(_plan_s3, _simulate_s3, _rows_s3, _plot_s3, _notes_s3)
 
 
-# S4: blocked once
+# A single pause
 
 
 def _plan_s4(scale: Scale) -> list[Run]:

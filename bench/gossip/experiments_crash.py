@@ -1,8 +1,7 @@
-"""S1 and S2: one member after the other crashes; what a member costs when nothing happens.
+"""Simulated crashes, the idle load per member, and the simulator's own speed.
 
-S1: the whole host is gone, nothing answers any more. S2: its kernel closes the sockets and refuses
-dials. In S1 also the load per member, which must not depend on the number of members; `speed`
-measures the simulator. Called by `simulate`.
+After a host loss (S1) nothing responds. After a process crash (S2) the kernel closes the sockets
+and refuses connections.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ KNOWN_WITHIN_S = 120.0
 LOAD_S = 60.0
 SPEED_MEMBERS, SPEED_S = 1000, 60.0
 
-# First "dead" after a silent crash under memberlist's LAN timing: its rules, computed.
+# Time to the first verdict after a host loss, computed from memberlist's LAN timing rules.
 MEMBERLIST_FIRST_S = {
     10: 5.6, 25: 7.3, 50: 8.5, 100: 9.7, 128: 10.1, 512: 12.6, 1000: 13.7, 2048: 14.9, 4096: 16.1,
 }  # fmt: skip
@@ -33,7 +32,7 @@ MEMBERLIST_TARGET = 0.8
 
 
 def memberlist_first_s(members: int) -> float:
-    """Its median for any size, between the computed ones along log N."""
+    """Interpolate memberlist's median along log N."""
     known = sorted(MEMBERLIST_FIRST_S)
     if members <= known[0]:
         return MEMBERLIST_FIRST_S[known[0]]
@@ -46,11 +45,8 @@ def memberlist_first_s(members: int) -> float:
 
 
 def crashes_in(members: int) -> int:
-    """How many of a network crash, one after the other: few, for the others must stay the rule."""
+    """Return how many members crash in turn, few enough to leave the cluster's size similar."""
     return max(1, min(5, members // 25))
-
-
-# the plans
 
 
 def _crashes(experiment: str, scale: Scale) -> list[Run]:
@@ -68,7 +64,7 @@ def _crashes(experiment: str, scale: Scale) -> list[Run]:
 def _plan_s1(scale: Scale) -> list[Run]:
     sizes = scale.sizes(quick=(16,), usual=(32, 128, 512, 1024), full=(32, 128, 512, 1024, 2048))
     load = [Run(experiment="S1", members=size, seed=1, cell={"what": "load"}) for size in sizes]
-    # The long ones first: at the end no core waits for another.
+    # Start the long runs first, to keep all cores busy to the end.
     return [*load[::-1], *_crashes("S1", scale)[::-1]]
 
 
@@ -80,9 +76,6 @@ def _plan_speed(scale: Scale) -> list[Run]:
     sizes = scale.sizes(quick=(32,), usual=(SPEED_MEMBERS,), full=(SPEED_MEMBERS,))
     seeds = scale.seeds_of(usual=1, full=1)
     return [Run(experiment="speed", members=size, seed=seed) for size in sizes for seed in seeds]
-
-
-# the simulations
 
 
 def _simulate(run: Run) -> Outcome:
@@ -151,9 +144,6 @@ def _simulate_speed(run: Run) -> Outcome:
     network.run_for(SPEED_S)
     spent_s = time.process_time() - began
     return {"spent_s": spent_s, "warm_s": warm_s, "events": network.events - events}
-
-
-# the rows
 
 
 def _crash_rows(results: Results, name: str) -> list[Row]:
@@ -241,9 +231,6 @@ def _rows_speed(results: Results) -> list[Row]:
             )
         )  # fmt: skip
     return rows
-
-
-# pictures and words
 
 
 def _plot(results: Results, name: str, limit: float | None) -> str | None:

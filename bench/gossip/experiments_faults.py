@@ -1,8 +1,8 @@
-"""S5 and S6: packets are lost; several members fail at once, in the ways that make others flap.
+"""Simulated packet loss (S5) and concurrent failures (S6).
 
-S5: every frame may be lost, nobody fails: whoever is declared is a false verdict. S6: ten in a
-thousand crash; or hear nothing for 20 s, again and again; or lose four frames of five. Faulty ones
-should go and stay away, healthy ones should stay. Called by `simulate`.
+Under packet loss no member fails, so every verdict is false. In the concurrent failures, one member
+in a hundred crashes, is repeatedly isolated or loses most frames. Verdicts about those members
+should not flap, and healthy members should get none.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from gossip.membership import Status
 
 SETTLE_S = 5.0
 
-# S5
+# Packet loss
 
 
 def _plan_s5(scale: Scale) -> list[Run]:
@@ -75,7 +75,7 @@ def _rows_s5(results: Results) -> list[Row]:
                             note=f"{note}; up and reachable at the end, in the worst view"),
             ]  # fmt: skip
             if loss > 0.2:
-                # The target is one in an hour and 128 members.
+                # The target is one per hour per 128 members.
                 rate = [sum(episodes) / hours * 128 / size]
                 rows.append(
                     results.row("s5_false_per_hour", "/h", rate, target=1,
@@ -107,7 +107,7 @@ def _plot_s5(results: Results) -> str | None:
 
 S5 = Experiment(_plan_s5, _simulate_s5, _rows_s5, _plot_s5, _notes_s5)
 
-# S6
+# Concurrent failures
 
 CRASH, ONE_WAY, LOSS_OUT, LOSS_BOTH = "crash", "one-way", "loss-out", "loss-both"
 FAULTS = {

@@ -1,7 +1,6 @@
-"""S7, S8, S9 and S10: many join, many restart, a partition heals, one rumour spreads.
+"""Simulated mass joins, mass restarts, partition recovery and update propagation.
 
-What counts is when the views of all members are what they should be; the experiment knows who runs.
-Called by `simulate`.
+Each experiment measures the time until every member's view is correct.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ SEEDS = (0, 1, 2)
 
 
 def is_right(network: Network, index: int, ids: frozenset[object]) -> bool:
-    """True when the view of this member is exactly these, all up, all reachable."""
+    """Return whether a member's view contains exactly `ids`, all up and reachable."""
     view = network.machine(index).view
     return (
         view is not None
@@ -41,7 +40,7 @@ def _is_all_right(network: Network) -> bool:
     return all(is_right(network, index, ids) for index in living)
 
 
-# S7: bootstrap
+# Mass join
 
 JOIN_AT_S = 10.0
 FULL_WITHIN_S = 120.0
@@ -81,7 +80,7 @@ def _simulate_s7(run: Run) -> Outcome:
 
 
 class _Sizes:
-    """Which sizes of the cluster anybody saw, and who saw all members when."""
+    """Records every cluster size that a member saw, and when each member saw the full cluster."""
 
     def __init__(self, members: int) -> None:
         self.sizes: set[int] = set()
@@ -133,7 +132,7 @@ def _plot_s7(results: Results) -> str | None:
 
 S7 = Experiment(_plan_s7, _simulate_s7, _rows_s7, _plot_s7, lambda found: [])
 
-# S8: mass restart
+# Mass restart
 
 RESTARTED = 0.3
 RESTART_WITHIN_S = 10.0
@@ -225,7 +224,7 @@ def _bars(
 
 S8 = Experiment(_plan_s8, _simulate_s8, _rows_s8, _plot_s8, _notes_s8)
 
-# S9: a partition heals
+# Partition recovery
 
 HEAL_WITHIN_S = 120.0
 
@@ -293,7 +292,7 @@ def _plot_s9(results: Results) -> str | None:
 
 S9 = Experiment(_plan_s9, _simulate_s9, _rows_s9, _plot_s9, lambda found: [])
 
-# S10: one rumour
+# Update propagation
 
 SPREAD_WITHIN_S = 30.0
 WORN_OUT_AFTER_S = 15.0
@@ -322,7 +321,6 @@ def _simulate_s10(run: Run) -> Outcome:
     lacking = set(range(run.members))
 
     def is_known() -> bool:
-        """Everybody knows it now; who knows it does not forget it."""
         for index in list(lacking):
             view = network.machine(index).view
             if view is not None and view.members[origin].types == NEW_TYPES:

@@ -1,9 +1,7 @@
-"""What the members of a simulated network say of each other, kept for the experiments.
+"""Record the verdicts of simulated members about each other.
 
-Decides what a declaration of failure is: an observer publishes that a member is unreachable, down
-or removed, having held it reachable before. The oracle is the experiment, which knows whom it
-broke: a judge never asks a machine whether it is right. Called by `bench.gossip.network`, read by
-the experiments.
+A verdict (`Declaration`) is an observer publishing that a reachable member became unreachable, down
+or removed. Only the experiment, which knows the injected faults, decides whether it is false.
 """
 
 from __future__ import annotations
@@ -19,7 +17,7 @@ from gossip.membership import NodeId, Status
 
 @dataclass(frozen=True, slots=True)
 class Declaration:
-    """`observer` began to hold `subject` unreachable or gone at this instant."""
+    """`observer` marked `subject` as failed at time `at`."""
 
     at: float
     observer: int
@@ -27,19 +25,19 @@ class Declaration:
 
 
 class Judge:
-    """Watches a network from now on. Members are indices; `changes` counts by (observer, subject)
-    how often a verdict moved, in either direction."""
+    """Watches a network. `changes` counts verdict changes in either direction per pair of
+    members."""
 
     def __init__(self, network: Network) -> None:
         self._network = network
         self.declarations: list[Declaration] = []
         self.changes: Counter[tuple[int, int]] = Counter()
-        self.episodes: Counter[int] = Counter()  # times a subject began to be held by somebody
+        # How often a subject went from no verdicts to some.
+        self.episodes: Counter[int] = Counter()
         self._held: defaultdict[int, dict[int, float]] = defaultdict(dict)
         network.watchers.append(self)
 
     def __call__(self, index: int, fact: object, now: float) -> None:
-        """Take in what a machine published."""
         kind = type(fact)
         if kind is ReachabilityChanged:
             assert isinstance(fact, ReachabilityChanged)
@@ -69,16 +67,16 @@ class Judge:
         self.declarations.append(Declaration(now, observer, subject))
 
     def holders(self, subject: int) -> dict[int, float]:
-        """Who holds this member unreachable or gone now, and since when."""
+        """Return the observers that currently consider the subject failed, and since when."""
         return self._held[subject]
 
     def is_held_by(self, subject: int, observers: Collection[int]) -> bool:
-        """True when all of these hold it unreachable or gone."""
+        """Return whether all these observers consider the subject failed."""
         held = self._held[subject]
         return len(held) >= len(observers) and all(observer in held for observer in observers)
 
     def declared_at(self, subject: int, observers: Collection[int], since: float) -> list[float]:
-        """When each of these first declared the subject, from `since` on; sorted."""
+        """Return the sorted times of each observer's first verdict from `since` on."""
         first: dict[int, float] = {}
         wanted = set(observers)
         for one in self.declarations:
@@ -87,7 +85,8 @@ class Judge:
         return sorted(first.values())
 
     def false(self, faulty: Collection[int], *, at_healthy: bool = False) -> int:
-        """Declarations about members that were not broken; `at_healthy`: only by such members."""
+        """Count the verdicts about healthy members; with `at_healthy`, by healthy observers
+        only."""
         broken = frozenset(faulty)
         return sum(
             one.subject not in broken and not (at_healthy and one.observer in broken)

@@ -1,13 +1,8 @@
-"""Many machines of membership on one simulated network, in virtual time: nothing but the product's
-`GossipMachine`, driven as `node.control.driver` drives it.
+"""A fast simulated network of `GossipMachine`s, driven like `node.control.driver` drives them.
 
-Decides what a frame meets (delay, loss, cuts, a process that does not run), what a kernel answers
-to a dial, who notices that a link ended, and in which order things happen; the same seed gives the
-same trace. Does not decide what is measured: experiments schedule the faults, watchers are given
-every fact that a machine publishes. Called by the experiments of this package.
-
-One heap of plain tuples, lists indexed by member: a million events take about as long as the
-machines need for them.
+It models delay, loss, partitions, pauses, connection attempts and closed links in virtual time. The
+same seed gives the same trace. State is kept in one heap of tuples and in lists indexed by member,
+so that the state machines dominate the run time.
 """
 
 from __future__ import annotations
@@ -41,10 +36,10 @@ from node.transport import wire
 
 PORT = 25520
 DELAY_S = (0.0002, 0.001)
-DIAL_ROUND_TRIPS = 2  # a new link carries its first frame after so many: TCP, then the hello
-LINKS_MAX = 32  # control links of a node beside those it keeps; the one used longest ago goes
+DIAL_ROUND_TRIPS = 2  # Round trips before a new link's first frame: TCP and the handshake.
+LINKS_MAX = 32  # Control links per node besides the kept ones; least recently used goes first.
 LINK_IDLE_S = 30.0
-HEARTBEAT_TIMEOUT_S = (3.0, 4.0)  # after so long kept links end when nothing comes over them
+HEARTBEAT_TIMEOUT_S = (3.0, 4.0)  # A kept link closes after this much silence.
 PACKET_HEADER_BYTES = 40  # of TCP and IP
 CLUSTER_ID = 7 << 32 | 7
 WALL_S = 1_700_000_000
@@ -61,10 +56,11 @@ class Watcher(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conditions:
-    """How the network is built. delay_s: least and greatest delay of a frame, one way; loss: share
-    of the frames that never arrive; measures_pauses: whether a process that did not run does as the
-    daemon does: it is told so first, then takes the frames that wait, then does what is due. If
-    not, what is due comes first, as where timers fire by themselves."""
+    """Properties of the network. `delay_s` is the range of one-way delays and `loss` a probability.
+
+    With `measures_pauses`, a resumed member handles a `Paused` event, then waiting frames, then
+    timers, like the real driver. Without it, timers come first.
+    """
 
     delay_s: tuple[float, float] = DELAY_S
     loss: float = 0.0
@@ -73,10 +69,7 @@ class Conditions:
 
 
 class Network:
-    """Members 0 … n-1 at addresses of their own, each on a host of its own.
-
-    settings: of every machine. seed: of everything that is random. now: virtual seconds.
-    """
+    """Members 0 to n-1, each on its own host. `now` is the virtual time in seconds."""
 
     def __init__(
         self,
@@ -94,10 +87,10 @@ class Network:
         self.watchers: list[Watcher] = []
         self.machines: list[GossipMachine | None] = [None] * members
         self.ids: list[NodeId] = [NodeId(host_of(i), PORT, 0) for i in range(members)]
-        self.runs = [False] * members  # the process lives, and has not ended by itself
+        self.runs = [False] * members  # Whether the process is alive.
         self.host_is_up = [True] * members
         self.exits: dict[int, Exit] = {}
-        self.events = 0  # steps of machines
+        self.events = 0  # State machine steps so far.
         self.frames_sent = [0] * members
         self.frames_received = [0] * members
         self.bytes_sent = [0] * members
@@ -105,9 +98,9 @@ class Network:
         self._heap: list[tuple[float, int, int, int, object]] = []
         self._order = 0
         self._index: dict[NodeId, int] = {node: i for i, node in enumerate(self.ids)}
-        self._due = [math.inf] * members  # what the daemon would call its armed timer
-        self._looked_at = [0.0] * members  # the last look at the clock
-        self._entry = [math.inf] * members  # the earliest live entry of the heap for it
+        self._due = [math.inf] * members  # The driver's timer deadline.
+        self._looked_at = [0.0] * members  # When the clock was last checked.
+        self._entry = [math.inf] * members  # The member's earliest valid heap entry.
         self._frozen = [False] * members
         self._frozen_at = [0.0] * members
         self._stalled = [False] * members
@@ -124,18 +117,15 @@ class Network:
         self._has_faults = False
         self._lost = self.conditions.loss
 
-    # members
-
     def start(self, index: int, seeds: tuple[int, ...]) -> None:
-        """A process starts at this address and looks for the cluster at the seeds."""
+        """Start a process at this address and let it join through the seeds."""
         member = self._newcomer(index)
         addresses = tuple((host_of(seed), PORT) for seed in seeds)
         self._run_process(index, self._machine(member))
         self._feed(index, Started(addresses, wall_s=WALL_S))
 
     def warm_up(self) -> None:
-        """All processes run and are members since ever: each was welcomed by one other with the
-        whole view. Nothing else of a join is simulated; what they say meanwhile is not sent."""
+        """Start all processes as members of a converged cluster, without simulating the joins."""
         ups = tuple(
             replace(self._newcomer(index), status=Status.UP, up_number=index + 1)
             for index in range(self.size)
@@ -189,22 +179,21 @@ class Network:
         self._due[index] = self._entry[index] = math.inf
 
     def machine(self, index: int) -> GossipMachine:
-        """The machine at an address. Raises LookupError when none was ever started there."""
+        """Return a member's state machine. Raises LookupError if it was never started."""
         machine = self.machines[index]
         if machine is None:
             raise LookupError(f"member {index} was never started: start it, or warm_up()")
         return machine
 
     def feed(self, index: int, event: object) -> None:
-        """Hand a fact to a machine; nothing when its process does not run."""
+        """Deliver an event to a member if it is running."""
         if self.runs[index]:
             self._feed(index, event)
 
-    # faults
-
     def crash(self, index: int, *, sockets_close: bool) -> None:
-        """The process is gone. With `sockets_close` its kernel tells who had a link to it, and
-        refuses dials; without, the whole host is gone and nothing answers any more."""
+        """Kill a process. With `sockets_close` its links close and connections are refused; without
+        it the host goes silent.
+        """
         self.runs[index] = False
         self.host_is_up[index] = sockets_close
         self._due[index] = self._entry[index] = math.inf
@@ -216,13 +205,13 @@ class Network:
                 self._later(self._delay_s(), ANSWER, other, LinkLost(self.ids[index]))
 
     def freeze(self, index: int) -> None:
-        """The process does nothing from now on, heartbeats neither; what arrives waits in order."""
+        """Pause a process, including its heartbeats. Its input is queued."""
         self._frozen[index] = True
         self._frozen_at[index] = self.now
         self._watch_kept_links(index)
 
     def thaw(self, index: int) -> None:
-        """It goes on, in the order that `Conditions.measures_pauses` tells."""
+        """Resume a process as `Conditions.measures_pauses` describes."""
         if not self._frozen[index]:
             return
         self._frozen[index] = False
@@ -237,7 +226,7 @@ class Network:
             if self.runs[index]:
                 self._feed(index, event)
         if self.now - self._frozen_at[index] >= HEARTBEAT_TIMEOUT_S[0]:
-            # Its own heartbeats went unanswered as well, as far as it can see.
+            # From its point of view, its own heartbeats went unanswered too.
             for peer in sorted(self._kept[index]):
                 self.feed(index, LinkLost(self.ids[peer]))
         self._rearm(index, machine)
@@ -248,8 +237,8 @@ class Network:
         self.after(for_s, lambda: self.thaw(index))
 
     def stall(self, index: int, for_s: float) -> None:
-        """Its messages neither come in nor go out for a while, but its timers run: what Lifeguard's
-        own tests call blocked. They wait in order, and nothing tells the process."""
+        """Queue a member's input and output while its timers run, like Lifeguard's blocked
+        members."""
         self._stalled[index] = True
         self.after(for_s, lambda: self._unstall(index))
 
@@ -264,23 +253,23 @@ class Network:
                 self._feed(index, event)
 
     def deafen(self, index: int, *, is_deaf: bool = True) -> None:
-        """Nothing reaches the member any more, while all that it sends arrives; or undo it."""
+        """Start or stop dropping all frames to a member."""
         self._deaf[index] = is_deaf
         self._note_faults()
         if is_deaf:
             self._watch_kept_links(index)
 
     def lose(self, index: int, *, egress: float = 0.0, ingress: float = 0.0) -> None:
-        """This share of what the member sends, and of what is sent to it, is lost."""
+        """Drop these fractions of a member's outgoing and incoming frames."""
         self._egress_loss[index], self._ingress_loss[index] = egress, ingress
         self._note_faults()
 
     def lose_everywhere(self, share: float) -> None:
-        """This share of all frames is lost from now on."""
+        """Drop this fraction of all frames."""
         self._lost = share
 
     def partition(self, side_of: list[int] | None) -> None:
-        """Members of different sides cannot reach each other; None heals."""
+        """Assign each member to a side of a partition. None heals it."""
         self._side = side_of
         self._note_faults()
         if side_of is not None:
@@ -295,7 +284,7 @@ class Network:
         )
 
     def _watch_kept_links(self, index: int | None = None) -> None:
-        """Kept links of this member, or of all, end after a while if they are still silent then."""
+        """Close the kept links of one or all members that are still silent after the timeout."""
 
         def look() -> None:
             for one in range(self.size):
@@ -327,18 +316,13 @@ class Network:
             kept *= (1.0 - self._egress_loss[sender]) * (1.0 - self._ingress_loss[to])
         return 1.0 - kept
 
-    # time
-
     def after(self, delay_s: float, action: Callable[[], object]) -> None:
-        """Do something later."""
         self._later(delay_s, ACTION, -1, action)
 
     def run_for(self, for_s: float) -> None:
-        """Let virtual time pass."""
         self.run_until_time(self.now + for_s)
 
     def run_until_time(self, end: float) -> None:
-        """Let virtual time pass until `end`."""
         heap, runs, frozen = self._heap, self.runs, self._frozen
         while heap and heap[0][0] <= end:
             at, _, kind, index, payload = heappop(heap)
@@ -362,7 +346,7 @@ class Network:
         self.now = end
 
     def run_until(self, fact: Callable[[], bool], *, within_s: float, step_s: float = 0.01) -> bool:
-        """Let time pass until a fact holds, looking every `step_s`; False when it never does."""
+        """Advance time until a condition holds. Return False on timeout."""
         end = self.now + within_s
         while not fact():
             if self.now >= end:
@@ -377,8 +361,6 @@ class Network:
     def _delay_s(self) -> float:
         low, high = self.conditions.delay_s
         return low + (high - low) * self.rng.random()
-
-    # one step of one machine
 
     def _tick_due(self, index: int) -> None:
         machine = self.machines[index]
@@ -403,7 +385,7 @@ class Network:
         self._rearm(index, machine)
 
     def _look_at_the_clock(self, index: int, machine: GossipMachine) -> None:
-        # One gap is told once: what is due since before the last look is no new one.
+        # Report each pause once, by measuring from the previous check at the earliest.
         gap_s = self.now - max(self._due[index], self._looked_at[index])
         self._looked_at[index] = self.now
         if gap_s > self.settings.probe_interval_s and self.conditions.measures_pauses:
@@ -413,7 +395,7 @@ class Network:
         due = machine.deadline
         self._due[index] = due
         if due < self._entry[index] and self.runs[index]:
-            # One that is due already runs at once, yet after what is due before it.
+            # An overdue timer runs now, after the events that are already due.
             at = due if due > self.now else self.now
             self._entry[index] = at
             self._order += 1
@@ -458,15 +440,13 @@ class Network:
                 self.ids[index] = effect.new_id
                 self._index[effect.new_id] = index
             case Exit():
-                # What it orders besides still leaves: the daemon flushes before it ends.
+                # The step's other effects still happen, because the driver flushes before exiting.
                 self.exits[index] = effect
                 self.after(0.0, lambda: self._ended(index, effect))
 
     def _ended(self, index: int, effect: Exit) -> None:
         if self.runs[index] and self.exits.get(index) is effect:
             self.crash(index, sockets_close=True)
-
-    # what travels
 
     def _send(self, sender: int, to: NodeId, frame: PeerFrame) -> None:
         if self._stalled[sender]:
@@ -489,7 +469,7 @@ class Network:
         links[index] = self.now
         if (self._lost or self._has_faults) and (self.rng.random() < self._loss(sender, index)):
             return
-        # What one member sends another arrives in order.
+        # Frames between two members stay in order.
         pair = sender << 16 | index
         at = self.now + delay_s
         last = self._arrivals.get(pair, 0.0)
@@ -548,19 +528,16 @@ class Network:
         data = outcome if effect.data_port else None
         self._later(after_s, ANSWER, index, Dialled(effect.peer, effect.attempt, outcome, data))
 
-    # reading
-
     def living(self) -> list[int]:
-        """Members whose process runs."""
         return [index for index in range(self.size) if self.runs[index]]
 
     def index_of(self, node: NodeId) -> int | None:
-        """Where this very process is or was the last to run; None when nothing of it is left."""
+        """Return the index of a process, or None if another one has replaced it."""
         return self._index.get(node)
 
 
 class _Frame:
-    """A frame on its way; `uid`: of the process it is meant for, 0 = whoever is there."""
+    """A frame in flight to the process with `uid`; 0 matches any process at the address."""
 
     __slots__ = ("frame", "uid")
 
@@ -570,5 +547,5 @@ class _Frame:
 
 
 def host_of(index: int) -> str:
-    """The address of a member: sorts by index."""
+    """Return a member's IP address. Addresses sort by index."""
     return f"10.{100 + (index >> 8)}.{100 + (index >> 4 & 15)}.{100 + (index & 15)}"

@@ -1,8 +1,7 @@
-"""`python -m bench gossip processes`: R1 to R7 with real members, and a peer beside them.
+"""`python -m bench gossip processes`: run the membership experiments with real processes.
 
-Decides the flags, which sides run at which sizes, that their clusters alternate, and where the
-figures go; what an experiment does is in `bench.gossip.processes_experiments`. As root everything
-runs in a network namespace of its own.
+Implementations take turns, with a new cluster each time. As root, everything runs in a private
+network namespace.
 """
 
 from __future__ import annotations
@@ -44,7 +43,7 @@ NEVER = Side(
     arguments=("--crash-evidence", "never"),
 )
 PEERS = {"kinship": ("local", "lan")}
-"""The presets of each peer that are measured."""
+"""The measured presets of each peer."""
 LEGEND = (
     "Ours: preset lan; pidfd: the kernel that all share proves a crash; links: "
     "crash_evidence=never, so only lost and refused links tell. Gone: what an observer holds first "
@@ -59,7 +58,7 @@ PLOTTED = {
     "R6": ("suspects_25", "", "25 % loss: wrong suspicions"),
     "R7": ("r7_probe_p99_ms", "ms", "pings beside bulk on the control lane, 99th percentile"),
 }
-"""Experiment → its chief sample, the unit, and the title of its plot."""
+"""The plotted sample, its unit and the plot's title, by experiment."""
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -123,7 +122,7 @@ def _count(text: str) -> int:
 
 @dataclass(frozen=True, slots=True)
 class _Cell:
-    """One side at one size."""
+    """One implementation at one cluster size."""
 
     side: Side
     members: int
@@ -131,9 +130,8 @@ class _Cell:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Run the experiments that were named, write and draw; 1 when a count does not add up."""
     try:
-        # Before the network is one of our own, which has no way to a package index.
+        # Install first: the private network cannot reach a package index.
         peers = _peer_sides(arguments.peer, arguments.envs)
     except NotAvailableError as error:
         print(f"gossip processes: {error}", file=sys.stderr)
@@ -190,7 +188,7 @@ def _measure(
     peers: Sequence[Side],
     arguments: argparse.Namespace,
 ) -> list[_Cell]:
-    """All cells of an experiment; at each size the sides take turns, a cluster each."""
+    """Measure every implementation at every size."""
     sides = [OURS, *([NEVER] if experiment.evidence_cell else []), *peers]
     cells = [_Cell(side, members, Samples()) for members in sizes for side in sides]
     rng = random.Random(arguments.seed)
@@ -229,7 +227,7 @@ def _blocks(rounds: int, most: int) -> list[int]:
 
 
 def _peer_sides(peer: str | None, environments: Path) -> list[Side]:
-    """A side per preset of the peer. Raises `NotAvailableError`."""
+    """Return one side per preset of the peer. Raises `NotAvailableError`."""
     if peer is None:
         return []
     python = interpreter_of(Peer(name=peer, requirement=_requirement(peer)), environments)
@@ -245,7 +243,7 @@ def _peer_sides(peer: str | None, environments: Path) -> list[Side]:
 
 
 def _requirement(peer: str) -> str:
-    """Which versions: as the extra `bench` says."""
+    """Return the peer's version range from the `bench` extra."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
     extra: list[str] = project["optional-dependencies"]["bench"]
     return next(line for line in extra if line.startswith(peer))

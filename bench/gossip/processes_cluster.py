@@ -1,9 +1,6 @@
-"""A cluster of real processes of one side, and what its members saw.
+"""A cluster of real processes, of tenure or another library, observed through an event file.
 
-Decides how a side's members are started, told to go and ended, and what "settled" means: every
-running member sees every running one, all up, and suspects nobody. Does not decide what is
-measured. Every instant is CLOCK_BOOTTIME, as the observing member wrote it. Called by
-`bench.gossip.processes_experiments` and `tests/processes`.
+It is *settled* when every running member sees all running members up and suspects none.
 """
 
 from __future__ import annotations
@@ -28,15 +25,14 @@ SETTLE_TIMEOUT_S = 90.0
 POLL_S = 0.01
 ENDED_POLL_S = 0.5
 GONE = frozenset({"unreachable", "down", "removed"})
-"""What an observer writes when it holds a member gone, or reachable by nobody it asked."""
+"""The events that count as a verdict that a member has failed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Side:
-    """What is measured: our members (`command` None), or a peer's.
+    """An implementation under test: tenure with extra `arguments`, or a peer's `command`.
 
-    `prefix` goes before the names of its metrics, `text` says in a note what it is; `arguments`
-    are further flags of our members.
+    `prefix` is prepended to its metric names, and `text` describes it in notes.
     """
 
     name: str
@@ -48,22 +44,19 @@ class Side:
 
     @property
     def python(self) -> str:
-        """The interpreter of its members."""
         return self.command[0] if self.command is not None else sys.executable
 
     def member_command(self, port: int, seed: int) -> list[str]:
-        """The command of one member."""
         if self.command is not None:
             return [*self.command, str(port), str(seed)]
         own = [sys.executable, "-m", "node", "--port", str(port), "--seed", f"127.0.0.1:{seed}"]
-        # A log line per member and fact would be measured too; the peer writes none.
+        # Logging each event would add to the measurement; the peer logs nothing.
         more = ["--app", MEMBER_APP, "--loop", self.loop, "--log-level", "warning"]
         return [*own, *more, *self.arguments]
 
 
 class Fact(NamedTuple):
-    """One line of the facts file; see `bench.harness.facts`. `run` tells the processes apart
-    that were at the address `who` one after the other."""
+    """One line of the event file. `run` distinguishes successive processes at the address `who`."""
 
     at_s: float
     observer: str
@@ -75,7 +68,7 @@ class Fact(NamedTuple):
 
 @dataclass(eq=False)
 class Seen:
-    """What one process holds at present; each set has (address, run)."""
+    """One observer's current view. The sets contain (address, run)."""
 
     size: int = 0
     up: set[tuple[str, str]] = field(default_factory=set)
@@ -121,7 +114,7 @@ class Cluster:
         self._processes: list[Started] = []
         fifo = directory / "go"
         os.mkfifo(fifo)
-        # Also open for reading, by which the opening does not wait for a reader.
+        # Opening for reading too avoids waiting for a reader.
         self._held: int | None = os.open(fifo, os.O_RDWR | os.O_CLOEXEC)
         self.block_s = block_s
         self._environment = {
@@ -146,16 +139,15 @@ class Cluster:
 
     @property
     def bulk_target(self) -> str:
-        """The member that gets the bulk which SIGUSR2 makes another one of ours send."""
+        """The member that receives bulk data when another one gets SIGUSR2."""
         return f"127.0.0.1:{self.ports[-1]}"
 
     @property
     def running(self) -> list[Started]:
-        """The members that have not ended."""
         return [member for member in self.members.values() if member.running]
 
     def start(self) -> None:
-        """Start all members and wait until each listens and waits for the word."""
+        """Start all members and wait until they are at the start barrier."""
         for port in self.ports:
             self.start_one(f"127.0.0.1:{port}")
         self.wait_ready(self.members)
@@ -172,7 +164,7 @@ class Cluster:
         return member
 
     def wait_ready(self, addresses: Iterable[str], after_s: float = 0.0) -> None:
-        """Until these wrote, after `after_s`, that they listen."""
+        """Wait until these members have reported readiness after `after_s`."""
         wanted = set(addresses)
 
         def ready() -> bool:
@@ -186,7 +178,7 @@ class Cluster:
         self.wait(f"{len(wanted)} members listen", ready, START_TIMEOUT_S)
 
     def go(self) -> float:
-        """Tell all that are ready; the instant just before. Who starts later goes at once."""
+        """Open the start barrier for good and return the time just before."""
         assert self._held is not None
         at_s = boottime_s()
         os.close(self._held)
@@ -194,7 +186,6 @@ class Cluster:
         return at_s
 
     def close(self) -> None:
-        """Kill what still runs of the processes started here, and reap it."""
         if self._held is not None:
             os.close(self._held)
             self._held = None
@@ -244,12 +235,12 @@ class Cluster:
                     group.discard(who)
 
     def mark(self) -> int:
-        """A place in `facts`; what is read later comes after it."""
+        """Return the current position in `facts`."""
         self.read()
         return len(self.facts)
 
     def after(self, mark: int, events: Iterable[str], *, who: str | None = None) -> list[Fact]:
-        """The facts after a mark, of these events, about one member if it is named."""
+        """Return these events after `mark`, optionally only those about `who`."""
         wanted = frozenset(events)
         return [
             fact for fact in self.facts[mark:] if fact.event in wanted and who in (None, fact.who)
@@ -258,7 +249,7 @@ class Cluster:
     def first_by_observer(
         self, mark: int, events: Iterable[str], who: str, observers: Sequence[str]
     ) -> dict[str, float]:
-        """When each of `observers` first wrote one of these events about `who`, after a mark."""
+        """Return when each observer first recorded one of these events about `who` after `mark`."""
         first: dict[str, float] = {}
         for fact in self.after(mark, events, who=who):
             if fact.observer in observers:
@@ -292,7 +283,7 @@ class Cluster:
         observers: Sequence[str],
         timeout_s: float,
     ) -> dict[str, float]:
-        """`first_by_observer`, once it holds all of them. Raises `NotSeenError`."""
+        """Wait until `first_by_observer` covers all observers, and return it."""
         wanted = frozenset(events)
 
         def seen_by_all() -> dict[str, float] | None:
@@ -304,7 +295,6 @@ class Cluster:
         return found
 
     def settle(self, timeout_s: float = SETTLE_TIMEOUT_S) -> None:
-        """Wait until all running members see each other, up and suspected by nobody."""
         self.wait("the cluster settles", self._is_settled, timeout_s)
 
     def _is_settled(self) -> bool:
@@ -320,7 +310,6 @@ class Cluster:
         )
 
     def others(self, *but: str) -> list[str]:
-        """The addresses of the running members except these."""
         return [member.address for member in self.running if member.address not in but]
 
     def logs(self) -> str:

@@ -1,11 +1,4 @@
-"""R1 to R7: what is done to a cluster of real processes, and what is taken from its facts.
-
-Decides what each experiment measures and against which target. Starts no cluster and draws
-nothing. Called by `bench.gossip.processes`.
-
-"Gone" is what an observer writes first of unreachable, down and removed: the strictest reading of
-"dead", for ours and for a peer alike.
-"""
+"""The faults that the membership experiments inject into real processes, and their samples."""
 
 from __future__ import annotations
 
@@ -27,11 +20,11 @@ from bench.harness.processes import ROOT, NotSeenError
 from bench.reporting.report import Row, percentile, row
 
 SEEN_TIMEOUT_S = 60.0
-PHASE_S = 1.0  # a fault comes at a random place of a probe interval
+PHASE_S = 1.0  # Faults start at a random phase of the probe interval.
 SUSPECTED = frozenset({"suspect"})
 LEFT = frozenset({"leaving", "exiting", "removed"})
 BACK = frozenset({"recovered", "reachable", "up"})
-SHORT_S = 2.0  # a stop up to this long must never be taken for a death
+SHORT_S = 2.0  # A pause this short must never cause a verdict.
 LOSSES_PERCENT = (10, 25)
 PROBED_FOR_S = 3.0
 IMPORTS = "import asyncio, uvloop, node.cli, node.system, node.zmq_environment"
@@ -40,7 +33,7 @@ GIVEN_UP = (NotSeenError, NotMeasuredError, NotPossibleError, subprocess.Subproc
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lengths:
-    """How long the parts take that have no end of their own."""
+    """Durations of the timed phases."""
 
     warm_s: float = 5.0
     idle_s: float = 20.0
@@ -66,7 +59,7 @@ class Samples:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """What one cluster is used for: so many rounds of an experiment."""
+    """The rounds of an experiment that run on one cluster."""
 
     cluster: Cluster
     rounds: int
@@ -146,7 +139,7 @@ def rows_of(
 
 
 def form(run: Run) -> float:
-    """Start the cluster, tell all to go, wait until it is settled; the instant of the word."""
+    """Start the cluster and wait until it settles. Return when the start barrier opened."""
     run.cluster.start()
     told_s = run.cluster.go()
     run.cluster.settle()
@@ -154,7 +147,7 @@ def form(run: Run) -> float:
 
 
 def kill(run: Run) -> None:
-    """R1: kill -9 of one member, known to all others; then it is started again."""
+    """Kill a member, wait for every survivor's verdict, and restart it."""
     cluster, samples = run.cluster, run.samples
     form(run)
     for _ in range(run.rounds):
@@ -170,7 +163,7 @@ def kill(run: Run) -> None:
 
 
 def pause(run: Run) -> None:
-    """R2: SIGSTOP of one member, SIGCONT after each of the lengths in turn."""
+    """Pause a member once for each duration."""
     form(run)
     for _ in range(run.rounds):
         for pause_s in run.lengths.pauses_s:
@@ -186,7 +179,7 @@ def _pause_once(run: Run, victim: Started, pause_s: float) -> None:
     finally:
         continued_s = victim.signal(signal.SIGCONT)
     cluster.settle()
-    time.sleep(run.lengths.after_s)  # what it did wrong when it woke shows now
+    time.sleep(run.lengths.after_s)  # Leave time for false verdicts after it resumes.
     cluster.settle()
     suspected_s = cluster.first_by_observer(mark, SUSPECTED, address, others)
     deaths_s = cluster.first_by_observer(mark, GONE, address, others)
@@ -211,7 +204,7 @@ def _pause_once(run: Run, victim: Started, pause_s: float) -> None:
 
 
 def join(run: Run) -> None:
-    """R3: all listen, then all are told to go at once."""
+    """Let all members join at once."""
     cluster, samples = run.cluster, run.samples
     told_s = form(run)
     count = len(cluster.members)
@@ -232,7 +225,7 @@ def join(run: Run) -> None:
 
 
 def idle(run: Run) -> None:
-    """R4: nothing happens."""
+    """Measure the CPU, traffic and memory of an idle cluster."""
     cluster, samples = run.cluster, run.samples
     form(run)
     bare_mib = bare_pss_mib(cluster.side.python)
@@ -262,7 +255,7 @@ def idle(run: Run) -> None:
 
 
 def leave(run: Run) -> None:
-    """R5: SIGTERM and a new start; then kill -9 and a new start before anybody can know."""
+    """Restart a member after a graceful leave, then restart one immediately after SIGKILL."""
     cluster, samples = run.cluster, run.samples
     form(run)
     for _ in range(run.rounds):
@@ -270,7 +263,7 @@ def leave(run: Run) -> None:
         others, mark = cluster.others(victim.address), cluster.mark()
         told_s = victim.signal(signal.SIGTERM)
         left_s = cluster.wait_all(mark, {"removed"}, victim.address, others, SEEN_TIMEOUT_S)
-        # Ours announces its leave when nothing of it acts any more: that is what "left" means.
+        # tenure announces a leave once the member's singletons and entities have stopped.
         known_s = cluster.first_by_observer(mark, LEFT, victim.address, others)
         samples.add("r5_first_s", min(known_s.values()) - told_s)
         samples.add("r5_leave_s", max(known_s.values()) - told_s)
@@ -287,7 +280,7 @@ def leave(run: Run) -> None:
 
 
 def loss(run: Run) -> None:
-    """R6: every packet is lost with a probability, at the receiver."""
+    """Drop packets at random."""
     cluster, samples = run.cluster, run.samples
     form(run)
     for _ in range(run.rounds):
@@ -302,7 +295,7 @@ def loss(run: Run) -> None:
 
 
 def block(run: Run) -> None:
-    """R7: an actor blocks one member's event loop; then one member gets bulk."""
+    """Block one member's event loop, then send bulk data to a member."""
     cluster, samples = run.cluster, run.samples
     form(run)
     for _ in range(run.rounds):
@@ -322,7 +315,7 @@ def block(run: Run) -> None:
 
 
 def _bulk(run: Run) -> None:
-    """Pings on the control lane, from a member more, of the member that gets the bulk."""
+    """Ping a member's control lane from an extra member while it receives bulk data."""
     cluster, samples = run.cluster, run.samples
     target = cluster.bulk_target
     sender = run.rng.choice([one for one in cluster.running if one.address != target])
@@ -344,7 +337,7 @@ def _bulk(run: Run) -> None:
 
 
 def _victim(run: Run) -> Started:
-    """Any member but the seed, after a random part of a probe interval."""
+    """Wait for a random phase and pick a member other than the seed."""
     cluster = run.cluster
     victim = run.rng.choice([one for one in cluster.running if one.address != cluster.seed])
     time.sleep(run.rng.uniform(0, PHASE_S))
@@ -352,8 +345,7 @@ def _victim(run: Run) -> Started:
 
 
 def _start_again(run: Run, address: str) -> float:
-    """A new process at the address, until all is settled; seconds from its being ready until all
-    others hold it up."""
+    """Restart a member. Return the seconds from its readiness until all others see it up."""
     cluster = run.cluster
     mark, begun_s = cluster.mark(), boottime_s()
     cluster.start_one(address)
@@ -369,23 +361,20 @@ def _wait_end(cluster: Cluster, member: Started) -> None:
 
 
 def _deaths_of_others(cluster: Cluster, mark: int, *but: str) -> int:
-    """How often any member was held gone by anybody, these and strangers not counted."""
+    """Count the verdicts about cluster members other than those in `but`."""
     cluster.read()
     facts = cluster.after(mark, GONE)
     return sum(one.who in cluster.members and one.who not in but for one in facts)
 
 
-# what the kernel says of a process
-
-
 def cpu_s(pid: int) -> float:
-    """CPU time of all its threads, by the scheduler's own clock. Raises OSError."""
+    """Return the scheduler's CPU time for all threads of a process."""
     tasks = Path(f"/proc/{pid}/task")
     return sum(int((one / "schedstat").read_text().split()[0]) for one in tasks.iterdir()) / 1e9
 
 
 def pss(pid: int) -> float:
-    """Its proportional share of memory, in MiB. Raises OSError or `NotPossibleError`."""
+    """Return the proportional set size of a process in MiB."""
     for line in Path(f"/proc/{pid}/smaps_rollup").read_text().splitlines():
         if line.startswith("Pss:"):
             return int(line.split()[1]) / 1024
@@ -393,7 +382,7 @@ def pss(pid: int) -> float:
 
 
 def bare_pss_mib(python: str, code: str = "pass") -> float:
-    """The same of an interpreter that ran only this code."""
+    """Return the proportional set size of an interpreter that has run only `code`."""
     command = [python, "-c", f"{code}\nprint(flush=True); input()"]
     with subprocess.Popen(
         command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE

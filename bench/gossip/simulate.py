@@ -1,7 +1,6 @@
-"""`python -m bench gossip simulate`: experiments with the machines of membership in virtual time.
+"""`python -m bench gossip simulate`: run the membership experiments in virtual time.
 
-Decides the flags, what is printed and where results go; what an experiment does is in
-`experiments_*`. The same seeds give the same figures on any machine, but those of `speed`.
+A seed gives the same figures on any machine, except in the `speed` experiment.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ EXPERIMENTS: dict[str, Experiment] = {
 }
 
 
-EXTRA_SEEDS_S = 420.0  # by default further seeds begin for so long, so that all ends in 10 minutes
+EXTRA_SEEDS_S = 420.0  # By default, optional seeds start only this long, to finish in 10 minutes.
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -97,7 +96,6 @@ def _count(text: str) -> int:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Run the experiments that were named, write and draw; 1 when a count does not add up."""
     scale = Scale(
         members=arguments.members,
         seeds=arguments.seeds,
@@ -161,7 +159,7 @@ def _simulate(name: str, experiment: Experiment, scale: Scale, jobs: int) -> Res
 
 
 def _cells(results: Results) -> dict[str, object]:
-    """What was really run: sizes, seeds, and the values of each condition."""
+    """Describe the sizes, seeds and conditions that actually ran."""
     runs = [run for run, _ in results.outcomes]
     conditions: dict[str, list[object]] = {}
     for run in runs:

@@ -1,9 +1,7 @@
-"""A cluster whose hosts can be cut apart, and a supervisor that restarts who exits.
+"""A cluster running the `subject` application, with partitions and automatic restarts.
 
-Decides how members are started (each in a network namespace of its own, where no crash is to be
-proven; or all on loopback, where the kernel proves it), when the cluster is whole (every running
-member holds every running one up and reachable) and who is restarted. Does not decide what is done
-to it: see `bench.partition.rounds`. Called by that and by `tests/processes`.
+The cluster has converged when every running member sees exactly the running members up and
+reachable.
 """
 
 from __future__ import annotations
@@ -42,20 +40,20 @@ that comes before is another experiment: who knows of no agreed view may not dec
 
 
 class Network(Protocol):
-    """Hosts with addresses, between which what goes one way can be lost."""
+    """Hosts whose traffic can be dropped per direction."""
 
     @property
     def addresses(self) -> Sequence[str]:
-        """One per host, `host:port`."""
+        """One `host:port` per host."""
 
     def command(self, host: int) -> Sequence[str]:
-        """What begins the command of a member on this host: flags of its address included."""
+        """Return the start of a member's command line, including its address flags."""
 
     def cut(self, source: int, target: int) -> None:
-        """Lose what goes from one to the other, from now on."""
+        """Start dropping traffic from `source` to `target`."""
 
     def heal(self, source: int, target: int) -> None:
-        """Until now."""
+        """Undo `cut`."""
 
 
 class NamespaceNetwork:
@@ -82,18 +80,16 @@ class NamespaceNetwork:
 
 
 class LoopbackNetwork:
-    """All on 127.0.0.1: one host, whose kernel proves a crash. Nothing can be cut."""
+    """All members on 127.0.0.1, where the kernel proves crashes and partitions are impossible."""
 
     def __init__(self, ports: Sequence[int]) -> None:
         self._ports = list(ports)
         self.addresses = [f"127.0.0.1:{port}" for port in ports]
 
     def command(self, host: int) -> Sequence[str]:
-        """Here."""
         return [sys.executable, "-m", "node", "--port", str(self._ports[host])]
 
     def cut(self, source: int, target: int) -> None:
-        """Raises NotImplementedError."""
         raise NotImplementedError("on loopback nothing can be cut: use network namespaces")
 
     def heal(self, source: int, target: int) -> None:
@@ -103,7 +99,7 @@ class LoopbackNetwork:
 
 @dataclass(eq=False)
 class Life:
-    """One process of a host. `ended_at_s` is None while it runs; `told` once a fault killed it."""
+    """One process lifetime on a host. `ended_at_s` is None until the exit is noticed."""
 
     host: int
     member: Member
@@ -116,18 +112,15 @@ class Life:
 
     @property
     def running(self) -> bool:
-        """Until its end was noticed."""
         return self.ended_at_s is None
 
     @property
     def process(self) -> Popen[bytes]:
-        """The process that was started here."""
         return self.member.process
 
     @property
     def pid(self) -> int:
-        """Of the member itself, where that is the only child of a supervisor. Raises
-        `NotSeenError` when it has ended."""
+        """The member's own PID, not its supervisor's. Raises `NotSeenError` if it has exited."""
         if not self.is_guarded:
             return self.process.pid
         parent = self.process.pid
@@ -138,11 +131,11 @@ class Life:
         return int(child)
 
     def lines(self, event: str, since_s: float) -> list[Line]:
-        """The facts of its history called so, written at this instant or later."""
+        """Return the history events with this name from `since_s` on."""
         return [line for line in self.member.seen(event) if line.at_s >= since_s]
 
     def look(self) -> None:
-        """Follow what it wrote: whom it holds up (address → uid), and unreachable (uids)."""
+        """Apply new history events to `up` (address to uid) and `unreachable` (uids)."""
         lines = self.member.history()
         for line in lines[self._read :]:
             words = line.detail.split()
@@ -206,14 +199,14 @@ class Cluster:
 
     @property
     def running(self) -> list[Life]:
-        """The lives that go on, by host."""
+        """The running processes, ordered by host."""
         return sorted((life for life in self.lives if life.running), key=lambda life: life.host)
 
     def start(self) -> None:
-        """Start a member on every host and wait until the cluster is whole and acts."""
+        """Start all members and wait for `settle`."""
         for host in self.hosts:
             self.start_one(host)
-        # A hundred interpreters on two cores take their time.
+        # Many interpreters start slowly on few cores.
         self.settle(SETTLE_TIMEOUT_S + len(self.hosts))
 
     def start_one(self, host: int) -> Life:
@@ -275,7 +268,6 @@ class Cluster:
         self.steps.read()
 
     def is_whole(self) -> bool:
-        """Every running member holds exactly these members up, and none of them unreachable."""
         lives = self.running
         held = [life.up for life in lives]
         addresses = {self.network.addresses[life.host] for life in lives}
@@ -287,16 +279,16 @@ class Cluster:
         )
 
     def acting(self, for_s: float = ACTING_S) -> Instance | None:
-        """The instance that acted in the last `for_s`, the newest if there are two."""
+        """Return the newest instance that started a step in the last `for_s` seconds."""
         return next(iter(self.steps.acting(boottime_s() - for_s)), None)
 
     def life_of(self, instance: Instance) -> Life:
-        """The running process on the host of an instance."""
+        """Return the running process on an instance's host."""
         host = list(self.network.addresses).index(instance.node)
         return next(life for life in self.running if life.host == host)
 
     def leader(self) -> int:
-        """The host of the lowest address: the leader while all are reachable."""
+        """Return the host with the lowest address, which leads while all are reachable."""
         ways = [(*map(int, one.replace(":", ".").split(".")),) for one in self.network.addresses]
         return ways.index(min(ways))
 
@@ -320,7 +312,7 @@ class Cluster:
             time.sleep(min(POLL_S, max(left_s, 0)))
 
     def settle(self, timeout_s: float = SETTLE_TIMEOUT_S) -> Instance:
-        """Wait until the cluster has been whole for `WHOLE_S` and one instance acts; that one."""
+        """Wait until the cluster has been converged for `WHOLE_S`. Return the active instance."""
         whole_since_s = math.inf
 
         def settled() -> Instance | None:
@@ -344,8 +336,6 @@ class Cluster:
         return at_s
 
     def proven_crashes(self, since_s: float) -> list[Line]:
-        """The facts of all histories by which somebody was held down for a crash that was proven;
-        between hosts there are none."""
         return [
             line
             for life in self.lives

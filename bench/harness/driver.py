@@ -1,16 +1,11 @@
-"""The one load that every side is put under, and what its receiver must have seen.
+"""Run messaging workloads (*rows*) against any implementation (*side*) and verify delivery.
 
-Decides how a row is driven: for how long, with how much outstanding, and when its figures are
-refused. Knows no side: ours and every peer implement `Side`. Standard library only, since it runs
-in each peer's own interpreter. Called by `session`.
+An ask workload has independent askers with one ask outstanding each. A tell workload sends prebuilt
+messages in windows, each closed by an ask, with up to `WINDOWS_OPEN` in flight. A workload runs for
+a fixed time and completes its outstanding messages before the clock stops.
 
-Asks: so many independent askers, each with one ask outstanding. Tells: in windows, each closed by
-an ask that is not waited for until `WINDOWS_OPEN` of them are under way. Messages are made before
-the clock runs. A row goes on for a time, not for a count, so that a slow side costs no more of it
-than a fast one; all that was begun is finished before the clock stops.
-
-The messages of all rows are numbered on, around `NUMBERS`: more than can be under way at once, so
-that a message lost, doubled or out of its place never has the number that is expected.
+Messages are numbered modulo `NUMBERS`, which exceeds the number in flight, so that loss,
+duplication and reordering are detected. Standard library only, for the peers' environments.
 """
 
 from __future__ import annotations
@@ -31,11 +26,11 @@ LATE_LOOK_S = 0.01
 
 
 class RefusedError(Exception):
-    """What the receiver counted is not what was sent: the row's figures mean nothing."""
+    """The receiver's counts differ from the sender's, so the figures are invalid."""
 
 
 class Totals(NamedTuple):
-    """What a receiver has seen since it began."""
+    """A receiver's counts since it started."""
 
     tells: int
     asks: int
@@ -44,7 +39,7 @@ class Totals(NamedTuple):
 
 
 class Ledger:
-    """Kept by the receiver of every side: how many, how many bytes, and whether in order."""
+    """Counts messages and bytes at the receiver and checks their order."""
 
     __slots__ = ("asks", "expected", "misplaced", "payload_bytes", "tells")
 
@@ -53,7 +48,6 @@ class Ledger:
         self.expected = 0
 
     def told(self, number: int, data: bytes | memoryview) -> None:
-        """A message arrived."""
         if number != self.expected:
             self.misplaced += 1
         self.expected = (number + 1) % NUMBERS
@@ -61,43 +55,40 @@ class Ledger:
         self.payload_bytes += len(data)
 
     def asked(self) -> int:
-        """An ask arrived; the answer is the count of messages before it."""
+        """Count an ask and return the number of tells before it."""
         self.asks += 1
         return self.tells
 
     def totals(self) -> list[int]:
-        """`Totals` as a list, which every side can carry."""
+        """Return `Totals` as a list, which every library can serialize."""
         return [self.tells, self.asks, self.payload_bytes, self.misplaced]
 
 
 class Side(Protocol):
-    """An implementation under test, seen from the sender; `tell` may be a plain function or a
-    coroutine function."""
+    """An implementation under test, as seen by the sender."""
 
     @property
     def tell(self) -> Callable[[Any], Any]:
-        """Takes what `message` made."""
+        """A function or coroutine function that sends a result of `message`."""
 
     def message(self, number: int, data: bytes) -> Any:
-        """A message that `tell` takes."""
+        """Build a message."""
 
     async def ask(self) -> int:
-        """`Ledger.asked` of the receiver."""
+        """Return the receiver's `Ledger.asked()`."""
 
     async def totals(self) -> list[int]:
-        """`Ledger.totals` of the receiver; counts nothing itself."""
+        """Return the receiver's `Ledger.totals()`."""
 
 
 @dataclass(frozen=True, slots=True)
 class AskRow:
-    """So many independent askers."""
-
     outstanding: int
 
 
 @dataclass(frozen=True, slots=True)
 class TellRow:
-    """Messages with a payload of `size_bytes`, `window` of them between two asks."""
+    """Tells of `size_bytes` each, with an ask after every `window` of them."""
 
     size_bytes: int
     window: int
@@ -120,7 +111,7 @@ Figures = dict[str, float]
 
 
 class Driver:
-    """Drives one side, row after row, and compares after each what was sent with what arrived."""
+    """Runs workloads on one side."""
 
     def __init__(self, side: Side) -> None:
         self._side = side
@@ -128,10 +119,7 @@ class Driver:
         self._base = Totals(0, 0, 0, 0)
 
     async def run(self, name: str, for_s: float) -> Figures:
-        """The figures of a row: `n` and `per_s`, and what fits its kind.
-
-        Raises `RefusedError` when the receiver's counts differ; the next row begins afresh.
-        """
+        """Run a workload and return its figures. Raises `RefusedError` if the counts differ."""
         row = ROWS[name]
         await self._begin()
         if isinstance(row, AskRow):
@@ -222,7 +210,7 @@ class Driver:
         }
 
     def _windows(self, row: TellRow) -> list[list[Any]]:
-        """Windows of messages, numbered on from the last one that was sent."""
+        """Build windows of messages that continue the numbering."""
         data = b"x" * row.size_bytes
         first = self._base.tells
         messages = [
@@ -231,10 +219,7 @@ class Driver:
         return [messages[at : at + row.window] for at in range(0, NUMBERS, row.window)]
 
     async def _all_arrived(self, begun_at: float) -> float:
-        """Seconds until the receiver had all: at once when asks stay behind tells, as they should.
-
-        After `LATE_TIMEOUT_S` the row is over whatever is missing; `_verify` says how much.
-        """
+        """Return the seconds until all tells have arrived, waiting up to `LATE_TIMEOUT_S`."""
         late_at = perf_counter() + LATE_TIMEOUT_S
         while True:
             seen = await self._ask()
@@ -252,7 +237,7 @@ class Driver:
 
 
 def verify(*, sent: Totals, seen: Totals) -> None:
-    """Raises `RefusedError`, saying what differs, unless the receiver saw what was sent."""
+    """Raise `RefusedError` with the differences, if there are any."""
     wrong = [
         f"{after} {name} of {before}"
         for name, before, after in zip(
@@ -267,7 +252,7 @@ def verify(*, sent: Totals, seen: Totals) -> None:
 
 
 def latency(spans_s: list[float]) -> Figures:
-    """The median and the 99th percentile (nearest rank) in microseconds."""
+    """Return the median and the nearest-rank 99th percentile in microseconds."""
     ordered = sorted(spans_s)
     last = len(ordered) - 1
     return {
@@ -277,5 +262,4 @@ def latency(spans_s: list[float]) -> Figures:
 
 
 def shown(figures: Mapping[str, float]) -> dict[str, float]:
-    """Figures as they are written: four digits after the point."""
     return {name: round(value, 4) for name, value in figures.items()}

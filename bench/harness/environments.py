@@ -1,8 +1,4 @@
-"""The peers: what is installed for each, where, and with which interpreter.
-
-Decides the version ranges and that a peer lives in a virtual environment of its own, made when it
-is first asked for and kept. Does not run anything of a peer. Called by `rounds`.
-"""
+"""Create and cache a virtual environment for each *peer*, a library measured for comparison."""
 
 from __future__ import annotations
 
@@ -26,16 +22,16 @@ Version = tuple[int, int]
 
 
 class NotAvailableError(Exception):
-    """A side cannot be measured here; the text says why, and what would help."""
+    """A peer cannot be installed. The message says why."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Peer:
-    """A peer and how it can be run.
+    """A library and how to run it.
 
-    `parts` are the modes its module offers; without "receive" the driver starts the other process
-    itself. `rows` limits what it can do with two processes (empty: all). A peer that is not quiet
-    while idle runs `alone`, after the others of a round.
+    `parts` are the modes of its adapter; without "receive", the driver starts the second process.
+    `rows` restricts its remote workloads (empty: all). A peer that uses CPU while idle runs
+    `alone`, after the others.
     """
 
     name: str
@@ -47,7 +43,6 @@ class Peer:
 
     @property
     def installed(self) -> tuple[str, ...]:
-        """What is installed in its environment."""
         return (self.requirement, UVLOOP)
 
 
@@ -70,9 +65,9 @@ PEERS = {
 
 
 def interpreter_of(peer: Peer, directory: Path) -> Path:
-    """The interpreter of the peer's environment under `directory`, which is made if need be.
+    """Return the peer's interpreter, creating its environment under `directory` if necessary.
 
-    Raises `NotAvailableError` when no interpreter here is new enough, or it cannot be installed.
+    Raises `NotAvailableError` if no Python is new enough or the installation fails.
     """
     home = directory.expanduser() / peer.name
     python = home / "bin" / "python"
@@ -95,7 +90,7 @@ def interpreter_of(peer: Peer, directory: Path) -> Path:
 
 
 def find_python(least: Version) -> Path | None:
-    """An interpreter of at least this version: our own, the PATH's, or pyenv's; the oldest."""
+    """Return this interpreter if it is new enough, else the oldest match on PATH or in pyenv."""
     if sys.version_info[:2] >= least:
         return Path(sys.executable)
     names = [f"python3.{minor}" for minor in range(least[1], least[1] + 6)]
@@ -103,7 +98,7 @@ def find_python(least: Version) -> Path | None:
     pyenv = Path(os.environ.get("PYENV_ROOT", "~/.pyenv")).expanduser() / "versions"
     versions = [path for name in names for path in sorted(pyenv.glob(f"*/bin/{name}"))]
     for candidate in (*on_path, *versions):
-        # A shim of pyenv lies on the PATH also where it refuses to run.
+        # A pyenv shim can be on PATH and still refuse to run.
         if _version(candidate) >= least:
             return candidate
     return None
@@ -140,7 +135,6 @@ def _run(peer: Peer, command: list[str]) -> None:
 
 @contextmanager
 def _alone(lock: Path) -> Iterator[None]:
-    """Two benches at once make an environment once."""
     with lock.open("w") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         yield

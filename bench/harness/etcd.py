@@ -1,7 +1,4 @@
-"""Real etcd servers on loopback, one or three, for tests and benches; ended by pid.
-
-`tests/support/install.sh etcd` installs the program.
-"""
+"""Run real etcd servers. `tests/support/install.sh etcd` installs the program."""
 
 from __future__ import annotations
 
@@ -24,8 +21,8 @@ READY_S = 30.0
 
 
 class EtcdServer:
-    """One member of an etcd cluster; `prefix` goes before its command where it runs on another
-    host, whose `address` it listens on. With `tls`, a client context, it serves https."""
+    """One etcd member. `prefix` runs it on the host with `address`; a `tls` context selects
+    HTTPS."""
 
     def __init__(
         self,
@@ -49,7 +46,7 @@ class EtcdServer:
         self._log = folder / f"{name}.log"
 
     def start(self, cluster: Sequence[EtcdServer], options: Sequence[str] = ()) -> None:
-        """Start it, without waiting. What it has stored before is there again."""
+        """Start the server on its existing data, without waiting."""
         peers = ",".join(f"{each.name}={each.peer_url}" for each in cluster)
         with self._log.open("ab") as log:
             self.process = subprocess.Popen(
@@ -71,12 +68,10 @@ class EtcdServer:
             )
 
     def signal(self, number: signal.Signals) -> None:
-        """Send a signal."""
         assert self.process is not None
         self.process.send_signal(number)
 
     def kill(self) -> None:
-        """SIGKILL, also when it is stopped."""
         if self.process is not None:
             with contextlib.suppress(ProcessLookupError):
                 self.process.kill()
@@ -85,7 +80,7 @@ class EtcdServer:
 
     @property
     def healthy(self) -> bool:
-        """It answers, and has a leader."""
+        """Whether the server responds and has a leader."""
         try:
             with urllib.request.urlopen(
                 f"{self.url}/health", timeout=1.0, context=self.tls
@@ -95,7 +90,7 @@ class EtcdServer:
             return False
 
     def wait(self) -> None:
-        """Until it answers."""
+        """Wait until the server is healthy. Raises RuntimeError otherwise."""
         give_up_at = time.monotonic() + READY_S
         while not self.healthy:
             ended = self.process is None or self.process.poll() is not None
@@ -104,12 +99,11 @@ class EtcdServer:
             time.sleep(0.05)
 
     def end_of_log(self) -> str:
-        """For the message of a failure."""
         return self._log.read_text("utf-8", "replace")[-2000:]
 
 
 class EtcdCluster:
-    """`size` members in `folder`. Used as a context, or with `start` and `stop`."""
+    """`size` etcd members on loopback. Use it as a context manager, or call `start` and `stop`."""
 
     def __init__(
         self,
@@ -127,7 +121,7 @@ class EtcdCluster:
         self._options = options
 
     def start(self) -> EtcdCluster:
-        """Start all; returns when all answer."""
+        """Start all servers and wait until they are healthy."""
         for server in self.servers:
             server.start(self.servers, self._options)
         for server in self.servers:
@@ -135,17 +129,16 @@ class EtcdCluster:
         return self
 
     def restart(self) -> None:
-        """Kill all and start them again, with what they have stored."""
+        """Kill all servers and start them on their existing data."""
         for server in self.servers:
             server.kill()
         self.start()
 
     def start_one(self, server: EtcdServer) -> None:
-        """Start one that was killed, without waiting."""
+        """Restart a killed server without waiting."""
         server.start(self.servers, self._options)
 
     def leader(self) -> EtcdServer:
-        """The one that leads now."""
         for server in self.servers:
             request = urllib.request.Request(
                 f"{server.url}/v3/maintenance/status", data=b"{}", method="POST"
@@ -157,7 +150,6 @@ class EtcdCluster:
         raise RuntimeError("no member of the etcd cluster leads")
 
     def stop(self) -> None:
-        """End all, by pid."""
         for server in self.servers:
             with contextlib.suppress(ProcessLookupError):
                 if server.process is not None:
@@ -166,7 +158,7 @@ class EtcdCluster:
 
     @property
     def store_url(self) -> str:
-        """For `lease.from_url`."""
+        """The URL for `lease.from_url`."""
         return "etcd://" + ",".join(f"127.0.0.1:{each.client_port}" for each in self.servers)
 
     def __enter__(self) -> EtcdCluster:

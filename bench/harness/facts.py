@@ -1,10 +1,6 @@
-"""What a member of a bench writes down, and how it is told to go.
+"""Helpers for the processes under test: an event log, a start barrier and orphan protection.
 
-Decides the form of a fact (one line, stamped at once; those of one turn of the loop are one write,
-so that the lines of many processes never mix in their one file, and a hundred members that write
-two hundred lines each do not measure the disk) and that all members are told at once: they wait for
-the end of a FIFO that the bench holds open. Standard library only, for it runs in a peer's
-interpreter too. Read by `bench.gossip.processes_cluster`.
+Uses the standard library only, because it also runs in the environments of other libraries.
 """
 
 from __future__ import annotations
@@ -15,19 +11,23 @@ import time
 from collections.abc import Sequence
 
 FACTS, GO, BLOCK_S, BULK_TO = "BENCH_FACTS", "BENCH_GO", "BENCH_BLOCK_S", "BENCH_BULK_TO"
-"""Names of the environment variables: the file, the FIFO, for how long SIGUSR1 blocks the loop, and
-to which member SIGUSR2 sends bulk (ours only)."""
+"""Environment variables: the event file, the barrier FIFO, how long SIGUSR1 blocks the event loop,
+and the member to which SIGUSR2 sends bulk data.
+"""
 
 ORPHANS_END_AFTER_S = 2.0
 
 
 def boottime_s() -> float:
-    """CLOCK_BOOTTIME, on macOS CLOCK_MONOTONIC; the same in all processes of a host."""
+    """Return CLOCK_BOOTTIME (CLOCK_MONOTONIC on macOS), which a host's processes share."""
     return time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
 
 
 class Facts:
-    """Appends lines `at_s observer event who detail` to the file that $BENCH_FACTS names."""
+    """Appends lines `at_s observer event who detail` to the file named by $BENCH_FACTS.
+
+    One write per loop iteration keeps processes from interleaving and disk time out of the figures.
+    """
 
     def __init__(self, observer: str) -> None:
         self._observer = observer
@@ -44,7 +44,7 @@ class Facts:
         self._loop.call_later(ORPHANS_END_AFTER_S, self._end_with_the_bench)
 
     def write(self, event: str, who: str = "-", detail: object = "-") -> None:
-        """One fact, stamped now. No word may have a space in it; `who` is `host:port#run`."""
+        """Record an event now. Fields must not contain spaces; `who` is `host:port#run`."""
         if not self._waiting:
             self._loop.call_soon(self._flush)
         self._waiting.append(f"{boottime_s():.6f} {self._observer} {event} {who} {detail}\n")
@@ -54,13 +54,12 @@ class Facts:
         os.write(self._file, "".join(lines).encode())
 
     def write_all(self, event: str, whos: Sequence[str]) -> None:
-        """The same fact about several members."""
         for who in whos:
             self.write(event, who)
 
 
 async def told_to_go() -> None:
-    """Wait until nobody holds the FIFO of $BENCH_GO open for writing any more."""
+    """Wait until the benchmark closes the FIFO named by $BENCH_GO, which releases all members."""
     loop = asyncio.get_running_loop()
     fifo = os.open(os.environ[GO], os.O_RDONLY | os.O_NONBLOCK)
     ended = loop.create_future()
@@ -73,7 +72,7 @@ async def told_to_go() -> None:
         if is_over and not ended.done():
             ended.set_result(None)
 
-    look()  # whoever comes later finds no writer, and no poll would say so
+    look()  # A late starter finds no writer, and polling would not report that.
     if not ended.done():
         loop.add_reader(fifo, look)
         try:

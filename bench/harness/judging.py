@@ -1,9 +1,4 @@
-"""What happened in a round, read from the steps file alone.
-
-Decides what an instance is, when it acted first and last, and how long two acted at once. Every
-instant is CLOCK_BOOTTIME as the acting process wrote it. Pure: text in, figures out. Called by
-`bench.partition.rounds` and `tests/processes`.
-"""
+"""Parse the steps file that `bench.harness.subject` writes, and compute gaps and overlaps."""
 
 from __future__ import annotations
 
@@ -18,7 +13,7 @@ from bench.harness.subject import DONE, STOP
 
 @dataclass(frozen=True, slots=True)
 class Handled:
-    """An order that an instance handled; `token` as it stood in the line."""
+    """A message that an instance handled, with the instance's fencing token."""
 
     at_s: float
     instance: str
@@ -28,9 +23,11 @@ class Handled:
 
 @dataclass(eq=False)
 class Instance:
-    """One life of the subject. `steps` are instants at which it began one, `done` at which one
-    ended, `held` from when to when it said to have authority; all in order. `token` is that of its
-    lease, None without one. `ended_at_s`: when it stopped or was killed."""
+    """One instance of the subject.
+
+    `steps` and `done` are the sorted start and end times of steps, and `held` the intervals in
+    which it had authority. `ended_at_s` is when it stopped or was killed.
+    """
 
     name: str
     node: str
@@ -41,18 +38,17 @@ class Instance:
     ended_at_s: float = math.inf
 
     def held_within(self, since_s: float, until_s: float) -> list[tuple[float, float]]:
-        """From when to when between these instants it lived and had authority."""
+        """Return the parts of the interval in which the instance was alive and had authority."""
         until_s = min(until_s, self.ended_at_s)
         spans = [(max(begin, since_s), min(end, until_s)) for begin, end in self.held]
         return [(begin, end) for begin, end in spans if begin < end]
 
     def steps_from(self, at_s: float) -> list[float]:
-        """The steps begun at this instant or later."""
         return self.steps[bisect.bisect_left(self.steps, at_s) :]
 
 
 def both_s(spans: list[list[tuple[float, float]]]) -> float:
-    """For how long two of these, each a list of (from, to), coincide."""
+    """Return the total pairwise overlap of several lists of intervals."""
     return sum(
         max(0.0, min(end, other_end) - max(begin, other_begin))
         for one, other in combinations(spans, 2)
@@ -62,7 +58,7 @@ def both_s(spans: list[list[tuple[float, float]]]) -> float:
 
 
 class StepsFile:
-    """All instances that a steps file tells of, by name; `read` takes in what is new."""
+    """The instances in a steps file, by name. `read` parses the lines added since its last call."""
 
     def __init__(self, path: Path) -> None:
         self.instances: dict[str, Instance] = {}
@@ -99,12 +95,12 @@ class StepsFile:
                 self.handled.append(Handled(at_s, name, int(work), instance.token))
 
     def acting(self, since_s: float) -> list[Instance]:
-        """Those that began a step at this instant or later, the newest first."""
+        """Return the instances that started a step from `since_s` on, newest first."""
         found = [one for one in self.instances.values() if one.steps and one.steps[-1] >= since_s]
         return sorted(found, key=lambda one: one.steps[0], reverse=True)
 
     def first_of_another(self, old: Instance, since_s: float) -> float | None:
-        """When an instance that is not `old` first acted at this instant or later."""
+        """Return the time of the first step from `since_s` on by an instance other than `old`."""
         return min(
             (
                 later[0]
@@ -115,17 +111,16 @@ class StepsFile:
         )
 
     def overlap_s(self, since_s: float) -> float:
-        """For how long at most two instances acted at once: from the first step of the younger one
-        to the last of the older. 0 when the older had begun its last step before."""
+        """Return the longest time from a newer instance's first step to an older one's last."""
         return self._latest_after_younger(since_s, [(one, one.steps) for one in self._alive()])
 
     def authoritative_overlap_s(self, since_s: float, until_s: float) -> float:
-        """For how long two living instances had authority at once, whether they used it or not."""
+        """Return how long two live instances had authority at once, whether or not they ran."""
         return both_s([one.held_within(since_s, until_s) for one in self.instances.values()])
 
     def overrun_s(self, since_s: float) -> float:
-        """For how long at most a step that an older instance had begun ran on while a younger one
-        acted."""
+        """Return the longest time that an older instance's step ran on after a newer one
+        started."""
         return self._latest_after_younger(since_s, [(one, one.done) for one in self._alive()])
 
     def _alive(self) -> list[Instance]:

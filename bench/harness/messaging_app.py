@@ -1,9 +1,7 @@
-"""Our side, through the public API: two members of a cluster, or one system without sockets.
+"""The tenure side of the messaging workloads, written against the public API.
 
-Decides which actors and messages are measured. `receive` and `drive` are applications of
-`python -m node --app …`: the receiver offers a singleton only so that the driver finds it, and
-gives out the ref of the plain actor that is measured. `python -m bench.harness.messaging_app` is
-the process of the local rows. Called by `rounds`.
+`receive` and `drive` are applications for `python -m node --app`. A singleton only serves to find
+the plain actor that is measured. Running this module serves the local workloads.
 """
 
 from __future__ import annotations
@@ -40,67 +38,60 @@ class Blob:
 
 @message("bench.count")
 class Count(Ask[int]):
-    """How many messages arrived before this one?"""
+    """Asks how many tells have arrived."""
 
 
 @message("bench.totals")
 class AskTotals(Ask[list[int]]):
-    """What have you seen?"""
+    """Asks for the receiver's totals."""
 
 
 @message("bench.where")
 class Where(Ask[ActorRef[Any]]):
-    """Who is the one to measure?"""
+    """Asks for the actor to measure."""
 
 
 class Receiver(Actor):
-    """Counts what it gets."""
-
     def __init__(self) -> None:
         self.ledger = Ledger()
 
     @on(Blob)
     def blob(self, msg: Blob) -> None:
-        """One of many."""
         self.ledger.told(msg.number, msg.data)
 
     @on(Count)
     def count(self, msg: Count) -> int:
-        """Answered in order with the tells."""
         return self.ledger.asked()
 
     @on(AskTotals)
     def totals(self, msg: AskTotals) -> list[int]:
-        """For the check after each row."""
         return self.ledger.totals()
 
 
 class Desk(Actor):
-    """Found by name from any member; says where the receiver is."""
+    """A singleton that hands out a direct reference to the receiver."""
 
     def __init__(self) -> None:
         self.receiver = self.context.spawn(Receiver, name="receiver")
 
     @on(Where)
     def where(self, msg: Where) -> ActorRef[Any]:
-        """The ref goes straight to the actor, whatever the singleton does."""
         return self.receiver
 
 
 class Idle(Actor):
-    """An actor with one field of its own that waits for its first message."""
+    """An actor with one field, for measuring memory."""
 
     def __init__(self, number: int) -> None:
         self.number = number
 
     @on(Count)
     def count(self, msg: Count) -> int:
-        """Shows that it lives."""
         return self.number
 
 
 class OurSide:
-    """A `Side` over a ref, wherever it leads."""
+    """A `Side` for a local or remote reference."""
 
     def __init__(self, ref: ActorRef[Any]) -> None:
         self._ref = ref
@@ -109,16 +100,14 @@ class OurSide:
         self.message = Blob
 
     async def ask(self) -> int:
-        """With a timeout, as every ask has."""
         return await self._ref.ask(self._count, timeout_s=ANSWER_TIMEOUT_S)
 
     async def totals(self) -> list[int]:
-        """Of the receiver."""
         return await self._ref.ask(AskTotals(), timeout_s=ANSWER_TIMEOUT_S)
 
 
 def receive(system: ActorSystem) -> None:
-    """The application of the receiving member; says its address."""
+    """Start the receiving member and report its address."""
     system.cluster.singleton.start(type_name=DESK, actor=Desk)
     say(address=system.cluster.self_id.address)
 
@@ -156,7 +145,7 @@ class Drive:
 
 
 async def local() -> None:
-    """Serve the rows of one process: the floor, ours over it, and spawning."""
+    """Serve the single-process workloads."""
     async with ActorSystem() as system:
         driver = Driver(OurSide(system.spawn(Receiver, name="receiver")))
 
@@ -172,7 +161,7 @@ async def local() -> None:
 
 
 class _Box:
-    """The least that can be called a mailbox: a queue, and one callback while it holds anything."""
+    """A minimal mailbox: a queue, and one scheduled callback while it is not empty."""
 
     __slots__ = ("_handler", "_loop", "_queue", "_scheduled")
 
@@ -200,7 +189,8 @@ class _Box:
 
 
 async def floor(for_s: float) -> Figures:
-    """`local_tell` with a deque and `call_soon` alone: no types, no order kept, no failure seen."""
+    """Run `local_tell` on a bare deque with `call_soon`, as an upper bound for any actor
+    library."""
     row = ROWS["local_tell"]
     assert isinstance(row, TellRow)
     arrived = 0
@@ -225,14 +215,14 @@ async def floor(for_s: float) -> Figures:
 
 
 async def spawn(system: ActorSystem) -> Figures:
-    """Actors per second, and resident bytes of each; in a process in which nothing else ran."""
+    """Measure the spawn rate and memory per actor. Requires a fresh process."""
     gc.collect()
     before_bytes = resident_bytes()
     begun_at = perf_counter()
     refs = [system.spawn(Idle, number) for number in range(SPAWN_COUNT)]
     last = await refs[-1].ask(Count(), timeout_s=ANSWER_TIMEOUT_S)
     elapsed_s = perf_counter() - begun_at
-    del refs  # the actors stay: the system holds them
+    del refs  # The system keeps the actors alive.
     gc.collect()
     each_bytes = (resident_bytes() - before_bytes) / SPAWN_COUNT
     if last != SPAWN_COUNT - 1:

@@ -1,8 +1,4 @@
-"""Networks of a bench's or a test's own: Linux network namespaces, packet loss, one-way cuts.
-
-Decides how they are made and that each is gone afterwards; nothing outside of them is touched.
-They need root. Called by `bench.gossip.processes` and `tests/processes`.
-"""
+"""Private Linux network namespaces with packet loss and one-way partitions. Requires root."""
 
 from __future__ import annotations
 
@@ -25,26 +21,26 @@ NOBODYS_MAC = "02:00:00:ff:ff:ff"
 
 
 class NotPossibleError(Exception):
-    """This machine cannot do it; the text says what is missing."""
+    """This machine cannot inject the fault. The message says what is missing."""
 
 
 class Traffic(NamedTuple):
-    """What went over `lo` since it is there, IP and Ethernet headers and TCP's acks included."""
+    """Totals for `lo`, including IP and Ethernet headers and TCP acknowledgements."""
 
     byte_count: int
     packets: int
 
 
 def can_make_networks() -> bool:
-    """True for root on Linux, where this process may make namespaces, and `ip` is installed."""
+    """Return whether this process is root and `ip` is installed."""
     return hasattr(os, "geteuid") and os.geteuid() == 0 and shutil.which("ip") is not None
 
 
 @contextmanager
 def own_network() -> Iterator[bool]:
-    """Puts this thread, and the processes it starts, in a network namespace that has only `lo`.
+    """Move this thread and its future children into a namespace that has only `lo`.
 
-    False, and nothing has changed, where that is not allowed.
+    Yields False and changes nothing if that is not permitted.
     """
     try:
         before = os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
@@ -76,7 +72,7 @@ def _bring_up(interface: str) -> None:
 
 
 def traffic() -> Traffic:
-    """The counters of this network's `lo`. Raises `NotPossibleError` where there are none."""
+    """Read the counters of `lo`. Raises `NotPossibleError` if they are unavailable."""
     try:
         lines = Path("/proc/thread-self/net/dev").read_text().splitlines()
     except OSError as error:
@@ -91,9 +87,9 @@ def traffic() -> Traffic:
 
 @contextmanager
 def packet_loss(percent: float) -> Iterator[None]:
-    """Drops this share of all packets on `lo`, at the receiver. Only inside `own_network`.
+    """Drop this percentage of the packets on `lo`. Use only inside `own_network`.
 
-    Raises `NotPossibleError` where neither iptables nor nft can do it.
+    Raises `NotPossibleError` without iptables or nft.
     """
     make, end = _loss_commands(percent)
     for command in make:
@@ -122,10 +118,9 @@ def _loss_commands(percent: float) -> tuple[list[Sequence[str]], Sequence[str]]:
 
 
 class Hosts:
-    """Hosts as network namespaces on one bridge, each with an address of its own (`addresses`).
+    """A context manager for emulated hosts: network namespaces on one bridge.
 
-    A context manager: all are gone on the way out. `prefix` runs a command on a host. Raises
-    `NotPossibleError` where they cannot be made.
+    Raises `NotPossibleError` if the namespaces cannot be created.
     """
 
     def __init__(self, count: int) -> None:
@@ -157,12 +152,12 @@ class Hosts:
         self.close()
 
     def prefix(self, host: int) -> tuple[str, ...]:
-        """What goes before a command that shall run on a host."""
+        """Return the command prefix that runs a program on a host."""
         return ("ip", "netns", "exec", self._names[host])
 
     @contextmanager
     def inside(self, host: int) -> Iterator[None]:
-        """This thread is on that host meanwhile."""
+        """Move this thread into a host's namespace for the duration of the block."""
         libc = ctypes.CDLL(None, use_errno=True)
         before = os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
         there = os.open(f"/run/netns/{self._names[host]}", os.O_RDONLY | os.O_CLOEXEC)
@@ -179,19 +174,15 @@ class Hosts:
             os.close(before)
 
     def cut(self, source: int, target: int) -> None:
-        """Lose every packet from `source` to `target` without a word; the other way still passes.
-
-        The source believes that the target has a hardware address which nobody has.
-        """
+        """Silently drop packets from `source` to `target` by giving `source` a wrong MAC
+        address."""
         neighbour = (self.addresses[target], "lladdr", NOBODYS_MAC, "dev", "eth0")
         self._on(self._names[source], "neigh", "replace", *neighbour, "nud", "permanent")
 
     def heal(self, source: int, target: int) -> None:
-        """End a cut."""
         self._on(self._names[source], "neigh", "del", self.addresses[target], "dev", "eth0")
 
     def close(self) -> None:
-        """Remove what was made; harmless when it is gone."""
         for name in (*self._names, self._switch):
             if Path("/run/netns", name).exists():
                 _run(("ip", "netns", "del", name))

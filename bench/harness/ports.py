@@ -1,9 +1,8 @@
-"""Ports on loopback for processes that must know each other's addresses before they listen.
+"""Allocate loopback ports for processes that must know their addresses in advance.
 
-Decides that runs side by side (workers of the tests, cells of a bench) never get the same port.
-Finding a port free is not enough for that: it stays free until its process has started, and is free
-again while a killed member is away. So all runs of one user take turns through `PORTS`, by a
-counter in a locked file. Standard library only, for the interpreters of peers.
+A port stays unbound until its process starts, so checking that it is free does not prevent
+collisions between concurrent runs. All runs of one user therefore cycle through `PORTS` with a
+counter in a locked file. Standard library only, for the peers' environments.
 """
 
 from __future__ import annotations
@@ -15,28 +14,26 @@ import socket
 from pathlib import Path
 
 PORTS = range(12_000, 25_000)
-"""Below a member's default port, and below those the kernel gives to dials and to port 0."""
+"""Below the default member port and the kernel's ephemeral range."""
 COUNTER = Path(f"/tmp/tenure-next-port-{os.getuid()}")
-"""Not in TMPDIR: runs that differ in that still share the ports of the machine."""
+"""Not in TMPDIR, because runs with different values still share the machine's ports."""
 
 
 def free_port() -> int:
-    """One port, as `ports_in_a_row` promises it."""
     return ports_in_a_row(1)[0]
 
 
 def free_ports(count: int) -> list[int]:
-    """So many ports in a random order: who has the lowest address is not always the first."""
+    """Return ports in random order, so that the lowest address is not always the first."""
     return random.SystemRandom().sample(ports_in_a_row(count), count)
 
 
 def ports_in_a_row(count: int) -> range:
-    """Ports that nothing is bound to, and that no caller gets again before all others of `PORTS`
-    had their turn. Raises `OSError` when there is no such row."""
+    """Return consecutive unbound ports. Raises `OSError` if there are none."""
     descriptor = os.open(COUNTER, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
     with os.fdopen(descriptor, "r+b") as counter:
         fcntl.flock(counter, fcntl.LOCK_EX)
-        # Runs of other users have other counters: these begin somewhere else.
+        # A random start separates the counters of different users.
         first = int.from_bytes(counter.read(2)) or random.SystemRandom().choice(PORTS)
         for _ in PORTS:
             if not PORTS.start <= first <= PORTS.stop - count:

@@ -1,9 +1,7 @@
-"""Round trips on the control lane: a third member that pings a peer which is busy with bulk.
+"""Measure round trips on the control lane: `python -m bench.harness.probe HOST:PORT`.
 
-Decides what is measured: the time from handing a `Ping` to our transport until the `Ack` comes
-out of it, two hundred times a second, from a real member over the real lane. A thin coat around
-the transport sees the answers pass; nothing else of the member is touched.
-`python -m bench.harness.probe HOST:PORT` serves the row `probe`; called by `rounds`.
+A real member pings the given one 200 times per second. A wrapper around its transport times each
+`Ping` until the `Ack` arrives.
 """
 
 from __future__ import annotations
@@ -26,12 +24,12 @@ from node.transport.interface import Inbox, Transport
 
 INTERVAL_S = 0.005
 LATE_S = 2.0
-# Far above the numbers that membership gives its own pings.
+# Far above the sequence numbers of the failure detector's pings.
 FIRST_SEQUENCE = 1 << 40
 
 
 class TappedInbox:
-    """The node's inbox, with an eye on the acks."""
+    """Wraps the node's inbox to time acks."""
 
     def __init__(self, inbox: Inbox, waiting: dict[int, float], spans_s: list[float]) -> None:
         self._inbox = inbox
@@ -42,7 +40,6 @@ class TappedInbox:
         return getattr(self._inbox, name)
 
     def control_frame(self, sender: NodeId, frame: bytes) -> None:
-        """Note which pings are answered, then go the usual way."""
         now = perf_counter()
         for answer in wire.decode(frame)[1]:
             if isinstance(answer, Ack) and answer.seq in self._waiting:
@@ -51,7 +48,7 @@ class TappedInbox:
 
 
 class TappedTransport:
-    """A transport that also sends pings of ours."""
+    """Wraps a transport to send extra pings."""
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
@@ -63,19 +60,17 @@ class TappedTransport:
         return getattr(self._transport, name)
 
     def open(self, self_id: NodeId, inbox: Inbox) -> None:
-        """As the transport, with the tap in between."""
         tapped = TappedInbox(inbox, self.waiting, self.spans_s)
         self._transport.open(self_id, cast(Inbox, tapped))
 
     def ping(self, target: NodeId) -> None:
-        """One more round trip begins."""
         self._sequence += 1
         self.waiting[self._sequence] = perf_counter()
         self._transport.send_control(target, wire.encode(Ping(self._sequence, target)))
 
 
 async def probe(transport: TappedTransport, target: NodeId, for_s: float) -> Figures:
-    """A ping without an answer after `LATE_S` counts as one that took so long."""
+    """Ping for `for_s` seconds. An unanswered ping counts as taking `LATE_S`."""
     transport.spans_s.clear()
     transport.waiting.clear()
     sent = 0
@@ -98,7 +93,7 @@ async def probe(transport: TappedTransport, target: NodeId, for_s: float) -> Fig
 
 
 async def member(seed: str) -> None:
-    """Join by way of the peer that is to be probed, and serve."""
+    """Join through the member to be probed, and serve requests."""
     loop = asyncio.get_running_loop()
     environment = real_environment(loop=loop, port=0)
     assert environment.transport is not None

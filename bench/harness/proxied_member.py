@@ -1,7 +1,7 @@
-"""A member that reaches the others by proxies alone.
+"""`python -m node`, with outgoing connections redirected through proxies.
 
-`python -m bench.harness.proxied_member WAYS [flags of python -m node]`: every dial to a port in
-WAYS (JSON) goes to the proxy there; nothing else of it differs from `python -m node`.
+Usage: `python -m bench.harness.proxied_member ROUTES [node flags]`. ROUTES is a JSON object that
+maps a port to the IP address of its proxy.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from node.transport.zeromq.transport import ZmqTransport
 def go_by(
     ways: dict[int, str], make_loop: Callable[[], asyncio.AbstractEventLoop]
 ) -> asyncio.AbstractEventLoop:
-    """A loop whose dials (those to a store) go by these ways, as the transport's do from now."""
+    """Redirect the transport's connections, and return a loop that redirects a store's too."""
 
     def endpoint(number: str, port: int) -> str:
         return addresses.endpoint(ways.get(port, number), port)
@@ -32,7 +32,7 @@ def go_by(
     transport: Any = ZmqTransport
     connect = transport._connect
 
-    # Past the proxy a host that is cut off would greet, and be given the time of a busy one.
+    # A direct dial would reach an isolated host and mistake it for a busy one.
     async def bare_dial(self: ZmqTransport, sock: socket.socket, number: str, port: int) -> None:
         await connect(self, sock, ways.get(port, number), port)
 
@@ -51,11 +51,10 @@ def go_by(
 
 
 def main(ways: str, *flags: str) -> int:
-    """Run the member; its exit code."""
     by_port = {int(port): number for port, number in json.loads(ways).items()}
     usual = cli.loop_factory
     vars(cli)["loop_factory"] = lambda name: partial(go_by, by_port, usual(name))
-    # With --processes it is the children that dial.
+    # With --processes, the child processes make the connections.
     vars(processes)["MEMBER_COMMAND"] = (
         sys.executable,
         "-m",

@@ -1,9 +1,7 @@
-"""Proxies between processes, one for each ordered pair of them, that can hold one way back.
+"""Partitions without root: one TCP proxy for each ordered pair of hosts.
 
-Decides what passes between two hosts, and when. A proxy takes and acknowledges the bytes that it
-holds back, so that both kernels see a healthy connection: a milder cut than lost packets. Needs the
-loopback addresses 127.0.1.*, as Linux has. Called by the benches of faults where namespaces
-cannot be made, and by `tests/processes`.
+A proxy acknowledges the bytes that it holds back, so both kernels see a healthy connection, which
+is milder than packet loss. Requires the loopback addresses 127.0.1.*, as on Linux.
 """
 
 from __future__ import annotations
@@ -21,10 +19,9 @@ from bench.harness.relays import Gate, Relays
 
 
 class OneWayProxies:
-    """Between `count` hosts, of which each listens on all of its ports at 127.0.0.1.
+    """A context manager for the proxies between hosts that listen on `ports` at 127.0.0.1.
 
-    `way(source, target)` is the number at which `source` reaches `target`. What passes is late by
-    `delay_s`, or by up to twice as much while more comes. Use it as a context manager.
+    Data is delayed by `delay_s`, or by up to twice as much in a continuous stream.
     """
 
     def __init__(self, ports: list[list[int]], delay_s: float = 0.0) -> None:
@@ -52,15 +49,15 @@ class OneWayProxies:
         self._loop.close()
 
     def way(self, source: int, target: int) -> str:
-        """The address for these two."""
+        """Return the IP address at which `source` reaches `target`."""
         return f"127.0.1.{1 + source * len(self._ports) + target}"
 
     def cut(self, source: int, target: int) -> None:
-        """Hold back every byte that travels from `source` to `target`, on whosever connection."""
+        """Hold back all data from `source` to `target`, whichever of them opened the connection."""
         self._closed.add((source, target))
 
     def heal(self, source: int, target: int) -> None:
-        """Let go what was held back, and all that follows."""
+        """Release the held data and forward normally."""
         self._call(self._open(source, target))
 
     def _call(self, work: Coroutine[Any, Any, None]) -> None:
@@ -93,8 +90,7 @@ class OneWayProxies:
 
 
 class ProxyNetwork:
-    """The network of a `bench.harness.cluster.Cluster`: all on one machine, each reaching the
-    others by proxies, so that the kernel must prove nothing."""
+    """A `Network` whose members reach each other through proxies, with crash evidence off."""
 
     def __init__(self, ports: list[list[int]], proxies: OneWayProxies) -> None:
         self._ports = ports
@@ -102,7 +98,6 @@ class ProxyNetwork:
         self.addresses = [f"127.0.0.1:{control}" for control, _ in ports]
 
     def command(self, host: int) -> Sequence[str]:
-        """A member that dials proxies."""
         ways = {
             port: self._proxies.way(host, other)
             for other, theirs in enumerate(self._ports)
@@ -115,9 +110,7 @@ class ProxyNetwork:
         return [*member, *ports, *NO_PROOF]
 
     def cut(self, source: int, target: int) -> None:
-        """Hold back what goes from one to the other."""
         self._proxies.cut(source, target)
 
     def heal(self, source: int, target: int) -> None:
-        """Let it go."""
         self._proxies.heal(source, target)

@@ -1,9 +1,7 @@
-"""TCP relays that tests and benches put between two processes.
+"""TCP relays with a gate in each direction, for injecting faults between two processes.
 
-Decides nothing of what passes: gates do, one for each way of each connection. Ends so that no
-socket is left behind, whatever a connection was just doing: asyncio's own servers lose one that is
-accepted in the turn in which they close. Called by `bench.harness.proxies`,
-`bench.lease.outages` and the tests of security, on their own loops.
+They use raw sockets because an asyncio server leaks a connection that is accepted in the loop
+iteration in which the server closes.
 """
 
 from __future__ import annotations
@@ -18,11 +16,11 @@ READ_BYTES = 65536
 BACKLOG = 128
 
 Gate = Callable[[bytes], Awaitable[None]]
-"""Awaited with what came, before it goes on."""
+"""Awaited with each chunk of data before the chunk is forwarded."""
 
 
 class Relays:
-    """Relays of the running loop: the end of one side of a connection is the end of both."""
+    """Relays on the running loop. When one end of a connection closes, so does the other."""
 
     def __init__(self) -> None:
         self._listening: list[socket.socket] = []
@@ -31,8 +29,11 @@ class Relays:
     async def listen(
         self, here: tuple[str, int], there: tuple[str, int], gates: Callable[[], tuple[Gate, Gate]]
     ) -> int:
-        """Relay what connects to `here` to `there`; `gates` is asked once for each connection, for
-        the way there and the way back. Returns the port. Raises OSError if `here` is taken."""
+        """Relay connections from `here` to `there` and return the port. Raises OSError if it is
+        taken.
+
+        `gates` returns the forward and the backward gate for each connection.
+        """
         listening = socket.create_server(here, backlog=BACKLOG)
         listening.setblocking(False)
         self._listening.append(listening)
@@ -42,7 +43,7 @@ class Relays:
         return port
 
     async def close(self) -> None:
-        """Take no more and end every connection."""
+        """Stop listening and close all connections."""
         loop = asyncio.get_running_loop()
         for listening in self._listening:
             loop.remove_reader(listening)
@@ -60,7 +61,7 @@ class Relays:
     ) -> None:
         try:
             near, _ = listening.accept()
-        except OSError:  # who knocked is gone again
+        except OSError:  # The client has already disconnected.
             return
         near.setblocking(False)
         task = loop.create_task(_relay(near, there, gates()))
@@ -68,7 +69,7 @@ class Relays:
 
         def ended(task: asyncio.Task[None]) -> None:
             self._tasks.discard(task)
-            near.close()  # here: a task that is cancelled before its first step closes nothing
+            near.close()  # A task that is cancelled before it starts closes nothing.
 
         task.add_done_callback(ended)
 

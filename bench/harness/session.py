@@ -1,8 +1,7 @@
-"""The talk between the bench and a process of a side: one JSON object per line, on two pipes.
+"""The child's side of the pipe protocol of `bench.harness.child`: one JSON object per line.
 
-Decides the form: the process says `{"ready": …}`, is given `{"row": NAME, "for_s": S}` on its
-standard input and answers with figures, `{"refused": why}` or `{"failed": why}`; the end of its
-input ends it. Standard library only. Called by the processes of `ours`, `peer` and `probe`.
+The child sends `{"ready": …}` and then answers each `{"row": NAME, …}` with figures, `{"refused":
+reason}` or `{"failed": reason}`. It exits when stdin closes. Standard library only.
 """
 
 from __future__ import annotations
@@ -22,18 +21,18 @@ Perform = Callable[[str, float], Awaitable[Figures]]
 
 
 def say(**content: Any) -> None:
-    """Write one object to the bench."""
+    """Send one object to the benchmark."""
     print(json.dumps(content), flush=True)
 
 
 def facts() -> dict[str, object]:
-    """What a process says of itself when it is ready."""
+    """Describe this process for the `ready` message."""
     loop = type(asyncio.get_running_loop()).__module__.split(".")[0]
     return {"pid": os.getpid(), "python": platform.python_version(), "loop": loop}
 
 
 def resident_bytes() -> int:
-    """Of this process, as its kernel counts. Raises OSError where there is no /proc."""
+    """Return this process's resident memory. Requires Linux."""
     for line in Path("/proc/self/status").read_text().splitlines():
         if line.startswith("VmRSS:"):
             return int(line.split()[1]) * 1024

@@ -1,8 +1,4 @@
-"""The stores of the leases of a failover bench: how each is started, taken away and looked into.
-
-Decides nothing about rounds. A store that members reach over the network runs on a host of its own
-where there are hosts. Called by `bench.failover.cells` and `bench.failover.rounds`.
-"""
+"""Lease stores whose expiry times can be read and whose outages can be injected."""
 
 from __future__ import annotations
 
@@ -27,21 +23,20 @@ LOOK_S = 0.02
 
 
 class Store(Protocol):
-    """What a round needs of it. `host`: on which host of the network it runs; None: on none that
-    could be cut off."""
+    """`host` is the store's index in the network, or None if it cannot be partitioned."""
 
     url: str
     host: int | None
 
     def expiry_s(self) -> float | None:
-        """When the present holder's ttl is over, on the boot clock; None: nobody holds it."""
+        """Return when the current holder's TTL ends, or None if the lease is free."""
 
     def outage(self) -> AbstractContextManager[None]:
-        """It takes no write inside of this."""
+        """Make the store unavailable for writes during the block."""
 
 
 class SqliteFile:
-    """A file of this machine."""
+    """A local SQLite file. An outage is an exclusive transaction."""
 
     host: int | None = None
 
@@ -50,7 +45,6 @@ class SqliteFile:
         self.url = f"sqlite://{path}"
 
     def expiry_s(self) -> float | None:
-        """As the record says."""
         with closing(sqlite3.connect(self._path, timeout=10.0)) as connection:
             row = connection.execute(
                 "SELECT written_at + ttl_s FROM tenure_leases WHERE holder != ''"
@@ -59,7 +53,6 @@ class SqliteFile:
 
     @contextmanager
     def outage(self) -> Iterator[None]:
-        """Locked by another process: `BEGIN EXCLUSIVE`."""
         with closing(sqlite3.connect(self._path, isolation_level=None, timeout=10.0)) as lock:
             lock.execute("BEGIN EXCLUSIVE")
             yield
@@ -67,10 +60,10 @@ class SqliteFile:
 
 
 class EtcdOfOne:
-    """A real etcd as `host` of the network: in that one of `hosts`, without them on loopback. A
-    context manager. `ports`: for clients and for peers.
+    """A context manager for one etcd server, on one of `hosts` or on loopback. An outage is
+    SIGSTOP.
 
-    Nothing in its records says when they were written, so it is looked at all the time.
+    `ports` are its client and peer ports. Records carry no write time, so a thread polls them.
     """
 
     def __init__(self, folder: Path, hosts: Hosts | None, host: int, ports: Sequence[int]) -> None:
@@ -82,7 +75,7 @@ class EtcdOfOne:
         self.server = EtcdServer(folder, "e0", client, peer, address=address, prefix=prefix)
         self.url = f"etcd://{address}:{client}"
         self._seen: tuple[str, float, dict[str, object]] | None = None  # version, at, record
-        self._asked_s = 0.0  # when the look began that was answered last
+        self._asked_s = 0.0  # When the latest completed poll started.
         self._ends = threading.Event()
         self._watch = threading.Thread(target=self._look, daemon=True)
 
@@ -106,9 +99,9 @@ class EtcdOfOne:
             self._watch.join()
 
     def expiry_s(self) -> float | None:
-        """The ttl from when the record was seen first: up to `LOOK_S` and a round trip late."""
+        """Count the TTL from when the record was first seen, up to one poll late."""
         asked_s = boottime_s()
-        while self._asked_s < asked_s:  # what was written a moment ago has been seen then
+        while self._asked_s < asked_s:  # Wait for a poll that includes recent writes.
             time.sleep(LOOK_S)
         if self._seen is None:
             return None
@@ -119,7 +112,6 @@ class EtcdOfOne:
 
     @contextmanager
     def outage(self) -> Iterator[None]:
-        """SIGSTOP, then SIGCONT."""
         self.server.signal(signal.SIGSTOP)
         try:
             yield

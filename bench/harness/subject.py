@@ -1,11 +1,8 @@
-"""The application of a member in the benches of faults: `--app bench.harness.subject:setup`.
+"""The application under test in the fault benchmarks: `--app bench.harness.subject:setup`.
 
-Decides what counts as a step and how it is written down: the *subject actor itself* writes each
-step it begins, one line and one `write` of the kernel, so that a file of all members is in order
-and a SIGKILL loses nothing. It has the kinds of user code that a real singleton has: a plain
-handler, a coroutine that resumes every 10 ms, a timer, a child with a timer. On every member a
-customer sends it work all the time, and writes down what it sent. Judges nothing:
-`bench.harness.judging` reads the files.
+The subject actor records every *step* it starts: a plain handler, a coroutine resumption, a timer
+or its child's timer. Each record is a single unbuffered append, so the shared file stays ordered
+and SIGKILL loses nothing. A client on every member keeps sending it messages.
 """
 
 from __future__ import annotations
@@ -39,35 +36,36 @@ TOIL_S = 3.0
 RESUME_S = 0.01
 
 STOP, DONE = "stop", "done"
-"""Kinds of lines that are no steps: the clean-up, and the end of a step that was begun before."""
+"""Records that are not steps: the instance stopped, or a step ended."""
 
 
 @message("bench.partition.work")
 class Work:
-    """One plain step. `number` is another one for each that is sent anywhere."""
+    """Handled in one step. `number` is unique in the cluster."""
 
     number: int
 
 
 @message("bench.partition.block")
 class Block:
-    """A plain handler that blocks its event loop."""
+    """Makes a plain handler block the event loop."""
 
 
 @message("bench.partition.toil")
 class Toil:
-    """A coroutine that resumes for `TOIL_S`."""
+    """Starts a coroutine that keeps resuming for `TOIL_S`."""
 
 
 @message("bench.partition.tick")
 class Tick:
-    """A step by timer."""
+    """A timer message."""
 
 
 class Steps:
-    """Writes lines `at_s node instance kind held_s token work`; the node is an address, the
-    instance unique, `held_s` how long its authority lasts from then (0: it has none), `work` the
-    number of an order; `-` for none."""
+    """Writes lines `at_s node instance kind held_s token work`, with `-` for a missing value.
+
+    `held_s` is the remaining authority and `work` the number of the handled message.
+    """
 
     def __init__(self, node: str, authority: Authority) -> None:
         self._authority = authority
@@ -76,25 +74,22 @@ class Steps:
         self._file = os.open(os.environ[STEPS], flags, 0o644)
 
     def write(self, kind: str, work: int | str = "-") -> None:
-        """One line, stamped now."""
-        at_s = boottime_s()  # first: a pause between the two must not lengthen its authority
+        at_s = boottime_s()  # Read first, so that a pause here cannot overstate the authority.
         held_s, token = self._authority.remaining_s(), self._authority.token
         about = f"{kind} {held_s:.6f} {'-' if token is None else token} {work}"
         os.write(self._file, f"{at_s:.6f} {self._about} {about}\n".encode())
 
     def close(self) -> None:
-        """Close the file."""
         os.close(self._file)
 
 
 class Subject(Actor):
-    """What must be unique."""
+    """The actor that must run at most once."""
 
     def __init__(self, node: str) -> None:
         self._node = node
 
     def pre_start(self) -> None:
-        """Begin to act."""
         self._steps = Steps(self._node, self.context.authority)
         self._steps.write("start")
         self.context.timers.every("tick", TICK_S, Tick())
@@ -103,60 +98,53 @@ class Subject(Actor):
 
     @on(Work)
     def work(self, order: Work) -> None:
-        """Act once; the end of it is written too, by which an overrun shows."""
         self._steps.write("work", order.number)
         self._steps.write(DONE)
 
     @on(Block)
     def block(self, _order: Block) -> None:
-        """One step that takes long, and cannot be interrupted."""
         self._steps.write("block")
         time.sleep(float(os.environ.get(BLOCK, "1")))
         self._steps.write(DONE)
 
     @on(Toil)
     async def toil(self, _order: Toil) -> None:
-        """Act at each resume."""
         for _ in range(round(TOIL_S / RESUME_S)):
             self._steps.write("resume")
             await asyncio.sleep(RESUME_S)
 
     @on(Tick)
     def tick(self, _tick: Tick) -> None:
-        """Act by timer."""
         self._steps.write("tick")
 
     def post_stop(self, _reason: StopReason) -> None:
-        """The clean-up is no step."""
         self._steps.write(STOP)
         self._steps.close()
 
 
 class EntitySubject(Subject):
-    """The same as a sharded entity, which is given its id."""
+    """The subject as a sharded entity."""
 
     def __init__(self, _entity_id: str, node: str) -> None:
         super().__init__(node)
 
 
 class Child(Actor):
-    """Acts by a timer of its own, also while its parent toils."""
+    """Takes timer steps even while its parent runs a coroutine."""
 
     def __init__(self, steps: Steps) -> None:
         self._steps = steps
 
     def pre_start(self) -> None:
-        """Begin to act."""
         self.context.timers.every("tick", TICK_S, Tick())
 
     @on(Tick)
     def tick(self, _tick: Tick) -> None:
-        """Act by timer."""
         self._steps.write("child")
 
 
 class Customer(Actor):
-    """Sends work to the subject, wherever it is."""
+    """Sends work to the subject, recording each message before it is sent."""
 
     def __init__(self, subject: ActorRef[Work]) -> None:
         self._subject = subject
@@ -167,13 +155,11 @@ class Customer(Actor):
             self._sent = os.open(path, flags, 0o644)
 
     def pre_start(self) -> None:
-        """Begin."""
         every_s = float(os.environ.get(WORK_EVERY, WORK_EVERY_S))
         self.context.timers.every("tick", every_s, Tick())
 
     @on(Tick)
     def tick(self, _tick: Tick) -> None:
-        """An order, written down before it is sent."""
         self._number += 1
         if self._sent >= 0:
             os.write(self._sent, f"{boottime_s():.6f} {self._number}\n".encode())
@@ -181,7 +167,7 @@ class Customer(Actor):
 
 
 def setup(system: ActorSystem) -> None:
-    """Offer to host the subject, send it work, and end when the bench is gone."""
+    """Start the subject and a client, and install the signal handlers."""
     node = system.cluster.self_id.address
     name = f"{SUBJECT}-{node.replace(':', '-')}" if os.environ.get(EACH_HOSTS) else SUBJECT
     subject: ActorRef[Work | Block]
@@ -200,7 +186,6 @@ def setup(system: ActorSystem) -> None:
 
 
 def _write_counters(system: ActorSystem, node: str) -> None:
-    """Append what the node counted, one line."""
     line = {"at_s": boottime_s(), "node": node, "counters": dict(system.counters())}
     flags = os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_CLOEXEC
     file = os.open(os.environ[COUNTERS], flags, 0o644)

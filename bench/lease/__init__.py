@@ -1,1 +1,1 @@
-"""Leases, measured: what they cost, how long a takeover takes, what a pause and an outage do."""
+"""Lease benchmarks: latency, takeovers, pauses, outages and load."""

@@ -1,8 +1,7 @@
-"""`python -m bench lease`: what a lease costs, and what becomes of it when things fail.
+"""`python -m bench lease`: lease latency, takeovers, pauses and store outages.
 
-`--store` names a kind of store to start (`bench.lease.servers`) or the URL of a running one.
-Holder and successor are processes of their own (`bench.lease.contender`), stopped and killed by
-real signals; what was handled, and when, is what the holder itself wrote.
+The holder and its successor are separate processes (`bench.lease.contender`) that are paused and
+killed with real signals.
 """
 
 from __future__ import annotations
@@ -77,7 +76,7 @@ class Samples:
 
 
 class Counting(LeaseStore):
-    """Counts requests to the store behind, at the server where the store tells of them."""
+    """Counts requests to a store, using the store's own count if it has one."""
 
     def __init__(self, store: LeaseStore) -> None:
         self._store = store
@@ -177,7 +176,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Measure all; the exit code is 1 when counts do not add up."""
     try:
         if arguments.store not in servers.KINDS:
             from_url(arguments.store)
@@ -352,7 +350,7 @@ def _pause(pair: Pair, dice: random.Random, samples: Samples, ttl_s: float) -> N
     try:
         pair.successor.expect("granted", within_s=PAUSE_TTLS * ttl_s)
     except NotSeenError:
-        # It was stopped within a commit, and keeps the file locked: nobody has the lease.
+        # Paused inside a commit, the holder keeps the SQLite file locked.
         taken = False
         samples.stopped_in_commit += 1
     time.sleep(dice.uniform(0.0, 0.2))
@@ -374,7 +372,7 @@ def _outages(
     samples: Samples,
     folder: Path,
 ) -> str:
-    """Outages as long as a holder should survive; each that it survived counts 1."""
+    """Inject the longest outages that a holder should survive. Return a note for the results."""
     settings = LeaseSettings(name=name, owner="x", ttl_s=arguments.ttl_s)
     outage_s = settings.ttl_s - settings.margin_s - settings.renewal_s - 1.0
     metric = "outages_survived"

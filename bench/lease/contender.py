@@ -1,9 +1,7 @@
-"""A process that contends for a lease, as the bench tells it on standard input.
+"""A process that competes for a lease: `python -m bench.lease.contender URL NAME OWNER TTL_S FILE`.
 
-`python -m bench.lease.contender URL NAME OWNER TTL_S FILE`. Words on standard input: `want`,
-`release`, `watch`, `end`. Each fact is a JSON line on standard output, with CLOCK_BOOTTIME.
-While it holds the lease it handles messages of a queue, one each millisecond, each asked of the
-lease before; what it handled is in FILE, one CLOCK_BOOTTIME per message.
+It accepts the requests `want` and `release` and reports every lease event. While it holds the
+lease, it handles one message per millisecond and appends each one's time to FILE.
 """
 
 from __future__ import annotations

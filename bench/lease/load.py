@@ -37,7 +37,6 @@ METRICS: dict[str, tuple[str, float | None, str]] = {
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """Add the flags of this benchmark."""
     parser.add_argument("--store", required=True, metavar="STORE", help=servers.STORE_HELP)
     parser.add_argument("--singletons", type=int, default=200, metavar="N", help="default 200")
     parser.add_argument("--duration-s", type=float, default=120.0, metavar="S", help="default 120")
@@ -47,7 +46,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Run the benchmark and return its exit code."""
     try:
         if arguments.store not in servers.KINDS:
             from_url(arguments.store)

@@ -1,8 +1,4 @@
-"""Making a store unreachable for a while, as the network or another process would.
-
-Decides how: an SQLite file is locked by a transaction, a server is put behind a proxy that can hold
-everything back. Called by `bench.lease.command`.
-"""
+"""Inject store outages: lock a SQLite file, or hold back a server's traffic in a proxy."""
 
 from __future__ import annotations
 
@@ -25,22 +21,22 @@ class NotPossibleError(Exception):
 
 
 class Outage(Protocol):
-    """`url` is what a process is given; between `begin` and `end` it does not answer."""
+    """A store that is reachable at `url`, except between `begin` and `end`."""
 
     url: str
 
     def begin(self) -> None:
-        """From now on nothing is answered."""
+        """Start the outage."""
 
     def end(self) -> None:
-        """And again it is."""
+        """End the outage."""
 
     def close(self) -> None:
-        """Give everything back."""
+        """Release all resources."""
 
 
 class LockedFile:
-    """`BEGIN EXCLUSIVE`, as of another process that stopped within a transaction."""
+    """Holds an exclusive transaction, like a process that was paused inside one."""
 
     def __init__(self, url: str, path: Path) -> None:
         self.url = url
@@ -48,24 +44,21 @@ class LockedFile:
         self._connection: sqlite3.Connection | None = None
 
     def begin(self) -> None:
-        """Lock it."""
         self._connection = sqlite3.connect(self._path, timeout=10.0, isolation_level=None)
         self._connection.execute("BEGIN EXCLUSIVE")
 
     def end(self) -> None:
-        """Give it free."""
         if self._connection is not None:
             self._connection.execute("ROLLBACK")
             self._connection.close()
             self._connection = None
 
     def close(self) -> None:
-        """Give it free."""
         self.end()
 
 
 class Proxies:
-    """One in front of each server; while it holds back, connections stay open and nothing moves."""
+    """One proxy per server. During an outage, connections stay open and no data moves."""
 
     def __init__(self, url: str, places: list[tuple[str, int]], rewrite: Rewrite) -> None:
         self._loop = asyncio.SelectorEventLoop()
@@ -81,11 +74,9 @@ class Proxies:
         self.url = rewrite(url, ports)
 
     def begin(self) -> None:
-        """Hold everything back."""
         self._open = False
 
     def end(self) -> None:
-        """Let it pass."""
         self._do(self._let_pass())
 
     def close(self) -> None:
@@ -113,7 +104,7 @@ Rewrite = Callable[[str, list[int]], str]
 
 
 def outage_of(url: str) -> Outage:
-    """The way to do it to this store. Raises NotPossibleError, saying why not."""
+    """Return an outage for this store. Raises `NotPossibleError` if it cannot be interrupted."""
     scheme = url.partition(":")[0]
     if scheme == "sqlite":
         from lease import SqliteStore, from_url

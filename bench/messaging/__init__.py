@@ -1,5 +1,4 @@
-"""Messages per second and microseconds per answer: ours, the limits of the parts below, peers.
+"""The messaging benchmark: throughput and latency of tenure, plain pyzmq and other libraries.
 
-Light on purpose: a peer's own interpreter imports this package and finds none of our dependencies.
-`rounds` runs everything, `driver` is the one load for all sides, `table` says what is judged.
+Keep this file free of imports: the peers' environments lack tenure's dependencies.
 """

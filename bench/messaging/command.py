@@ -1,8 +1,4 @@
-"""`python -m bench messaging`: its flags, its exit codes, what it prints.
-
-Exits 0 when all targets are met, 1 when one is missed, 2 for a wrong call, 3 when something that
-was asked for has no figure: refused, failed or not available; the row says which.
-"""
+"""`python -m bench messaging`: measure message throughput and latency."""
 
 from __future__ import annotations
 
@@ -66,7 +62,6 @@ def _count(text: str) -> int:
 
 
 def plan_of(arguments: argparse.Namespace) -> Plan:
-    """What the flags ask for."""
     return Plan(
         rounds=arguments.rounds or (QUICK_ROUNDS if arguments.quick else ROUNDS),
         for_s=QUICK_ROW_S if arguments.quick else ROW_S,
@@ -76,7 +71,6 @@ def plan_of(arguments: argparse.Namespace) -> Plan:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Measure, draw, write; the exit code."""
     plan = plan_of(arguments)
     bench = Bench(plan, say=lambda text: print(text, file=sys.stderr, flush=True))
     load_before = round(os.getloadavg()[0], 2)
@@ -101,7 +95,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def exit_code(rows: Sequence[report.Row]) -> int:
-    """`NOT_MEASURED` before `MISSED` before `ALL_MET`."""
+    """A missing figure takes precedence over a missed target."""
     if any(one.error for one in rows):
         return NOT_MEASURED
     return MISSED if any(one.met is False for one in rows) else ALL_MET

@@ -1,9 +1,4 @@
-"""A process of a peer, in the peer's own interpreter: its receiver, its driver, or both in one.
-
-Decides how the module of a peer is run: under uvloop, and served over `session`. Knows nothing of
-any peer. Standard library and uvloop only. `python -m bench.messaging.peer NAME PART [PORT]`,
-called by `rounds`.
-"""
+"""Run a peer's adapter on uvloop: `python -m bench.messaging.peer NAME PART [PORT]`."""
 
 from __future__ import annotations
 
@@ -24,20 +19,17 @@ SPAWN_FOR_COUNT = 2000
 
 
 async def receive(peer: ModuleType, port: int) -> None:
-    """Host the receiver until the input ends."""
     async with peer.receive(port):
         say(ready=facts())
         await input_ends()
 
 
 async def drive(peer: ModuleType, port: int) -> None:
-    """Drive the receiver, row by row, until the input ends."""
     async with peer.drive(port) as side:
         await serve_side(side)
 
 
 async def local(peer: ModuleType) -> None:
-    """Both in one process; its row `spawn` makes actors until each was spawned."""
     async with peer.local() as (side, spawn):
         driver = Driver(side)
 
@@ -57,7 +49,6 @@ async def local(peer: ModuleType) -> None:
 
 
 def main() -> None:
-    """Run a part of a peer."""
     parser = argparse.ArgumentParser()
     parser.add_argument("name")
     parser.add_argument("part", choices=["receive", "drive", "local"])
@@ -72,7 +63,7 @@ def main() -> None:
                 runner.run(drive(peer, arguments.port))
             case "local":
                 runner.run(local(peer))
-    # Threads of a peer that never end must not keep the process.
+    # A peer's leftover threads must not keep the process alive.
     os._exit(0)
 
 

@@ -1,13 +1,8 @@
-"""The limits of the parts below: plain pyzmq sockets between two processes on loopback.
+"""The baseline: plain pyzmq sockets on loopback, without serialization or batching.
 
-Decides what "raw" means for each row, with the same names as the rows of `driver`. Nothing here
-knows who sent a message or puts two into one frame; there is no codec and no order to keep.
-`python -m bench.messaging.raw ROW SECONDS` starts its receiver, measures and prints one object.
-
-ask1, ask64: a DEALER and an echoing ROUTER of 100 bytes, both read through their descriptors
-under uvloop, with `recv_multipart`; the same `_tuned`, part by part. tell_100: DEALER to ROUTER,
-one frame a message, blocking calls. The larger rows: PUSH to PULL, copied on both sides. A
-receiver that counts otherwise than the sender makes the row void.
+`python -m bench.messaging.raw ROW SECONDS` starts a receiver, measures and prints one object. Asks
+are 100-byte echoes between a DEALER and a ROUTER on uvloop. `tell_100` uses blocking sends from
+DEALER to ROUTER, and larger tells use PUSH and PULL with copying.
 """
 
 from __future__ import annotations
@@ -51,10 +46,10 @@ Socket = zmq.Socket[bytes]
 
 
 class Echoes:
-    """A socket read through its descriptor, which is edge triggered: always to EAGAIN.
+    """Reads a socket through its edge-triggered descriptor.
 
-    `tuned` takes and gives messages part by part, knowing how many there are: twice as fast with
-    many under way, and not what a user of pyzmq writes first.
+    `tuned` receives part by part instead of with `recv_multipart`, which is up to twice as fast
+    with many messages in flight.
     """
 
     def __init__(
@@ -118,7 +113,7 @@ async def serve_echo(*, tuned: bool) -> None:
 
 
 async def ask(port: int, outstanding: int, for_s: float, *, tuned: bool) -> Figures:
-    """Round trips with so many under way; each answer sends the next request at once."""
+    """Measure round trips. Each reply triggers the next request."""
     loop = asyncio.get_running_loop()
     context: zmq.Context[Socket] = zmq.Context()
     socket = context.socket(zmq.DEALER)
@@ -168,7 +163,7 @@ async def ask(port: int, outstanding: int, for_s: float, *, tuned: bool) -> Figu
 def _one_way(kind: int, size_bytes: int) -> Socket:
     context: zmq.Context[Socket] = zmq.Context()
     socket = context.socket(kind)
-    # As many as ZeroMQ holds by default, unless those would be gigabytes.
+    # ZeroMQ's default limit, lowered where it would allow gigabytes.
     mark = max(1, min(HIGH_WATER_MARK, WAITING_BYTES_MAX // size_bytes))
     socket.setsockopt(zmq.SNDHWM, mark)
     socket.setsockopt(zmq.RCVHWM, mark)
@@ -176,7 +171,7 @@ def _one_way(kind: int, size_bytes: int) -> Socket:
 
 
 def serve_tell(row: TellRow) -> None:
-    """Count until the empty message comes; prints count and seconds since the first."""
+    """Count messages until an empty one arrives, then report the totals."""
     is_router = row.size_bytes == ECHO_BYTES
     socket = _one_way(zmq.ROUTER if is_router else zmq.PULL, row.size_bytes)
     say(port=socket.bind_to_random_port("tcp://127.0.0.1"))
@@ -194,7 +189,7 @@ def serve_tell(row: TellRow) -> None:
 
 
 def tell(port: int, row: TellRow, for_s: float) -> int:
-    """Send for so long, then the empty message; the count."""
+    """Send for `for_s` seconds, then send an empty message. Return the count."""
     kind = zmq.DEALER if row.size_bytes == ECHO_BYTES else zmq.PUSH
     socket = _one_way(kind, row.size_bytes)
     socket.connect(f"tcp://127.0.0.1:{port}")
@@ -211,7 +206,7 @@ def tell(port: int, row: TellRow, for_s: float) -> int:
 
 
 def measure(name: str, for_s: float) -> Figures:
-    """A row, with a receiver of its own. Raises `RefusedError` when it counted otherwise."""
+    """Run a workload against a new receiver. Raises `RefusedError` if the counts differ."""
     row = RAW_ROWS[name]
     receiver = subprocess.Popen(
         [sys.executable, "-m", __spec__.name, name, "--receive"],
@@ -241,7 +236,6 @@ def _run(work: Coroutine[Any, Any, Figures]) -> Figures:
 
 
 def main() -> None:
-    """Measure a row, or be its receiver."""
     parser = argparse.ArgumentParser()
     parser.add_argument("row", choices=RAW_ROWS)
     parser.add_argument("for_s", type=float, nargs="?", default=1.0)

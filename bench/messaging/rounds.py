@@ -1,9 +1,8 @@
-"""All sides, round after round: raw, ours, the peers, ours with CURVE, row by row.
+"""Run the messaging workloads (*rows*) on each implementation (*side*), interleaved in rounds.
 
-Decides the order, so that what is divided was taken side by side: within a round every row is
-measured on one side after the other, each round begins with another side, and every round has
-processes of its own. A side that cannot be measured has a reason in place of figures, and the run
-goes on. Decides no target: that is `table`. Called by `python -m bench messaging`.
+Within a round, the sides run each workload back to back, so that their ratios are comparable. Each
+round uses new processes and starts with a different side. A side that fails gets a reason instead
+of figures.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ COST_TURNS = 4
 SCRAPE_INTERVAL_S = 1.0
 HTTP_TIMEOUT_S = 10.0
 HTTP_LOOK_S = 0.02
-PROBE_FOR = 3  # times as long as a row: its 99th percentile needs many samples
+PROBE_FOR = 3  # The probe runs this many times longer, to get enough samples for its p99.
 KEYGEN_TIMEOUT_S = 30.0
 GREETING_TIMEOUT_S = 5.0
 GREETING_BYTES = 64
@@ -49,7 +48,7 @@ Figures = Mapping[str, float]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """How much is measured. `only` limits the rows (empty: all), for tests."""
+    """The size of a run. Tests use `only` to select workloads."""
 
     rounds: int
     for_s: float
@@ -58,32 +57,29 @@ class Plan:
     only: frozenset[str] = frozenset()
 
     def takes(self, row: str) -> bool:
-        """True when the row is to be measured."""
         return not self.only or row in self.only
 
 
 @dataclass
 class Round:
-    """The figures of one round, by side and row; a text says why there are none."""
+    """One round's figures, or the reason for their absence, by side and workload."""
 
     figures: dict[tuple[str, str], Figures | str] = field(default_factory=dict)
 
     def take(self, side: str, row: str, measure: Callable[[], Figures]) -> None:
-        """Measure a row of a side, and keep whatever comes of it."""
         try:
             self.figures[side, row] = measure()
         except NotMeasuredError as reason:
             self.figures[side, row] = str(reason)
 
     def give_up(self, side: str, rows: Sequence[str], reason: str) -> None:
-        """None of these rows can be measured."""
         for row in rows:
             self.figures.setdefault((side, row), reason)
 
 
 @dataclass
 class Bench:
-    """A run of all rounds; `facts` tells of each side what its processes said of themselves."""
+    """Runs all rounds. `facts` collects each side's versions."""
 
     plan: Plan
     say: Callable[[str], None]
@@ -93,7 +89,6 @@ class Bench:
     _logs: int = 0
 
     def run(self) -> list[Round]:
-        """All rounds."""
         self._prepare()
         rounds: list[Round] = []
         for number in range(self.plan.rounds):
@@ -104,7 +99,7 @@ class Bench:
         return rounds
 
     def _prepare(self) -> None:
-        """The peers' environments, before any clock runs."""
+        """Install the peers before any measurement starts."""
         for name in self.plan.peers:
             self.say(f"environment of {name}")
             try:
@@ -130,10 +125,8 @@ class Bench:
                 self._peer_alone(one, PEERS[name])
         return one
 
-    # two processes
-
     def _open_remote(self, one: Round, stack: ExitStack) -> dict[str, _Pair]:
-        """The driver of each side whose processes can lie idle while others are measured."""
+        """Start the sides that can stay idle while others are measured."""
         drivers: dict[str, _Pair] = {}
         rows = [row for row in REMOTE_ROWS if self.plan.takes(row)]
         sides: list[tuple[str, Callable[[], _Pair]]] = [(OURS, partial(self._pair, stack))]
@@ -173,7 +166,7 @@ class Bench:
     def _pair(
         self, stack: ExitStack, *, port: int = 0, each: Sequence[Sequence[str]] = ((), ())
     ) -> _Pair:
-        """Two members; `each` are the further flags of the receiver and of the driver."""
+        """Start two members. `each` holds the extra flags of the receiver and the driver."""
         receiver = self._member(stack, "receive", ["--port", str(port), "--found", *each[0]])
         address = receiver.answer()["address"]
         driver = self._member(stack, "drive", ["--port", "0", "--seed", address, *each[1]])
@@ -196,7 +189,7 @@ class Bench:
         return pair
 
     def _peer_pair(self, peer: Peer, stack: ExitStack) -> _Pair:
-        """The receiver, if it is a process of its own to be started, and the driver."""
+        """Start a peer's driver, and its receiver if that is a separate program."""
         port = free_port()
         if "receive" in peer.parts:
             receiver = stack.enter_context(self._peer(peer, "receive", port))
@@ -225,10 +218,8 @@ class Bench:
             for row in rows:
                 one.take(peer.name, row, partial(pair.driver.measure, row, self.plan.for_s))
 
-    # two members and somebody else
-
     def _probe(self, one: Round, ours: _Pair) -> None:
-        """Bulk from the driver, pings from a third member, to one receiver at one time."""
+        """Ping the receiver from a third member while the driver sends it bulk data."""
         if not self.plan.takes("probe"):
             return
         for_s = self.plan.for_s * PROBE_FOR
@@ -248,10 +239,9 @@ class Bench:
             one.take(OURS, "probe", measure)
 
     def _metrics_cost(self, one: Round, number: int) -> None:
-        """The same rows without and with HTTP, in short turns: one, other, other, one, and again.
+        """Run workloads with and without metric scraping, in short ABBA turns after a warm-up turn.
 
-        Both pairs are as young as each other, and the first turn of each is not counted. The means
-        are kept, not the medians: a scrape falls into few turns, and is the cost.
+        The result is the mean, because scrapes fall into few turns and a median would hide them.
         """
         rows = [row for row in COST_ROWS if self.plan.takes(f"cost_{row}")]
         if not rows:
@@ -276,8 +266,6 @@ class Bench:
             for side in (ON, OFF):
                 one.figures.update({(side, row): str(reason) for row in rows})
 
-    # one process
-
     def _local_rows(self, one: Round, number: int) -> None:
         if self.plan.takes("spawn"):
             with self._local_of_ours() as child:
@@ -293,7 +281,7 @@ class Bench:
                     start = partial(self._peer, PEERS[name], "local")
                     self._open_local(one, stack, children, name, start)
                     with contextlib.suppress(NotMeasuredError), start() as apart:
-                        # While its memory is still its own.
+                        # Measure memory in a fresh process.
                         one.take(name, "spawn", partial(self._first, apart, "spawn"))
             for_s = self.plan.for_s
             sides = [FLOOR, *children]
@@ -328,8 +316,6 @@ class Bench:
         else:
             children[side] = child
 
-    # small things
-
     def _log(self, name: str) -> Path:
         self._logs += 1
         return self._directory / f"{self._logs}-{name}.log"
@@ -341,7 +327,7 @@ class Bench:
 
 @dataclass(frozen=True, slots=True)
 class _Pair:
-    """A driver that is ready, what it said of itself, and where its receiver is."""
+    """A ready driver, its versions and its receiver's address."""
 
     driver: Child
     facts: Mapping[str, object]
@@ -349,10 +335,7 @@ class _Pair:
 
 
 def make_keys(directory: Path, receiver_address: str) -> tuple[Path, Path]:
-    """Key directories of a receiver and a driver that trust each other.
-
-    Raises `NotMeasuredError` when this version makes no keys.
-    """
+    """Create mutually trusted key directories for a receiver and a driver."""
     homes = (directory / "receiver-keys", directory / "driver-keys")
     for home, flags in zip(homes, (["--address", receiver_address], []), strict=True):
         done = subprocess.run(
@@ -374,8 +357,8 @@ def make_keys(directory: Path, receiver_address: str) -> tuple[Path, Path]:
 
 
 def mechanism_at(port: int) -> str:
-    """The security mechanism that a ZeroMQ listener offers, read off its greeting (ZMTP 3)."""
-    begin = b"\xff" + bytes(8) + b"\x7f\x03"  # it answers with the whole of its own greeting
+    """Read a ZeroMQ listener's security mechanism from its ZMTP 3 greeting."""
+    begin = b"\xff" + bytes(8) + b"\x7f\x03"  # Enough to make it send its whole greeting.
     try:
         with socket.create_connection((ADDRESS, port), GREETING_TIMEOUT_S) as connection:
             connection.sendall(begin)
@@ -389,9 +372,9 @@ def mechanism_at(port: int) -> str:
 
 @contextlib.contextmanager
 def scraping(addresses: Sequence[str]) -> Iterator[None]:
-    """Fetch `/metrics` of each address every second, from the first answers of all on.
+    """Fetch `/metrics` from each address every second during the block.
 
-    Raises `NotMeasuredError` when one does not answer: the cost of what is off is not known.
+    Raises `NotMeasuredError` if an address does not start responding.
     """
     ended = threading.Event()
 
@@ -424,7 +407,7 @@ def _scrape(address: str) -> bool:
 
 
 def _packages(python: Path) -> list[str]:
-    """What is installed in an environment, as `pip freeze` says it."""
+    """Return the output of `pip freeze`."""
     done = subprocess.run(
         [str(python), "-m", "pip", "freeze"],
         capture_output=True,

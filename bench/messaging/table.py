@@ -1,8 +1,6 @@
-"""What is judged: each metric, the figures it is made of, and its target.
+"""The metrics and targets of the messaging benchmark.
 
-Decides names, units, targets and which figures are divided by which. Ratios are made within a
-round, from figures taken side by side, and their median counts; absolute figures are reported for
-reading, since they move with the machine. Called by `rounds` and `results`.
+Ratios are computed within each round, and their median is compared with the target.
 """
 
 from __future__ import annotations
@@ -24,14 +22,14 @@ ON = "metrics on"
 
 
 class Figure(NamedTuple):
-    """A number of one row of one side."""
+    """Selects one number from one side's workload."""
 
     side: str
     row: str
     key: str
 
 
-# The figures of one round, or why there are none.
+# One round's figures, or the reason for their absence.
 Round = Mapping[tuple[str, str], Mapping[str, float] | str]
 
 
@@ -50,16 +48,16 @@ class Metric:
 
     @property
     def peers(self) -> set[str]:
-        """The peers without which it does not exist."""
+        """The peers that this metric needs."""
         return {figure.side for figure in (self.value, self.over) if figure} & PEERS.keys()
 
     def of(self, one: Round) -> float:
-        """Its value in a round. Raises `NotMeasuredError` with the reason that there is none."""
+        """Return the value in one round. Raises `NotMeasuredError` if a figure is missing."""
         value = _number(one, self.value)
         if self.over is None:
             return value
         ratio = value / _number(one, self.over)
-        # Negative losses are noise of the machine, and no gain.
+        # A negative loss is noise.
         return max(0.0, (1.0 - ratio) * 100.0) if self.loss else ratio
 
 

@@ -1,1 +1,1 @@
-"""Bench of partitions: real members on hosts of their own, cut apart, paused, killed."""
+"""The partition benchmark: downing with real members that are isolated, paused or killed."""

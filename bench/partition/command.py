@@ -1,9 +1,7 @@
-"""`python -m bench partition`: real members cut apart, paused, killed; flags, cells, rows.
+"""`python -m bench partition`: isolate, pause and kill real members, one cluster at a time.
 
-Decides which cells run and on what network, that only one cluster runs at a time, and where the
-figures go. As root each member is in a network namespace of its own, with crash_evidence=never: as
-between hosts, nothing proves a crash, and a round in which something did is a failure. Without root
-they reach each other by proxies that hold back what passes. Called by `bench.__main__`.
+As root, each member runs in its own network namespace; otherwise members connect through proxies.
+Crash evidence is off, as between hosts, except for the `crash` fault.
 """
 
 from __future__ import annotations
@@ -114,7 +112,6 @@ def _faults(text: str) -> tuple[str, ...]:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Run the cells, write and draw; 1 when a count does not add up."""
     rounds = 1 if arguments.quick else arguments.rounds or 20
     directory = arguments.results
     settings: dict[str, object] = {
@@ -221,7 +218,7 @@ def _rounds(
 
 
 def _flap(arguments: argparse.Namespace, members: int) -> tuple[list[Row], list[str]]:
-    """A host that is well, for so many minutes: how often it lost contact, and who went down."""
+    """Count how often a healthy host loses contact."""
     samples = Samples()
     samples.ask("contact_losses_per_hour")
     minutes = 0.2 if arguments.quick else arguments.minutes
@@ -288,7 +285,7 @@ def _wait_until_left(cluster: Cluster, members: int) -> None:
 
 
 def _lose_packets(cluster: Cluster, percent: float) -> None:
-    """At each receiver, with iptables inside its namespace; gone with the namespace."""
+    """Drop incoming packets with iptables, inside each member's network namespace."""
     match = ("-m", "statistic", "--mode", "random", "--probability", f"{percent / 100:.4f}")
     for life in cluster.running:
         place = ("nsenter", f"--net=/proc/{life.process.pid}/ns/net")
@@ -333,7 +330,7 @@ def _acting_count(cluster: Cluster) -> int:
 
 
 def _frames_sent(cluster: Cluster, times: int) -> dict[str, tuple[float, int]]:
-    """Each member's count, by address, once it was asked `times` times."""
+    """Request the counters for the `times`-th time. Return (time, frames) by address."""
     for life in cluster.running:
         cluster.signal(life, signal.SIGUSR1)
     path = cluster.directory / "counters"

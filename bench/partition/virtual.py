@@ -1,7 +1,6 @@
-"""What contact costs where real processes are too many for one machine: counted in virtual time.
+"""Count control frames in virtual time, for clusters too large to run on one machine.
 
-Decides nothing of its own: the same code as in the members, on the testkit's network. For 3, 10 and
-30 members it counts what real processes do, within a tenth. Called by `bench.partition.command`.
+For 3, 10 and 30 members the count is within a tenth of that of real processes.
 """
 
 from __future__ import annotations
@@ -15,11 +14,11 @@ COUNTED_S = 5.0
 
 
 class Idle(Actor):
-    """What must be unique, and does nothing."""
+    """A singleton that does nothing."""
 
 
 def frames_per_s(members: int, downing: str, preset: str) -> float:
-    """Control frames that each of them sends per second while each hosts a singleton of its own."""
+    """Return the control frames per member and second while each member hosts a singleton."""
 
     def setup(system: ActorSystem) -> None:
         name = system.cluster.self_id.address.replace(":", "-")

@@ -1,7 +1,4 @@
-"""`python -m bench sharding`: what entities cost, and what befalls them.
-
-Decides how much of everything a run does, and where the figures go. Called by `bench.__main__`.
-"""
+"""`python -m bench sharding`: entity overhead, rolling restarts, crashes and lease loss."""
 
 from __future__ import annotations
 
@@ -29,7 +26,7 @@ is replaced when it is measured again; this is its command.
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Extent:
-    """How much a run does."""
+    """The size of a run."""
 
     pairs: int = 15
     pair_s: float = 0.5

@@ -1,8 +1,4 @@
-"""What an entity costs beside a plain actor: time of an ask, memory, and how even the shards are.
-
-Decides what is measured side by side: batches on the one and on the other alternate, the ratio is
-made within each pair, and the median of the pairs counts. Called by `bench.sharding.command`.
-"""
+"""Measure the ask overhead and memory of entities, and the balance of shards."""
 
 from __future__ import annotations
 
@@ -19,7 +15,7 @@ WARM_ENTITIES = 3000
 OUTSTANDING = 256
 
 RATIOS = (
-    # metric, where, load, what is divided
+    # Metric, location, workload and compared figure.
     ("sharded_ask_p50_vs_remote", "away", "ask1", "p50_us"),
     ("sharded_asks64_vs_remote", "away", "ask64", "per_s"),
     ("local_entity_ask_vs_local", "here", "ask64", "per_s"),
@@ -30,7 +26,7 @@ RATIOS = (
 def speed(
     directory: Path, pairs: int, for_s: float, results: Results, one_more: Callable[[], None]
 ) -> None:
-    """Asks to an entity over those to a plain actor of the same node, there and here."""
+    """Measure entities and plain actors in alternating batches, with one ratio per pair."""
     with Fleet(directory, "cart", customer=False) as fleet:
         driver, other = fleet.first, fleet.start_host()
         fleet.all_up()
@@ -50,7 +46,7 @@ def speed(
 
 
 def spread_and_memory(directory: Path, nodes: int, entities: int, results: Results) -> None:
-    """All shards live on all nodes but one, then that joins; and then entities are built."""
+    """Allocate all shards, add one more node, then start `entities` entities."""
     with Fleet(directory, "idle", customer=False) as fleet:
         for _ in range(nodes - 2):
             fleet.start_host()
@@ -65,7 +61,7 @@ def spread_and_memory(directory: Path, nodes: int, entities: int, results: Resul
         counts = fleet.settle()
         results.add("shard_spread_settled_s", boottime_s() - joined_s)
         results.add("shard_spread", max(counts.values()) / min(counts.values()))
-        # Of those that moved only an ask makes a new one.
+        # Entities in moved shards restart only when asked.
         _filled(first.ask("fill", FILL_S, first=0, count=WARM_ENTITIES, outstanding=OUTSTANDING))
         if (here := _entities(fleet)) != WARM_ENTITIES:
             raise NotMeasuredError(f"failed: {here} entities instead of {WARM_ENTITIES}")
@@ -92,4 +88,4 @@ def _resident(fleet: Fleet) -> float:
     return float(sum(host.ask("memory")["bytes"] for host in fleet.hosts))
 
 
-assert SHARDS <= WARM_ENTITIES / 4  # so that every shard has some of them
+assert SHARDS <= WARM_ENTITIES / 4  # Every shard must get some entities.

@@ -1,9 +1,7 @@
-"""What befalls entities when nodes leave one after the other, die, or their coordinator loses its
-lease.
+"""Measure entities during rolling restarts, crashes and the loss of the coordinator's lease.
 
-Decides what is done, and what is read off the files that the entities wrote
-(`bench.sharding.histories`). Nodes are at level downing, so that a step is begun under contact
-alone; the customer hosts nothing and never ends. Called by `bench.sharding.command`.
+Members use level downing or higher, so entities run only with contact. The client hosts nothing and
+never fails.
 """
 
 from __future__ import annotations
@@ -37,7 +35,7 @@ WATCHED_S = 2.0
 ANSWERS_S = 120.0
 HOSTS_ASK = 0.1
 NUMBERS_EACH = 10_000_000
-"""Every asker has numbers of its own, so many."""
+"""The size of each asker's range of message numbers."""
 
 
 def _fleet(directory: Path, hosts: int, flags: tuple[str, ...] = DOWNING) -> Fleet:
@@ -57,7 +55,7 @@ def _shards(ids: int) -> set[int]:
 
 
 def _check(results: Results, fleet: Fleet, metric: str) -> None:
-    """That no entity was in two places, by a checker that has just seen a planted one."""
+    """Count overlapping entities, and confirm that the checker detects an injected overlap."""
     lines = fleet.lines()
     found = overlaps(lives_of(lines), fleet.killed)
     results.add(metric, len(found))
@@ -78,12 +76,10 @@ def rolling(
     results: Results,
     one_more: Callable[[], None],
 ) -> None:
-    """Each host in turn is replaced, under asks all the time: another one is started, and when
-    everybody sees that up the old one leaves in order, so that there are never fewer. The next one
-    leaves when the new one has so much of its even share.
+    """Replace each host in turn under load, starting the new one before the old one leaves.
 
-    The customer asks at the rate that is wanted; the hosts themselves ask too, a tenth of it all
-    together, each until it is told to leave.
+    The next replacement waits until the new host has `share` of an even share of the shards. The
+    client asks at `per_s`, and the hosts together add a tenth of that.
     """
     with _fleet(directory, hosts) as fleet:
         answers = list[dict[str, Any]]()
@@ -170,7 +166,7 @@ def kill9(
     results: Results,
     one_more: Callable[[], None],
 ) -> None:
-    """A host is killed, in every other round the coordinator's; then there is a new one."""
+    """Kill and replace one host per round, the coordinator's in every other round."""
     with _fleet(directory, hosts) as fleet:
         fleet.first.ask("load", ids=ids, per_s=per_s)
         for number in range(rounds):
@@ -232,7 +228,7 @@ def lease_loss(
     lost_s: float,
     results: Results,
 ) -> None:
-    """The store of the coordinator's lease takes no write until it was lost for `lost_s`."""
+    """Lock the store until the coordinator has been without its lease for `lost_s`."""
     store = SqliteFile(directory / "leases.db")
     flags = ("--protection", "downing+lease", "--lease", store.url, "--lease-ttl-s", f"{ttl_s:g}")
     known = _shards(ids)

@@ -1,8 +1,4 @@
-"""The processes of a run: members that host entities, and one customer that only asks.
-
-Decides how they are started, found, ended and waited for; none is left behind. Whom a fault befalls
-is decided in `bench.sharding.faults`. Called by that and by `bench.sharding.costs`.
-"""
+"""The cluster of the sharding benchmark: members that host entities, and optionally a client."""
 
 from __future__ import annotations
 
@@ -138,16 +134,16 @@ class Fleet:
     # facts
 
     def counts(self) -> dict[str, int]:
-        """How many shards each host has, by its own account."""
+        """Return the number of shards that each host reports."""
         return {host.address: len(host.shards(self._type)) for host in self.hosts}
 
     def coordinator(self) -> str | None:
-        """Its address, as the first host knows it."""
+        """Return the coordinator's address as known to the first host."""
         address: str | None = self.hosts[0].ask("state")[self._type]["coordinator"]
         return address
 
     def settle(self, *, shards: int = SHARDS, timeout_s: float = READY_S) -> dict[str, int]:
-        """Wait until all these shards are hosted and none has moved for a while; the counts."""
+        """Wait until `shards` shards are hosted and none has moved recently. Return the counts."""
         since_s, last = boottime_s(), self.counts()
         until_s = since_s + timeout_s
         while True:
@@ -171,7 +167,7 @@ class Fleet:
         return value
 
     def lines(self) -> list[str]:
-        """Everything the entities wrote, file after file."""
+        """Return the complete lines of all steps files."""
         return [
             line
             for path in sorted(self.directory.glob("steps-*"))
@@ -180,5 +176,4 @@ class Fleet:
         ]
 
     def lives(self) -> dict[str, list[Life]]:
-        """What they tell."""
         return lives_of(self.lines())

@@ -1,10 +1,6 @@
-"""What befell entities, read from the files they wrote themselves.
+"""Parse the entities' steps files and find overlaps and gaps.
 
-Decides what a life of an entity is, whether two of them overlapped, and how long an entity was
-still. Every instant is CLOCK_BOOTTIME as the entity's own process wrote it. Pure: text in, figures
-out. Called by `bench.sharding.faults` and `tests/bench`.
-
-A line is `at_s node life entity kind number`; `life` is unique, and `kind` is one of those below.
+A line is `at_s node life entity kind number`, where `life` identifies one instance of the entity.
 """
 
 from __future__ import annotations
@@ -20,7 +16,7 @@ START, STEP, STOP = "start", "step", "stop"
 
 @dataclass(eq=False)
 class Life:
-    """One instance of an entity: from its first line to its last, if it wrote that it was one."""
+    """One instance of an entity. `stopped` is set if it recorded its stop."""
 
     name: str
     entity: str
@@ -32,8 +28,9 @@ class Life:
     numbers: list[int] = field(default_factory=list)
 
     def ended_s(self, killed: Mapping[str, float]) -> float:
-        """When it was over for certain: who was not stopped lives on, unless its node was killed
-        (node → when), which ends it after its last line."""
+        """Return the latest possible end, given when nodes were killed; infinite if it may be
+        alive.
+        """
         if self.stopped:
             return self.last_s
         at_s = killed.get(self.node, math.inf)
@@ -42,7 +39,7 @@ class Life:
 
 @dataclass(frozen=True, slots=True)
 class Overlap:
-    """Two lives of one entity at once."""
+    """Two instances of one entity that were alive at once."""
 
     entity: str
     older: str
@@ -51,7 +48,7 @@ class Overlap:
 
 
 def lives_of(lines: Iterable[str]) -> dict[str, list[Life]]:
-    """The lives of each entity, in the order in which they began. Lines may come in any order."""
+    """Group lines, in any order, into each entity's instances, oldest first."""
     found: dict[str, Life] = {}
     written = [line.split() for line in lines]
     for at, node, name, entity, kind, number in sorted(written, key=lambda words: float(words[0])):
@@ -66,7 +63,7 @@ def lives_of(lines: Iterable[str]) -> dict[str, list[Life]]:
         elif kind == STOP:
             life.stopped = True
     lives: dict[str, list[Life]] = {}
-    for life in found.values():  # in the order of their first lines
+    for life in found.values():  # Ordered by their first lines.
         lives.setdefault(life.entity, []).append(life)
     return lives
 
@@ -74,7 +71,7 @@ def lives_of(lines: Iterable[str]) -> dict[str, list[Life]]:
 def overlaps(
     lives: Mapping[str, Sequence[Life]], killed: Mapping[str, float] | None = None
 ) -> list[Overlap]:
-    """Every life that began before an earlier one of the same entity was over."""
+    """Return every instance that started before an earlier one of the same entity ended."""
     ends = killed or {}
     found = []
     for entity, own in sorted(lives.items()):
@@ -88,19 +85,18 @@ def overlaps(
 
 
 def planted(lines: Sequence[str]) -> list[str]:
-    """The same lines and one more: an entity that was alive in two places for an instant. For the
-    checker to prove that it would see it. Raises ValueError where no entity has taken a step."""
+    """Add a line that makes two instances overlap. Raises ValueError if there is no step."""
     for line in lines:
         at, _, name, entity, kind, _ = line.split()
         if kind == STEP:
-            # Just before a step: the older one was alive, for it went on.
+            # Just before a step, the existing instance is certainly alive.
             before_s = float(at) - 1e-6
             return [*lines, f"{before_s:.6f} elsewhere:1 planted-beside-{name} {entity} {START} -"]
     raise ValueError("no entity has taken a step: there is nothing to plant an overlap beside")
 
 
 def proves_itself(lines: Sequence[str], killed: Mapping[str, float] | None = None) -> bool:
-    """Whether the checker sees an overlap that is planted in these lines."""
+    """Return whether the checker detects an overlap injected into these lines."""
     before = {(one.older, one.younger) for one in overlaps(lives_of(lines), killed)}
     after = {(one.older, one.younger) for one in overlaps(lives_of(planted(lines)), killed)}
     new = after - before
@@ -110,21 +106,22 @@ def proves_itself(lines: Sequence[str], killed: Mapping[str, float] | None = Non
 def longest_stillness_s(
     own: Sequence[Life], since_s: float = -math.inf, until_s: float = math.inf
 ) -> float:
-    """The longest time between two steps of an entity, wherever it lived; only what lies between
-    these instants counts, and they are edges themselves where they are finite."""
+    """Return the longest gap between an entity's steps in an interval. Finite bounds count as
+    steps.
+    """
     steps = sorted(at for life in own for at in life.steps if since_s <= at <= until_s)
     edges = [at for at in (since_s, until_s) if math.isfinite(at)]
     return max((b - a for a, b in itertools.pairwise(sorted([*edges, *steps]))), default=0.0)
 
 
 def node_at(own: Sequence[Life], at_s: float) -> str | None:
-    """Where an entity lived at an instant: the node of its last life that had begun."""
+    """Return the node of the latest instance that had started by `at_s`."""
     begun = [life for life in own if life.began_s <= at_s]
     return begun[-1].node if begun else None
 
 
 def first_step_s(own: Sequence[Life], node: str, since_s: float) -> float | None:
-    """When an entity took its first step after an instant anywhere but on this node."""
+    """Return the time of the first step from `since_s` on that was not taken on `node`."""
     return min(
         (at for life in own if life.node != node for at in life.steps if at >= since_s),
         default=None,
@@ -132,5 +129,5 @@ def first_step_s(own: Sequence[Life], node: str, since_s: float) -> float | None
 
 
 def handled(lives: Mapping[str, Sequence[Life]]) -> Counter[int]:
-    """How often each number was handled."""
+    """Count how often each message number was handled."""
     return Counter(n for own in lives.values() for life in own for n in life.numbers)

@@ -1,9 +1,7 @@
-"""The application of every process of the sharding bench: `--app bench.sharding.member:setup`.
+"""The application of the sharding benchmark: `--app bench.sharding.member:setup`.
 
-Decides what an entity is here and how its steps are written down: the *entity itself* writes each
-step it begins, one line and one `write` of the kernel, so that a SIGKILL loses nothing. Performs
-the orders of the bench (one JSON object per line on standard input, answered on standard output);
-judges nothing. Called by `bench.sharding.fleet`.
+It serves requests over `bench.harness.session`. Entities record each step with one unbuffered
+write, so that SIGKILL loses nothing.
 """
 
 from __future__ import annotations
@@ -37,18 +35,18 @@ FAILURES_SHOWN = 3
 
 @message("bench.sharding.step")
 class Step(Ask[int]):
-    """One step. `number` is another one for each ask."""
+    """One step. `number` is unique per ask."""
 
     number: int
 
 
 @message("bench.sharding.touch")
 class Touch(Ask[int]):
-    """Be there."""
+    """Starts an entity."""
 
 
 class Cart(Receiver):
-    """An entity that counts what it gets, as the plain actor beside which it is measured."""
+    """The entity counterpart of the plain `Receiver`."""
 
     def __init__(self, entity_id: str, plain: ActorRef[Any]) -> None:
         super().__init__()
@@ -56,25 +54,24 @@ class Cart(Receiver):
 
     @on(Where)
     def where(self, _msg: Where) -> ActorRef[Any]:
-        """The plain actor of the same node."""
+        """Return the plain actor on the same node."""
         return self._plain
 
 
 class Idle(Actor):
-    """An entity with one field of its own that waits for its next message."""
+    """An entity with one field, for measuring memory."""
 
     def __init__(self, entity_id: str) -> None:
         self.count = 0
 
     @on(Touch)
     def touch(self, _msg: Touch) -> int:
-        """Shows that it lives."""
         self.count += 1
         return self.count
 
 
 class Walker(Actor):
-    """An entity that writes down when it began, each step, and when it was over."""
+    """An entity that records its start, its steps and its stop."""
 
     lives = itertools.count()
 
@@ -84,17 +81,14 @@ class Walker(Actor):
         self._file = file
 
     def pre_start(self) -> None:
-        """It is alive from here on."""
         self._write(START)
 
     @on(Step)
     def step(self, msg: Step) -> int:
-        """Act once."""
         self._write(STEP, msg.number)
         return msg.number
 
     def post_stop(self, _reason: StopReason) -> None:
-        """It was alive until here."""
         self._write(STOP)
 
     def _write(self, kind: str, number: int | str = "-") -> None:
@@ -102,8 +96,10 @@ class Walker(Actor):
 
 
 class Load:
-    """Asks at a steady rate, each id in turn, whatever becomes of those before; no retries. The
-    asks are numbered from `first` on. `hosts` is counted all the while."""
+    """Asks `refs` in turn at a fixed rate without retries, numbering the asks from `first`.
+
+    It also tracks the minimum of `hosts()`.
+    """
 
     def __init__(
         self,
@@ -158,7 +154,7 @@ class Load:
         self._spans_s.append(perf_counter() - begun_at)
 
     async def end(self) -> dict[str, object]:
-        """Stop, wait for every answer, and say what came of it."""
+        """Stop, wait for outstanding asks and return the statistics."""
         self._ends = True
         await self._task
         await asyncio.gather(*self._under_way)
@@ -179,7 +175,7 @@ class Load:
 
 
 class Member:
-    """Performs orders: each is `{"row": NAME, …}`, and NAME one of the coroutines below."""
+    """Serves requests `{"row": NAME, …}` by calling the public coroutine NAME."""
 
     def __init__(self, system: ActorSystem) -> None:
         self._system = system
@@ -225,12 +221,10 @@ class Member:
         if not task.cancelled() and (error := task.exception()) is not None:
             say(failed=f"{type(error).__name__}: {error}")
 
-    # who hosts what
-
     async def host(
         self, type_name: str, shard_count: int, role: str | None, steps: str = ""
     ) -> dict[str, object]:
-        """Host entities of a type; `steps` is the file of those that write."""
+        """Host an entity type. `steps` is the file for entities that record steps."""
         kinds: dict[str, tuple[type[Actor], tuple[object, ...]]] = {
             "cart": (Cart, (self._plain,)),
             "idle": (Idle, ()),
@@ -251,7 +245,7 @@ class Member:
         return {}
 
     async def proxy(self, type_name: str, shard_count: int, role: str | None) -> dict[str, object]:
-        """Only send to a type."""
+        """Start a proxy for an entity type."""
         self._role = role
         self._entities[type_name] = self._sharding.start_proxy(
             type_name=type_name, shard_count=shard_count, role=role
@@ -259,19 +253,16 @@ class Member:
         return {}
 
     async def state(self) -> dict[str, object]:
-        """What sharding says of itself here, type by type."""
+        """Return the sharding state by entity type."""
         return {one["type"]: one for one in self._sharding.state()}
 
     async def up(self, count: int) -> dict[str, object]:
-        """Wait until so many members are up."""
+        """Wait until `count` members are up."""
         await asyncio.wait_for(self._system.cluster.up(count), LONG_TIMEOUT_S)
         return {}
 
-    # speed
-
     async def drive(self, id_prefix: str, here: str, away: str) -> dict[str, object]:
-        """Find an entity on this node and one on another, and a plain actor beside each; `here`
-        and `away` are addresses."""
+        """Find an entity and a plain actor at each of the addresses `here` and `away`."""
         carts = self._entities["cart"]
         nodes: dict[str, ActorRef[Any]] = {}
         for number in itertools.count():
@@ -289,13 +280,11 @@ class Member:
         return {}
 
     async def measure(self, side: str, load: str, for_s: float) -> dict[str, object]:
-        """One row of `bench.harness.driver` on a side."""
+        """Run one workload of `bench.harness.driver`."""
         return dict(await self._drivers[side].run(load, for_s))
 
-    # memory
-
     async def fill(self, first: int, count: int, outstanding: int) -> dict[str, object]:
-        """Build so many idle entities by a message to each; how many answered, and how fast."""
+        """Start `count` idle entities by asking each once."""
         entities = self._entities["idle"]
         numbers = iter(range(first, first + count))
 
@@ -311,21 +300,19 @@ class Member:
         return {"answered": answered, "per_s": answered / (perf_counter() - begun_at)}
 
     async def memory(self) -> dict[str, object]:
-        """Resident bytes, once what is garbage is gone."""
+        """Return the resident memory after a garbage collection."""
         gc.collect()
         return {"bytes": resident_bytes()}
 
-    # histories
-
     async def load(self, ids: int, per_s: float, first: int = 0) -> dict[str, object]:
-        """Begin to ask so many ids in turn, with numbers from `first` on."""
+        """Start a `Load` on `ids` entities."""
         walkers = self._entities["walker"]
         refs = [walkers[f"w{number}"] for number in range(ids)]
         self._load = Load(refs, per_s, ASK_TIMEOUT_S, first, self._hosts)
         return {"at_s": boottime_s()}
 
     def _hosts(self) -> int:
-        """Members that may host and are up, none of them on its way out, as this one knows."""
+        """Count the eligible hosts that are up in this member's view."""
         view = self._system.cluster.view
         return sum(
             member.status is Status.UP and (self._role is None or self._role in member.roles)
@@ -333,12 +320,11 @@ class Member:
         )
 
     async def end_load(self) -> dict[str, object]:
-        """No more; what came of it."""
         assert self._load is not None
         return await self._load.end()
 
     async def ask_each(self, ids: list[str], first: int) -> dict[str, object]:
-        """Ask each of these once, with all patience; `answers` tells."""
+        """Start one ask per entity with a long timeout. `answers` returns the results."""
 
         async def all_of_them() -> dict[str, object]:
             walkers = self._entities["walker"]
@@ -359,11 +345,9 @@ class Member:
         return {"at_s": boottime_s()}
 
     async def answers(self) -> dict[str, object]:
-        """Wait for the answers that `ask_each` asked for."""
         assert self._later is not None
         return await self._later
 
 
 def setup(system: ActorSystem) -> None:
-    """Perform orders until the input ends."""
     Member(system)

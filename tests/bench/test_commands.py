@@ -1,4 +1,4 @@
-"""The benches run, and their objects have every metric."""
+"""Quick runs of the benchmarks report every metric without errors."""
 
 from __future__ import annotations
 
@@ -25,8 +25,7 @@ METRICS = {
 
 
 @pytest.mark.slow
-def test_a_quick_smoke_bench_adds_up(tmp_path: Path) -> None:
-    """Exit code 0, each metric measured as often as asked, figures that can be true."""
+def test_quick_smoke_run_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "smoke.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "smoke", "--quick", "--json", str(result)]
     assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
@@ -49,8 +48,7 @@ LEASE_METRICS = {
 
 
 @pytest.mark.slow
-def test_a_quick_bench_of_a_lease_adds_up(tmp_path: Path) -> None:
-    """Each figure that the guide quotes; nothing is handled after a pause."""
+def test_quick_lease_run_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "lease.json", tmp_path / "log"
     store = f"sqlite://{tmp_path}/leases.db"
     command = [sys.executable, "-m", "bench", "lease", "--store", store, "--quick"]
@@ -64,8 +62,7 @@ def test_a_quick_bench_of_a_lease_adds_up(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
-    """One fault at the two ends of protection: pages, picture, and nothing lost from the counts."""
+def test_quick_failover_run_writes_consistent_results(tmp_path: Path) -> None:
     out, log = tmp_path / "out", tmp_path / "log"
     words = ["--quick", "--levels", "none,lease", "--faults", "crash", "--out", str(out)]
     command = [sys.executable, "-m", "bench", "failover", *words]
@@ -75,7 +72,7 @@ def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
     assert not [row for row in rows if "error" in row]
     assert cells["lease", "crash", "acting_overlap_s"]["max"] == 0
     assert cells["none", "crash", "unavailable_s"]["median"] < 5
-    # Whoever crashed is respected for what is left of its ttl of 3 s.
+    # The crashed holder's lease lasts for the rest of its 3 s TTL.
     assert cells["lease", "crash", "unavailable_s"]["median"] > 1
     assert {row["store"] for row in rows} == {None, "sqlite"}
     for level in ("none", "lease"):
@@ -90,8 +87,9 @@ def test_a_quick_bench_of_failover_adds_up(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_failover_cuts_by_proxies_where_there_is_no_root(tmp_path: Path) -> None:
-    """Two act at level none, with a warning; never under a lease and its guard."""
+def test_failover_partitions_with_proxies(tmp_path: Path) -> None:
+    """Instances overlap at level none, with a warning, and never with a lease and the crash
+    guard."""
     result, log = tmp_path / "failover.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "failover", "--quick", "--network", "proxies"]
     command += ["--levels", "none,lease+guard", "--faults", "partition", "--json", str(result)]
@@ -116,8 +114,8 @@ SHARDING_ZERO = {
 
 
 @pytest.mark.slow
-def test_a_quick_bench_of_sharding_adds_up(tmp_path: Path) -> None:
-    """Every figure, and what must never be: an ask lost without a crash, an entity alive twice."""
+def test_quick_sharding_run_reports_every_metric(tmp_path: Path) -> None:
+    """No ask is lost without a crash, and no entity runs twice."""
     out, log = tmp_path / "out", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "sharding", "--quick", "--out", str(out)]
     assert spawn(command, log).wait(timeout=240) == 0, log.read_text()

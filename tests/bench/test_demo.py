@@ -1,4 +1,4 @@
-"""`make demo` ends well and leaves nothing, however it is ended."""
+"""The demos succeed and clean up, even when interrupted."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def left_over(directory: Path) -> list[str]:
         try:
             line = (process / "cmdline").read_bytes().replace(b"\0", b" ").decode()
         except OSError:
-            continue  # it ended meanwhile
+            continue  # The process has exited.
         if str(directory) in line and "bench.demo" not in line:
             found.append(line)
     return found
@@ -28,7 +28,6 @@ def left_over(directory: Path) -> list[str]:
 
 @pytest.mark.slow
 def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
-    """Exit code 0, both figures, plain text without a terminal, files cleaned up."""
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
     files.mkdir()
@@ -58,7 +57,6 @@ def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_ctrl_c_ends_the_demo_and_its_members(tmp_path: Path) -> None:
-    """Exit code 130 and no process, wherever in the play it comes."""
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
     files.mkdir()
@@ -78,8 +76,7 @@ def test_make_demo_is_this_demo() -> None:
 
 
 @pytest.mark.slow
-def test_the_demo_of_sharding_loses_nothing_on_graceful_moves(tmp_path: Path) -> None:
-    """Exit code 0 says so: a join, a leave, and after kill -9 all carts answer again."""
+def test_sharding_demo_loses_no_ask_on_graceful_moves(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
     files.mkdir()

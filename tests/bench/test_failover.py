@@ -1,4 +1,4 @@
-"""The judging of the failover bench: spans, windows, matrix, targets."""
+"""The analysis in the failover benchmark: spans, predictions, the matrix and targets."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bench.harness.judging import Handled, StepsFile
 
 
 def measured(level: str, fault: str, **values: list[float]) -> tuple[Cell, Samples]:
-    """A cell of two rounds; what is not given was 0 in both."""
+    """Return a cell of two rounds in which all other metrics were 0."""
     cell = Cell(level, fault, 2, 3, 15.0, "sqlite", "proxies", sharded=False, seed=1)
     return cell, Samples({metric: [0.0, 0.0] for metric in metrics_of(level, fault)} | values)
 
@@ -36,8 +36,8 @@ def test_a_silence_ends_a_span(steps: list[float], spans: list[tuple[float, floa
     assert spans_of(steps) == spans
 
 
-def test_steps_are_read_with_token_authority_and_order(tmp_path: Path) -> None:
-    """Two instances: the older one acts on without authority after the younger has begun."""
+def test_steps_are_parsed_with_token_authority_and_message_number(tmp_path: Path) -> None:
+    """The older instance keeps running without authority after the newer one has started."""
     file = tmp_path / "steps"
     file.write_text(
         "1.0 n1 a start 0.5 5 -\n1.1 n1 a work 0.4 5 71\n1.2 n1 a done 0.3 5 -\n"
@@ -65,10 +65,10 @@ def test_steps_are_read_with_token_authority_and_order(tmp_path: Path) -> None:
         (["1.0 start inf", "1.9 stop inf"], 0.0),
     ],
 )
-def test_authority_overlaps_though_one_of_the_two_stands_still(
+def test_authority_overlap_includes_a_paused_instance(
     older: list[str], overlap_s: float, tmp_path: Path
 ) -> None:
-    """S7: a takeover that comes too soon shows, also where the old one makes no use of it."""
+    """An early takeover is detected even if the old instance takes no step."""
     lines = [line.replace(" ", " n1 a ", 1) for line in older] + ["2.0 n2 b start inf"]
     (tmp_path / "steps").write_text("".join(f"{line} - -\n" for line in lines))
     steps = StepsFile(tmp_path / "steps")
@@ -76,7 +76,7 @@ def test_authority_overlaps_though_one_of_the_two_stands_still(
     assert steps.authoritative_overlap_s(0.0, 9.0) == pytest.approx(overlap_s)
 
 
-def test_each_order_of_a_round_is_counted_once() -> None:
+def test_each_message_of_a_round_is_counted_once() -> None:
     sent = [(0.5, 70), (1.0, 71), (1.1, 72), (1.2, 73), (9.5, 74)]
     handled = [Handled(2.0, "a", 71, 5), Handled(2.1, "b", 72, 9), Handled(2.2, "a", 72, 5)]
     assert count_messages(sent, handled, 1.0, 9.0) == {
@@ -93,13 +93,12 @@ def test_each_order_of_a_round_is_counted_once() -> None:
         ([(0.5, 71)], "nothing was sent"),
     ],
 )
-def test_counts_that_cannot_be_true_are_refused(sent: list[tuple[float, int]], words: str) -> None:
+def test_contradictory_counts_are_rejected(sent: list[tuple[float, int]], words: str) -> None:
     with pytest.raises(ValueError, match=words):
         count_messages(sent, [Handled(2.0, "a", 71, None)], 1.0, 9.0)
 
 
-def test_the_arithmetic_of_the_levels() -> None:
-    """Defaults: what docs/failover.md says."""
+def test_predicted_gaps_with_default_settings() -> None:
     w = Windows()
     assert unavailable_s("lease", "crash", w) == pytest.approx((10.0, 15.45))
     assert unavailable_s("lease+guard", "crash", w) == unavailable_s("downing", "crash", w)
@@ -125,7 +124,7 @@ def test_each_cell_has_its_targets_and_a_line_in_the_matrix() -> None:
     assert target_of("acting_overlap_s", "lease", "partition") == 0.0
 
 
-def test_two_that_act_at_once_are_said_in_bold_and_judged_by_the_worst_round() -> None:
+def test_overlap_is_highlighted_and_uses_the_worst_round() -> None:
     rows = rows_of(
         *measured("downing", "crash", unavailable_s=[0.5, 2.5], acting_overlap_s=[0.0, 3.0])
     )
@@ -138,15 +137,13 @@ def test_two_that_act_at_once_are_said_in_bold_and_judged_by_the_worst_round() -
     ]
 
 
-def test_one_round_that_acts_beyond_its_deadline_is_a_miss() -> None:
-    """S10."""
+def test_one_round_past_the_lease_deadline_misses_the_target() -> None:
     rows = rows_of(*measured("lease", "store-outage", acts_without_store_s=[8.0, 13.0]))
     assert [row.metric for row in rows if row.met is False] == ["acts_without_store_s"]
 
 
 @pytest.mark.parametrize("has_samples", [True, False])
-def test_a_failure_refuses_the_cell(has_samples: bool) -> None:
-    """Be every sample there, or none because no cluster ever formed."""
+def test_a_failure_invalidates_the_cell(has_samples: bool) -> None:
     cell, samples = measured("none", "crash")
     rows = rows_of(cell, Samples(samples.values if has_samples else {}, failures=["not seen"]))
     assert {row.error for row in rows} == {f"{2 * has_samples} of 2 samples: not seen"}

@@ -1,4 +1,4 @@
-"""Members of a bench end with it, also when it is killed."""
+"""Members exit when their benchmark is killed."""
 
 from __future__ import annotations
 
@@ -30,8 +30,7 @@ sys.stdin.read()
 WAIT_S = 20.0
 
 
-def test_a_member_whose_bench_was_killed_ends(tmp_path: Path) -> None:
-    """SIGKILL leaves the bench no time to stop its members."""
+def test_member_exits_after_its_benchmark_is_killed(tmp_path: Path) -> None:
     file = tmp_path / "facts"
     with subprocess.Popen(
         [sys.executable, "-c", BENCH, MEMBER],
@@ -55,7 +54,7 @@ def test_a_member_whose_bench_was_killed_ends(tmp_path: Path) -> None:
 
 
 def runs(pid: int) -> bool:
-    """True while the process exists and is no zombie of somebody else."""
+    """Return whether the process exists and is not a zombie."""
     try:
         state = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
     except OSError:
@@ -64,7 +63,6 @@ def runs(pid: int) -> bool:
 
 
 def until(fact: Callable[[], object]) -> None:
-    """Wait for a fact, at most `WAIT_S`."""
     end = time.monotonic() + WAIT_S
     while not fact():
         assert time.monotonic() < end

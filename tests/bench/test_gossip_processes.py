@@ -1,7 +1,4 @@
-"""Ten real members: a kill, a stop, a join of all at once. Facts, not times.
-
-What a member saw is what its own view published, at the moment it did.
-"""
+"""Membership with ten real processes: a simultaneous join, a crash and a pause."""
 
 from __future__ import annotations
 
@@ -23,15 +20,15 @@ TIMEOUT_S = 30.0
 
 @pytest.fixture
 def ten(tmp_path: Path) -> Iterator[Cluster]:
-    """Ten members that listen and wait for the word."""
+    """Ten members waiting at the start barrier."""
     with Cluster(Side(name="tenure", loop=loop_name()), tmp_path, COUNT) as cluster:
         cluster.start()
         yield cluster
 
 
 @pytest.mark.slow
-def test_all_who_go_at_once_become_one_cluster(ten: Cluster) -> None:
-    """I-82: every member sees all ten up, under one cluster id, and nobody gone on the way."""
+def test_simultaneous_joiners_form_one_cluster(ten: Cluster) -> None:
+    """I-82: all ten members are up under one cluster id, without any verdict."""
     ten.go()
     ten.settle(TIMEOUT_S)
     for address, seen in ten.seen.items():
@@ -43,8 +40,7 @@ def test_all_who_go_at_once_become_one_cluster(ten: Cluster) -> None:
 
 
 @pytest.mark.slow
-def test_kill_9_is_known_to_all_and_blamed_on_nobody_else(ten: Cluster) -> None:
-    """All nine survivors hold the killed member gone; no other is ever held gone by anybody."""
+def test_all_survivors_detect_a_kill_without_false_verdicts(ten: Cluster) -> None:
     ten.go()
     ten.settle(TIMEOUT_S)
     victim = ten.members[max(ten.members)]
@@ -58,8 +54,7 @@ def test_kill_9_is_known_to_all_and_blamed_on_nobody_else(ten: Cluster) -> None:
 
 
 @pytest.mark.slow
-def test_a_stopped_member_is_suspected_and_comes_back(ten: Cluster) -> None:
-    """Stopped until all suspect it, then continued: never held gone, and it accuses nobody."""
+def test_a_paused_member_is_suspected_and_recovers(ten: Cluster) -> None:
     ten.go()
     ten.settle(TIMEOUT_S)
     victim = ten.members[max(ten.members)]
@@ -80,8 +75,7 @@ def test_a_stopped_member_is_suspected_and_comes_back(ten: Cluster) -> None:
 
 
 @pytest.mark.slow
-def test_the_bench_of_processes_adds_up(tmp_path: Path) -> None:
-    """A smoke run of R1 with three members: exit code 0, each row measured as often as asked."""
+def test_quick_crash_experiment_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "r1.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "gossip", "processes", "--experiment", "R1"]
     more = ["--members", "3", "--quick", "--json", str(result)]

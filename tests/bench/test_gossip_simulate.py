@@ -1,5 +1,4 @@
-"""The simulated network drives real machines, its judge finds what is broken, and pages keep what
-was not run again."""
+"""The simulated network, its verdict checker, and the results page."""
 
 from __future__ import annotations
 
@@ -28,7 +27,7 @@ Trace = list[tuple[float, int, str]]
 
 
 def _traced(seed: int, members: int = 8) -> Trace:
-    """All that machines published while one member crashed and another was blocked."""
+    """Return all events published while one member crashes and another pauses."""
     network = Network(members, seed=seed, conditions=Conditions(loss=0.05))
     trace: Trace = []
     network.watchers.append(lambda index, fact, now: trace.append((now, index, repr(fact))))
@@ -41,13 +40,11 @@ def _traced(seed: int, members: int = 8) -> Trace:
 
 
 def test_the_same_seed_gives_the_same_trace() -> None:
-    """And another seed another one, so that the comparison can fail."""
     assert _traced(7) == _traced(7)
     assert _traced(7) != _traced(8)
 
 
-def test_a_warm_network_is_one_converged_cluster() -> None:
-    """Everybody sees all, up and reachable, and it stays so when nothing happens."""
+def test_warm_up_gives_a_converged_cluster() -> None:
     network = Network(12, seed=3)
     network.warm_up()
     judge = Judge(network)
@@ -58,11 +55,10 @@ def test_a_warm_network_is_one_converged_cluster() -> None:
         assert [member.status for member in view.members] == [Status.UP] * 12
         assert view.converged
     assert judge.declarations == []
-    assert len(set(network.frames_sent)) > 1  # so it was them who spoke, not the warm-up
+    assert len(set(network.frames_sent)) > 1  # Only traffic after the warm-up can differ.
 
 
 def test_members_that_start_become_one_cluster() -> None:
-    """The long way in, without a warm start."""
     network = Network(6, seed=2)
     network.start(0, (0,))
     for index in range(1, 6):
@@ -81,8 +77,8 @@ def test_members_that_start_become_one_cluster() -> None:
 
 
 @pytest.mark.parametrize("sockets_close", [True, False])
-def test_a_crash_is_found_by_all_others(sockets_close: bool) -> None:
-    """With the kernel's word much sooner than without; nobody else is declared."""
+def test_all_survivors_detect_a_crash(sockets_close: bool) -> None:
+    """Closed sockets make detection much faster, and there is no false verdict."""
     network = Network(16, seed=4)
     network.warm_up()
     judge = Judge(network)
@@ -96,9 +92,11 @@ def test_a_crash_is_found_by_all_others(sockets_close: bool) -> None:
     assert known_s < 1.0 if sockets_close else known_s > 1.0
 
 
-def test_the_judge_finds_a_member_that_never_answers(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A planted fault: one machine is fed as the others are, and says nothing. Nobody broke it, so
-    whoever declares it is wrong as far as the judge knows, and it says so."""
+def test_checker_counts_verdicts_about_a_mute_member_as_false(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """One member's output is dropped without telling the checker, so the verdicts count as
+    false."""
     network = Network(10, seed=5)
     network.warm_up()
     judge = Judge(network)
@@ -116,7 +114,6 @@ def test_the_judge_finds_a_member_that_never_answers(monkeypatch: pytest.MonkeyP
 
 
 def test_frames_to_a_blocked_member_wait_in_order(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A paused process misses nothing, and is told of its pause once and first."""
     network = Network(4, seed=6)
     network.warm_up()
     network.run_for(2.0)
@@ -139,8 +136,7 @@ def test_frames_to_a_blocked_member_wait_in_order(monkeypatch: pytest.MonkeyPatc
     assert received > 0
 
 
-def test_a_cut_member_is_cut_one_way_only() -> None:
-    """A deaf member hears nothing while the others hear it."""
+def test_a_deaf_member_can_still_send() -> None:
     network = Network(6, seed=8)
     network.warm_up()
     network.run_for(1.0)
@@ -157,7 +153,6 @@ def test_a_cut_member_is_cut_one_way_only() -> None:
 
 
 def test_bytes_are_counted_as_encoded() -> None:
-    """Only where an experiment asks for them; a frame is at least its headers."""
     network = Network(4, seed=1, conditions=Conditions(counts_bytes=True))
     network.warm_up()
     network.run_for(5.0)
@@ -167,23 +162,17 @@ def test_bytes_are_counted_as_encoded() -> None:
 
 
 def test_addresses_sort_by_index() -> None:
-    """So that the lowest address, who founds and leads, is member 0."""
     hosts = [host_of(index) for index in range(4096)]
     assert hosts == sorted(set(hosts))
 
 
-def test_the_model_of_memberlist_meets_its_points() -> None:
-    """Between two of them along the logarithm."""
+def test_memberlist_model_interpolates_between_its_points() -> None:
     assert memberlist_first_s(128) == pytest.approx(10.1)
     assert 7.3 < memberlist_first_s(32) < 8.5
 
 
-# the command
-
-
 @pytest.mark.parametrize("name", sorted(EXPERIMENTS))
 def test_every_experiment_plans_more_when_asked(name: str) -> None:
-    """Quick is the least, and the flags override sizes and seeds."""
     plan = EXPERIMENTS[name].plan
     quick, usual, full = plan(Scale(is_quick=True)), plan(Scale()), plan(Scale(is_full=True))
     assert 0 < len(quick) <= len(usual)
@@ -193,8 +182,7 @@ def test_every_experiment_plans_more_when_asked(name: str) -> None:
     assert {run.seed for run in mine} <= {1, 2, 3}
 
 
-def test_a_run_that_fails_is_told() -> None:
-    """With one process or several, the others go on."""
+def test_a_failed_run_is_reported_and_the_others_continue() -> None:
     runs = [Run(experiment="S1", members=size, seed=1) for size in (1, 2, 3)]
     for jobs in (1, 2):
         found = {run.members: outcome for run, outcome in run_all(runs, fails_at_two, jobs)}
@@ -207,7 +195,6 @@ def test_a_run_that_fails_is_told() -> None:
 
 
 def test_further_seeds_are_left_out_when_time_is_up() -> None:
-    """Those that must run do, in any case; and first."""
     runs = [Run(experiment="S1", members=1, seed=seed) for seed in (5, 4, 3, 2, 1)]
     for jobs in (1, 2):
         found = run_all(runs, fails_at_two, jobs, extra_until=-1.0)
@@ -216,7 +203,7 @@ def test_further_seeds_are_left_out_when_time_is_up() -> None:
 
 
 def fails_at_two(run: Run) -> dict[str, int]:
-    """Found by name in the processes of the runs."""
+    """A module-level function, so that worker processes can import it."""
     if run.members == 2:
         raise ValueError("no pair")
     return {"members": run.members}
@@ -226,7 +213,6 @@ def test_quick_runs_end_to_end(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
     how_many: HowMany,
 ) -> None:  # fmt: skip
-    """The command writes an object, a page and plots, and counts add up."""
     names = ["S2", "S9", "S10", *sorted(EXPERIMENTS)][: how_many(short=3, long=99)]
     target = tmp_path / "out.json"
     monkeypatch.setattr(
@@ -248,7 +234,6 @@ def test_quick_runs_end_to_end(
 
 
 def test_a_section_is_replaced_alone(tmp_path: Path) -> None:
-    """What another experiment, simulated or real, wrote stays; the list at the top follows."""
     slow = row("s1_first_s", "s", [9.0], expected=1, target=5.0)
     fast = row("s1_first_s", "s", [2.0], expected=1, target=5.0)
     real = row("r1_all_s", "s", [0.2], expected=1, target=0.25, note="N=10 | kernel")

@@ -1,4 +1,4 @@
-"""The driver's figures count only when the receiver saw what was sent, all of it and in order."""
+"""The driver returns figures only if all messages arrived in order."""
 
 from __future__ import annotations
 
@@ -46,14 +46,14 @@ class InMemory:
 
 
 class Waiting(InMemory):
-    """Its tell is a coroutine function."""
+    """A side whose `tell` is a coroutine function."""
 
     async def tell(self, message: tuple[int, bytes]) -> None:  # type: ignore[override]
         super().tell(message)
 
 
 class Once:
-    """Spoils the first window that comes by, and no other."""
+    """Corrupts the first window of messages only."""
 
     def __init__(self, spoil: Callable[[list[Any]], list[Any]]) -> None:
         self._spoil = spoil
@@ -76,8 +76,7 @@ FAULTS: dict[str, tuple[Callable[[list[Any]], list[Any]], str]] = {
 
 
 @pytest.mark.parametrize("kind", [InMemory, Waiting])
-async def test_a_true_side_has_figures(kind: type[InMemory]) -> None:
-    """What was sent is what `n` says, row after row, also past the last of the numbers."""
+async def test_a_correct_side_gets_figures(kind: type[InMemory]) -> None:
     side = kind(lambda messages: messages)
     drive = Driver(side)
     for row in ("ask1", "ask64", "tell_100", "tell_1m", "tell_1k", "local_tell"):
@@ -98,10 +97,9 @@ async def test_a_true_side_has_figures(kind: type[InMemory]) -> None:
 
 
 @pytest.mark.parametrize("fault", FAULTS)
-async def test_a_false_count_or_order_is_refused(
+async def test_a_wrong_count_or_order_invalidates_only_that_workload(
     fault: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """One fault among thousands of messages takes the row's figures; the next row has its own."""
     monkeypatch.setattr(driver, "LATE_TIMEOUT_S", 0.05)
     spoil, words = FAULTS[fault]
     drive = Driver(InMemory(Once(spoil)))
@@ -115,14 +113,12 @@ async def test_a_false_count_or_order_is_refused(
 
 
 async def test_asks_that_are_not_counted_are_refused() -> None:
-    """An answer that no receiver gave is no answer."""
     drive = Driver(InMemory(lambda messages: messages, seen_asks=2))
     with pytest.raises(RefusedError, match="asks of"):
         await drive.run("ask64", FOR_S)
 
 
 async def test_messages_that_come_late_are_waited_for() -> None:
-    """An ask that overtakes tells ends no row before they are there."""
     held: list[Any] = []
 
     def last_one_late(messages: list[Any]) -> list[Any]:
@@ -145,8 +141,7 @@ async def test_messages_that_come_late_are_waited_for() -> None:
         (Totals(5, 2, 10, 0), Totals(5, 2, 10, 3), "3 messages out of their order"),
     ],
 )
-def test_what_differs_is_said(sent: Totals, seen: Totals, words: str | None) -> None:
-    """Each count by itself can make a row void."""
+def test_verify_names_the_differing_count(sent: Totals, seen: Totals, words: str | None) -> None:
     if words is None:
         driver.verify(sent=sent, seen=seen)
         return
@@ -155,7 +150,6 @@ def test_what_differs_is_said(sent: Totals, seen: Totals, words: str | None) -> 
 
 
 def test_latency_is_by_nearest_rank() -> None:
-    """In microseconds; the order of the samples does not matter."""
     spans_s = [number / 1e6 for number in range(100, 0, -1)]
     figures = driver.latency(spans_s)
     assert figures["p50_us"] == pytest.approx(50)

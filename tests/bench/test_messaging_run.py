@@ -1,4 +1,4 @@
-"""The whole bench with real processes, small; and how it ends when a side does not."""
+"""A small run of the messaging benchmark, and its handling of failures."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ ROWS = frozenset(
 
 @pytest.fixture(scope="module")
 def bench() -> tuple[Bench, list[rounds.Round]]:
-    """One round of some rows, all sides that need no peer."""
+    """One round of some workloads, without peers."""
     run = Bench(Plan(rounds=1, for_s=ROW_S, only=ROWS), say=lambda text: None)
     return run, run.run()
 
@@ -60,7 +60,6 @@ def bench() -> tuple[Bench, list[rounds.Round]]:
 def test_real_processes_give_figures(
     bench: tuple[Bench, list[rounds.Round]], side: str, row: str, keys: set[str]
 ) -> None:
-    """Ours, plain and with keys and with HTTP, the raw limits, the probe and the floor."""
     figures = bench[1][0].figures[side, row]
     assert not isinstance(figures, str), figures
     assert figures.keys() == keys
@@ -68,10 +67,9 @@ def test_real_processes_give_figures(
 
 
 @pytest.mark.slow
-def test_the_object_the_page_and_the_plot(
+def test_json_page_and_plot_contain_the_metrics(
     bench: tuple[Bench, list[rounds.Round]], tmp_path: Path
 ) -> None:
-    """The common form with every metric by name, a page that shows the plot, a plot that parses."""
     run, taken = bench
     figures = [one.figures for one in taken]
     judged = [judge(metric, figures, ()) for metric in JUDGED]
@@ -99,10 +97,9 @@ def test_the_object_the_page_and_the_plot(
         ([3.0], ["refused: 1 of 2"], command.NOT_MEASURED),
     ],
 )
-def test_the_exit_code_says_what_came_of_it(
+def test_missing_figures_outrank_missed_targets_in_the_exit_code(
     values: list[float], errors: list[str], code: int
 ) -> None:
-    """Something without figures weighs more than a missed target."""
     row = report.row("x", "s", values, expected=1, target=2.0, failures=errors)
     assert command.exit_code([row]) == code
 
@@ -110,10 +107,9 @@ def test_the_exit_code_says_what_came_of_it(
 @pytest.mark.parametrize(
     "arguments", [["--peers", "casty,nobody"], ["--rounds", "0"], ["--rounds", "x"], ["--what"]]
 )
-def test_a_wrong_call_ends_with_2(
+def test_usage_error_exits_with_2(
     arguments: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Before anything is started."""
     monkeypatch.setattr("sys.argv", ["bench", "messaging", *arguments])
     with pytest.raises(SystemExit) as ended:
         main.main()
@@ -122,10 +118,9 @@ def test_a_wrong_call_ends_with_2(
 
 
 @pytest.mark.slow
-def test_a_peer_that_cannot_be_installed_says_so_and_the_run_goes_on(
+def test_an_unavailable_peer_is_reported_and_the_run_continues(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its rows have the reason; those of the others have figures."""
     missing = Peer(name="casty", requirement="casty", python_min=(3, 99))
     monkeypatch.setitem(environments.PEERS, "casty", missing)
     plan = Plan(
@@ -144,10 +139,10 @@ def test_a_peer_that_cannot_be_installed_says_so_and_the_run_goes_on(
     assert run.facts["casty"] == {"state": reason}
 
 
-def test_a_failed_installation_tells_the_last_line(
+def test_a_failed_installation_reports_its_last_error_line(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Nothing is left that a later run could take for a finished environment."""
+    """No stamp remains that would mark the environment as complete."""
     broken = tmp_path / "python3"
     broken.write_text("#!/bin/sh\necho first >&2\necho no venv in this Python >&2\nexit 1\n")
     broken.chmod(0o700)
@@ -160,7 +155,7 @@ def test_a_failed_installation_tells_the_last_line(
 
 @pytest.mark.parametrize("name", environments.PEERS)
 def test_the_module_of_a_peer_offers_its_parts(name: str) -> None:
-    """Read, not imported: what it imports is only in the peer's own environment."""
+    """The adapter is parsed, because its imports exist only in the peer's environment."""
     path = Path(rounds.__file__).parent / "peers" / f"{name}.py"
     found = {
         node.name
@@ -171,7 +166,6 @@ def test_the_module_of_a_peer_offers_its_parts(name: str) -> None:
 
 
 def child(tmp_path: Path, program: str) -> Child:
-    """A process that runs a few lines of Python."""
     return Child([sys.executable, "-c", program], tmp_path / "log")
 
 
@@ -184,8 +178,7 @@ def child(tmp_path: Path, program: str) -> Child:
         ("input()", "no answer in time"),
     ],
 )
-def test_a_side_that_does_not_answer(tmp_path: Path, program: str, words: str) -> None:
-    """The reason is what it said last; noise on its output is no answer."""
+def test_child_failures_report_their_reason(tmp_path: Path, program: str, words: str) -> None:
     with child(tmp_path, f"print('a banner', flush=True)\n{program}") as side:
         with pytest.raises(NotMeasuredError, match=words):
             side.answer(timeout_s=30.0 if "input" not in program else 0.5)
@@ -195,8 +188,7 @@ def test_a_side_that_does_not_answer(tmp_path: Path, program: str, words: str) -
                 side.measure("ask1", 0.0)
 
 
-def test_the_mechanism_is_read_off_the_wire() -> None:
-    """So that rows with CURVE are rows with CURVE, whatever our own side believes."""
+def test_security_mechanism_is_read_from_the_greeting() -> None:
     with (
         zmq.Context() as context,
         context.socket(zmq.ROUTER) as plain,
@@ -209,8 +201,7 @@ def test_the_mechanism_is_read_off_the_wire() -> None:
     assert rounds.mechanism_at(free_port()).startswith("nothing")
 
 
-def test_metrics_that_nobody_serves_have_no_known_cost(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A cost of nothing would be a lie."""
+def test_scraping_fails_if_metrics_are_not_served(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rounds, "HTTP_TIMEOUT_S", 0.1)
     with (
         pytest.raises(NotMeasuredError, match="did not serve"),

@@ -1,4 +1,4 @@
-"""Ratios are made within a round, the median of the rounds is judged, what is missing is said."""
+"""Ratios are computed per round, and missing figures are explained."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from bench.messaging.table import (
     reported,
 )
 
-# What users of the results look up; the name stays whatever the table looks like.
+# Metric names are part of the JSON output and must not change.
 NAMES = [
     "local_tell_per_s",
     "local_tell_vs_floor",
@@ -46,20 +46,17 @@ NAMES = [
 
 
 def metric(name: str) -> Metric:
-    """The metric of this name."""
     [found] = [one for one in JUDGED if one.name == name]
     return found
 
 
-def test_all_metrics_are_there_once() -> None:
-    """No name is given twice, over both tables."""
+def test_metric_names_are_unique_and_stable() -> None:
     names = [one.name for one in JUDGED] + [one.name for one in reported(list(PEERS))]
     assert len(names) == len(set(names))
     assert set(NAMES) <= set(names)
 
 
 def test_a_ratio_is_the_median_of_ratios() -> None:
-    """Each round by itself: a slow moment of the machine slows both sides of its round."""
     rounds: list[Round] = [
         {(OURS, "tell_100"): {"per_s": ours}, (RAW, "tell_100"): {"per_s": raw}}
         for ours, raw in ((300.0, 100.0), (20.0, 10.0), (90.0, 90.0))
@@ -72,28 +69,24 @@ def test_a_ratio_is_the_median_of_ratios() -> None:
 @pytest.mark.parametrize(
     ("on", "off", "percent"), [(95.0, 100.0, 5.0), (100.0, 100.0, 0.0), (104.0, 100.0, 0.0)]
 )
-def test_a_cost_is_a_loss_in_percent(on: float, off: float, percent: float) -> None:
-    """Never below zero: faster with metrics is noise."""
+def test_cost_is_a_non_negative_loss_in_percent(on: float, off: float, percent: float) -> None:
     one: Round = {(ON, "tell_100"): {"per_s": on}, (OFF, "tell_100"): {"per_s": off}}
     assert metric("metrics_cost_remote").of(one) == pytest.approx(percent)
 
 
 @pytest.mark.parametrize(("p50_us", "met"), [(149.0, True), (150.0, True), (151.0, False)])
-def test_less_is_better_where_time_is_measured(p50_us: float, met: bool) -> None:
-    """The bound itself is still good."""
+def test_latency_target_is_an_inclusive_upper_bound(p50_us: float, met: bool) -> None:
     one: Round = {(CURVE, "ask1"): {"p50_us": p50_us}, (OURS, "ask1"): {"p50_us": 100.0}}
     assert judge(metric("curve_ask_p50_vs_plain"), [one], []).met is met
 
 
-def test_a_peer_that_nobody_asked_for_is_no_error() -> None:
-    """The row stays, empty, and says how to get it."""
+def test_an_unselected_peer_gives_an_empty_row() -> None:
     row = judge(metric("remote_tell_vs_casty"), [{}], [])
     assert (row.n, row.expected, row.median, row.met, row.error) == (0, 0, None, None, None)
     assert "--peers casty" in row.note
 
 
 def test_a_refused_round_is_an_error_of_the_row() -> None:
-    """The good rounds are shown, and the reason with them."""
     good: Round = {(OURS, "ask1"): {"p50_us": 90.0}, (RAW, "ask1"): {"p50_us": 100.0}}
     bad: Round = {(OURS, "ask1"): "refused: 3 of 4", (RAW, "ask1"): {"p50_us": 100.0}}
     row = judge(metric("remote_ask_p50_vs_raw"), [good, bad, {}], [])
@@ -105,7 +98,6 @@ def test_a_refused_round_is_an_error_of_the_row() -> None:
 
 
 def test_a_figure_of_a_peer_needs_the_peer() -> None:
-    """Also when it is only divided by."""
     over = Figure("xoscar", "tell_64k", "mb_per_s")
     mixed = Metric(name="x", unit="×", value=Figure(OURS, "tell_64k", "mb_per_s"), over=over)
     assert mixed.peers == {"xoscar"}

@@ -1,4 +1,4 @@
-"""Runs side by side never get the same port, although none of them listens yet."""
+"""Concurrent runs never get the same port, even before they bind it."""
 
 from __future__ import annotations
 
@@ -26,20 +26,20 @@ def test_processes_at_once_get_different_ports() -> None:
 
 @pytest.fixture
 def four(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> range:
-    """All the ports there are, with a counter of their own."""
+    """Limit the allocator to four ports and a private counter."""
     row = ports.ports_in_a_row(4)
     monkeypatch.setattr(ports, "PORTS", row)
     monkeypatch.setattr(ports, "COUNTER", tmp_path / "counter")
     return row
 
 
-def test_a_port_comes_again_only_after_all_others(four: range) -> None:
+def test_a_port_is_reused_only_after_all_others(four: range) -> None:
     given = [ports.free_port() for _ in range(8)]
     assert sorted(given[:4]) == list(four)
     assert given[4:] == given[:4]
 
 
-def test_a_row_goes_around_a_port_that_is_taken(four: range) -> None:
+def test_consecutive_ports_skip_a_bound_port(four: range) -> None:
     with socket.create_server(("127.0.0.1", four[1])):
         assert ports.ports_in_a_row(2) == four[2:]
         with pytest.raises(OSError, match="no 3 ports in a row are free"):

@@ -1,4 +1,4 @@
-"""A relay leaves no socket behind, at whatever moment it ends."""
+"""A relay leaks no socket, whenever it is closed."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ TURNS = 12
 
 
 async def _pass(_: bytes) -> None:
-    """Whatever it is."""
+    """A gate that passes everything."""
 
 
 def _gates() -> tuple[Gate, Gate]:
@@ -25,9 +25,8 @@ def _gates() -> tuple[Gate, Gate]:
 
 
 @pytest.mark.parametrize("turns", range(TURNS))
-def test_it_ends_at_any_turn_of_a_connection(turns: int) -> None:
-    """Accepted, dialling on, or relaying: its socket is closed by `close`, not by the collector,
-    and no callback of the loop fails. On the loop of asyncio."""
+def test_close_is_clean_at_any_stage_of_a_connection(turns: int) -> None:
+    """`close` closes the socket at every stage of a connection, and no loop callback fails."""
 
     async def main() -> None:
         failed: list[object] = []
@@ -57,8 +56,7 @@ def test_it_ends_at_any_turn_of_a_connection(turns: int) -> None:
         gc.collect()
 
 
-async def test_what_is_sent_arrives_and_both_sides_end() -> None:
-    """The whole of it, though the sender closes at once."""
+async def test_all_data_arrives_when_the_sender_closes_at_once() -> None:
     relays = Relays()
     got = asyncio.Event()
     data = b""
@@ -81,8 +79,7 @@ async def test_what_is_sent_arrives_and_both_sides_end() -> None:
         await relays.close()
 
 
-async def test_nobody_behind_it_is_the_end_of_the_connection() -> None:
-    """And not of the relay."""
+async def test_a_refusing_target_closes_only_that_connection() -> None:
     relays = Relays()
     place = (LOCALHOST, free_port())
     port = await relays.listen((LOCALHOST, 0), place, _gates)

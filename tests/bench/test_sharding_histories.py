@@ -1,4 +1,4 @@
-"""The checker of the sharding bench: lives, overlaps, stillness; that it sees what is planted."""
+"""The checker of the sharding benchmark: instances, overlaps and gaps."""
 
 from __future__ import annotations
 
@@ -33,26 +33,26 @@ KILLED = [
 ]
 
 
-def test_a_move_is_no_overlap_whatever_the_order_of_the_lines() -> None:
+def test_a_move_is_not_an_overlap_in_any_line_order() -> None:
     for lines in (MOVED, MOVED[::-1]):
         assert overlaps(lives_of(lines)) == []
 
 
-def test_a_life_that_begins_before_the_other_was_over_is_an_overlap() -> None:
+def test_starting_before_the_previous_instance_ends_is_an_overlap() -> None:
     lines = [line.replace("1.7 n2", "1.55 n2") for line in MOVED]
     [found] = overlaps(lives_of(lines))
     assert (found.entity, found.older, found.younger) == ("w0", "n1/a", "n2/b")
     assert found.for_s == pytest.approx(0.05)
 
 
-def test_who_was_not_stopped_lives_until_its_node_is_killed() -> None:
+def test_an_unstopped_instance_lives_until_its_node_is_killed() -> None:
     assert len(overlaps(lives_of(KILLED))) == 1
     assert overlaps(lives_of(KILLED), {"n1": 2.0}) == []
     assert len(overlaps(lives_of(KILLED), {"n1": 2.25})) == 1
     assert len(overlaps(lives_of(KILLED), {"n2": 2.0})) == 1
 
 
-def test_the_checker_sees_a_planted_overlap() -> None:
+def test_the_checker_detects_an_injected_overlap() -> None:
     assert proves_itself(MOVED)
     assert proves_itself(KILLED, {"n1": 2.0})
     assert len(planted(MOVED)) == len(MOVED) + 1
@@ -60,14 +60,14 @@ def test_the_checker_sees_a_planted_overlap() -> None:
         planted(["1.0 n1 n1/a w0 start -"])
 
 
-def test_stillness_is_measured_over_lives_and_within_edges() -> None:
+def test_gaps_span_instances_and_respect_bounds() -> None:
     own = lives_of(MOVED)["w0"]
     assert longest_stillness_s(own) == pytest.approx(1.0)
     assert longest_stillness_s(own, 1.0, 1.5) == pytest.approx(0.4)
     assert longest_stillness_s(own, 1.0, 9.0) == pytest.approx(6.5)
 
 
-def test_where_an_entity_was_and_when_it_came_back() -> None:
+def test_node_at_and_first_step_follow_a_move() -> None:
     own = lives_of(MOVED)["w0"]
     assert [node_at(own, at_s) for at_s in (0.5, 1.3, 1.7)] == [None, "n1", "n2"]
     assert first_step_s(own, "n1", 1.6) == 2.5

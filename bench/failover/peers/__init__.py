@@ -1,6 +1,4 @@
-"""Adapters of other frameworks, one script each, for `python -m bench failover --peers NAME,…`.
+"""Standalone scripts that measure other libraries for `python -m bench failover --peers`.
 
-A script runs in the environment of its peer alone and uses nothing of ours: `SCRIPT ROUNDS` prints
-a JSON list, the seconds from SIGKILL of the process that has the actor to the first question that
-is answered after it, one per round.
+`SCRIPT ROUNDS` prints a JSON list of the seconds from killing an actor's process to its next reply.
 """

@@ -1,8 +1,7 @@
 # mypy: disable-error-code="import-not-found, misc, untyped-decorator, no-untyped-def"
-"""casty: three nodes with all defaults; the one that has an actor is killed.
+"""Kill one of three casty nodes with default settings and time an actor's recovery.
 
-Its actors are found by key, and replicated; a key is the nearest thing it has to a singleton. Asked
-every 20 ms by a node that lives.
+A replicated, keyed actor is casty's closest match to a singleton. It is asked every 20 ms.
 """
 
 from __future__ import annotations
@@ -25,26 +24,24 @@ KEYS_MAX = 500
 
 @dataclass(frozen=True)
 class Where(Askable[str]):
-    """In which process are you?"""
+    """Asks for the actor's PID."""
 
     unused: int = 0
 
 
 @actor(initial=0)
 async def keyed(ctx: Context[int, Where]) -> None:
-    """Answers with its process."""
     async for message in ctx.inbox:
         message.reply_to.tell(str(os.getpid()))
 
 
 async def node(port: int, seed: str) -> None:
-    """A member until it is killed."""
     async with ActorSystem(cluster=Cluster(bind=f"127.0.0.1:{port}", seeds=(seed,))):
         await asyncio.sleep(3600)
 
 
 async def one_round() -> float:
-    """A cluster of three; the gap of one kill."""
+    """Start a cluster and return the gap after one kill."""
     ports = free_ports(3)
     seed = f"127.0.0.1:{ports[0]}"
     others: list[subprocess.Popen[bytes]] = []
@@ -85,7 +82,6 @@ async def one_round() -> float:
 
 
 def free_ports(count: int) -> list[int]:
-    """So many that nothing listens on now."""
     sockets = [socket.socket() for _ in range(count)]
     try:
         for each in sockets:

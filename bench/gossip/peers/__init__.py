@@ -1,1 +1,1 @@
-"""What a member of each side runs in a bench of processes; one module per side."""
+"""The member program of each implementation in the process experiments."""

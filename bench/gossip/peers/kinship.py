@@ -1,8 +1,8 @@
 # mypy: disable-error-code="import-not-found, import-untyped"
-"""A member of kinship as a process: `python -m bench.gossip.peers.kinship PRESET PORT SEED`.
+"""A kinship member: `python -m bench.gossip.peers.kinship PRESET PORT SEED`.
 
-Runs in the peer's own interpreter and writes the same facts as our members do. A member's name is
-its port, so that facts name addresses. SIGTERM leaves in order, SIGUSR1 blocks the event loop.
+It records the same events as a tenure member and is named after its port. SIGTERM makes it leave
+gracefully, and SIGUSR1 blocks its event loop.
 """
 
 from __future__ import annotations
@@ -35,14 +35,13 @@ def _process(member: Any) -> str:
 
 
 async def member(preset: str, port: str, seed: str) -> None:
-    """One member, until it is told to leave."""
     facts = Facts(f"127.0.0.1:{port}")
     loop = asyncio.get_running_loop()
     leave = asyncio.Event()
     loop.add_signal_handler(signal.SIGTERM, leave.set)
     for_s = float(os.environ.get(BLOCK_S, "3"))
     loop.add_signal_handler(signal.SIGUSR1, time.sleep, for_s)
-    # Nothing is encrypted on either side; preset lan asks for that to be said.
+    # Neither implementation encrypts; the `lan` preset requires an explicit opt-out.
     more = {} if preset == "local" else {"insecure_plaintext": True}
     config = getattr(kinship.Config, preset)(
         name=f"m{port}", bind=f"127.0.0.1:{port}", seeds=[f"127.0.0.1:{seed}"], **more

@@ -1,8 +1,7 @@
-"""The application of our members in a bench of processes: `--app bench.gossip.peers.member:setup`.
+"""The tenure member of the process experiments: `--app bench.gossip.peers.member:setup`.
 
-Writes what this member's own view shows, at the moment it is published; holds the join until the
-bench says go. SIGUSR1 lets an actor block the event loop, SIGUSR2 sends a stream of bulk to the
-member that $BENCH_BULK_TO names. Run by `bench.gossip.processes_cluster`.
+It records membership events and joins when the start barrier opens. SIGUSR1 blocks its event loop,
+and SIGUSR2 sends bulk data to the member named by $BENCH_BULK_TO.
 """
 
 from __future__ import annotations
@@ -33,34 +32,30 @@ _STATUS_EVENTS = {
 
 @message("bench.block")
 class Block:
-    """Keep the event loop for so long."""
+    """Blocks the event loop."""
 
     for_s: float
 
 
 @message("bench.chunk")
 class Chunk(Ask[int]):
-    """A piece of bulk; the answer is its size."""
+    """Bulk data; the reply is its size."""
 
     data: bytes
 
 
 class Sink(Actor):
-    """Takes bulk, and blocks when it is told to."""
-
     @on(Block)
     def block(self, msg: Block) -> None:
-        """What no actor should do."""
         time.sleep(msg.for_s)
 
     @on(Chunk)
     def take(self, msg: Chunk) -> int:
-        """Count it."""
         return len(msg.data)
 
 
 class Observer:
-    """Turns what the system publishes into facts."""
+    """Writes the system's membership events to the event file."""
 
     def __init__(self, system: ActorSystem, facts: Facts) -> None:
         self._facts = facts
@@ -105,14 +100,13 @@ class Observer:
 
 
 async def setup(system: ActorSystem) -> None:
-    """Observe, answer to the signals, and wait until the bench says go."""
     facts = Facts(system.cluster.self_id.address)
     Observer(system, facts)
     sink = system.spawn(Sink, name="sink")
     loop = asyncio.get_running_loop()
     for_s = float(os.environ.get(BLOCK_S, "3"))
     loop.add_signal_handler(signal.SIGUSR1, lambda: sink.tell(Block(for_s)))
-    tasks: list[asyncio.Task[None]] = []  # the loop itself holds tasks weakly only
+    tasks: list[asyncio.Task[None]] = []  # The event loop holds tasks only weakly.
     loop.add_signal_handler(
         signal.SIGUSR2, lambda: tasks.append(loop.create_task(_stream(system, facts)))
     )
@@ -122,7 +116,7 @@ async def setup(system: ActorSystem) -> None:
 
 
 async def _stream(system: ActorSystem, facts: Facts) -> None:
-    """Bulk to one peer for `BULK_S`, at least 64 MiB, a few chunks under way at a time."""
+    """Send bulk data for `BULK_S`, at least 64 MiB, with a few chunks in flight."""
     sink = system.resolve(f"{os.environ[BULK_TO]}/user/sink")
     chunk = Chunk(os.urandom(CHUNK_BYTES))
     loop = asyncio.get_running_loop()

@@ -1,7 +1,5 @@
-"""One module per peer: how its actors are made, reached and spawned, each by its own public API.
+"""Adapters for other libraries, each run in its own environment by `bench.messaging.peer`.
 
-Decides nothing about the load. Each module runs in the peer's own environment (`environments`)
-and offers what applies to it: `receive(port)` and `drive(port)` for two processes, `local()` for
-one; all are asynchronous context managers, `drive` gives a `Side`, `local` a `Side` and a way to
-spawn. Loaded by `bench.messaging.peer` alone.
+An adapter offers some of three asynchronous context managers: `receive(port)` hosts the receiver,
+`drive(port)` yields a `Side`, and `local()` yields a `Side` and a spawn function.
 """

@@ -16,8 +16,7 @@ from casty import ActorSystem, Askable, Cluster, Context, Limits, actor
 from bench.harness.driver import Ledger, Side
 from bench.harness.ports import free_port
 
-# Frames and windows wide enough for a message of 1 MiB; the default refuses none of ours either,
-# but is slower with it.
+# Limits sized for 1 MiB messages. The defaults work but are slower.
 LIMITS = Limits(frame=2**20, message=8 * 2**20, window=4 * 2**20)
 JOIN_TIMEOUT_S = 20.0
 LOOK_S = 0.02
@@ -33,27 +32,26 @@ class Blob:
 
 @dataclass(frozen=True)
 class Count(Askable[int]):
-    """How many messages arrived before this one?"""
+    """Asks how many tells have arrived."""
 
     unused: int = 0
 
 
 @dataclass(frozen=True)
 class Totals(Askable[str]):
-    """What have you seen?"""
+    """Asks for the receiver's totals."""
 
     unused: int = 0
 
 
 @actor(initial=0, pinned=True, replicas=1)
 async def receiver(ctx: Context[int, Blob | Count | Totals]) -> None:
-    """Counts what it gets."""
     await _count(ctx)
 
 
 @actor(initial=0, replicas=1, write="one")
 async def entity(ctx: Context[int, Blob | Count | Totals]) -> None:
-    """The same, found by its key alone."""
+    """The receiver as a keyed actor."""
     await _count(ctx)
 
 
@@ -78,12 +76,10 @@ class CastySide:
         self.message = Blob
 
     async def ask(self) -> int:
-        """Of the receiver."""
         answer: int = await self._ref.ask(Count())
         return answer
 
     async def totals(self) -> list[int]:
-        """Of the receiver."""
         answer: list[int] = json.loads(await self._ref.ask(Totals()))
         return answer
 
@@ -97,7 +93,7 @@ async def receive(port: int) -> AsyncIterator[None]:
 
 @asynccontextmanager
 async def drive(port: int) -> AsyncIterator[Side]:
-    """The second node, once both see each other and the receiver answers."""
+    """Start the second node and wait until the receiver responds."""
     cluster = Cluster(bind=f"127.0.0.1:{free_port()}", seeds=(f"127.0.0.1:{port}",), limits=LIMITS)
     async with ActorSystem(cluster=cluster) as system:
         side = CastySide(system.ref(receiver, "x", at=f"127.0.0.1:{port}"))

@@ -1,5 +1,5 @@
 # mypy: disable-error-code="import-not-found, misc, no-untyped-def"
-"""ray: an actor is a process of its own; one machine, no dashboard."""
+"""ray: one process per actor, on one machine, without the dashboard."""
 
 from __future__ import annotations
 
@@ -20,21 +20,16 @@ import ray  # noqa: E402
 
 
 class Receiver:
-    """Counts what it gets."""
-
     def __init__(self) -> None:
         self.ledger = Ledger()
 
     def told(self, number: int, data: bytes) -> None:
-        """One of many."""
         self.ledger.told(number, data)
 
     def asked(self) -> int:
-        """Answered in order with the tells."""
         return self.ledger.asked()
 
     def totals(self) -> list[int]:
-        """For the check after each row."""
         return self.ledger.totals()
 
 
@@ -46,27 +41,23 @@ class RaySide:
         self._told = handle.told.remote
 
     def tell(self, message: tuple[int, bytes]) -> None:
-        """A call whose result nobody asks for."""
         self._told(*message)
 
     def message(self, number: int, data: bytes) -> tuple[int, bytes]:
-        """The arguments of the call."""
         return number, data
 
     async def ask(self) -> int:
-        """Of the receiver."""
         answer: int = await self._handle.asked.remote()
         return answer
 
     async def totals(self) -> list[int]:
-        """Of the receiver."""
         answer: list[int] = await self._handle.totals.remote()
         return answer
 
 
 @asynccontextmanager
 async def drive(port: int) -> AsyncIterator[Side]:
-    """A head of one machine; its services end with it. `port` is not used: ray chooses."""
+    """Start a local ray cluster, which chooses its own ports."""
     ray.init(
         num_cpus=4,
         include_dashboard=False,

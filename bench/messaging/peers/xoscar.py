@@ -14,22 +14,17 @@ from bench.harness.ports import free_port
 
 
 class Receiver(xoscar.Actor):
-    """Counts what it gets."""
-
     def __init__(self) -> None:
         super().__init__()
         self.ledger = Ledger()
 
     def told(self, number: int, data: bytes) -> None:
-        """One of many."""
         self.ledger.told(number, data)
 
     def asked(self) -> int:
-        """Answered in order with the tells."""
         return self.ledger.asked()
 
     def totals(self) -> list[int]:
-        """For the check after each row."""
         return self.ledger.totals()
 
 
@@ -46,16 +41,13 @@ class XoscarSide:
         self.tell = tell
 
     def message(self, number: int, data: bytes) -> tuple[int, bytes]:
-        """The arguments of the call."""
         return number, data
 
     async def ask(self) -> int:
-        """Of the receiver."""
         answer: int = await self._ref.asked()
         return answer
 
     async def totals(self) -> list[int]:
-        """Of the receiver."""
         answer: list[int] = await self._ref.totals()
         return answer
 
