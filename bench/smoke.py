@@ -5,6 +5,7 @@ Times come from the members' history files, so polling does not affect them.
 
 from __future__ import annotations
 
+import argparse
 import os
 import signal
 import subprocess
@@ -12,12 +13,13 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
 from pathlib import Path
 
+from bench.harness import flags
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, Member, Members, NotSeenError, clean_environment
-from bench.reporting.report import Row, row
+from bench.reporting import report
+from bench.reporting.report import Metric, Row, Samples
 from node.system.history import boottime_s
 
 SINGLETON = "counter"
@@ -25,7 +27,7 @@ IDLE_S = 5.0
 
 # The imports of a member without --http: a lower bound for join3_s.
 IMPORTS = """
-import asyncio, uvloop, node.cli, node.system, node.zmq_environment
+import asyncio, uvloop, node.cli.entry, node.system.actor_system, node.environment.real
 from node.system.history import boottime_s
 print(boottime_s())
 """
@@ -44,74 +46,57 @@ with World(seed=11, nodes=5) as world:
     print(time.perf_counter() - begun_at)
 """
 
+METRICS = (
+    Metric("start_s", "s", "process start to both lanes bound", 0.25),
+    Metric("imports3_s", "s", "three processes that only import"),
+    Metric("join3_s", "s", "first process start until all see three members up", 0.6),
+    Metric("join3_http_s", "s", "the same, with --http", 1.0),
+    Metric("kill9_gap_s", "s", "SIGKILL of the host to the successor's start, level none", 0.5),
+    Metric("leave_gap_ms", "ms", "old instance stopped to new instance started", 50),
+    Metric("idle_rss_mb", "MB", "5 s after up, the largest of three", 36),
+    Metric("idle_rss_http_mb", "MB", "the same, with --http", 52),
+    Metric("simulate_60s_s", "s", "5 nodes, 60 virtual seconds idle, one core", 0.6),
+)
 
-@dataclass
-class Sampler:
-    """Runs one measurement several times, each in a directory of its own."""
 
-    runs: int
-    loop: str
-    samples: dict[str, list[float]] = field(default_factory=dict)
-    failures: dict[str, list[str]] = field(default_factory=dict)
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    flags.add_quick(parser)
+    flags.add_outputs(parser)
 
-    def measure(self, metrics: Sequence[str], once: Callable[[Members], Sequence[float]]) -> None:
-        """`once` gives a value per metric; a run in which a fact is missing is a failure."""
-        for metric in metrics:
-            self.samples.setdefault(metric, [])
-            self.failures.setdefault(metric, [])
-        for _ in range(self.runs):
+
+def run(arguments: argparse.Namespace) -> int:
+    rows = measure(quick=arguments.quick)
+    report.draw("bench smoke", rows)
+    settings = {"quick": arguments.quick, "loop": "uvloop", "protection": "none", "preset": "lan"}
+    return report.publish(arguments.json, "smoke", settings, rows)
+
+
+def measure(*, quick: bool) -> list[Row]:
+    samples = Samples()
+
+    def repeat(runs: int, once: Callable[[Members], Sequence[float]], *names: str) -> None:
+        samples.expect(*names, count=runs)
+        for _ in range(runs):
             with (
                 tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory,
-                Members(Path(directory), loop=self.loop) as members,
+                Members(Path(directory)) as members,
             ):
                 try:
-                    values = once(members)
+                    for name, value in zip(names, once(members), strict=True):
+                        samples.add(name, value)
                 except (NotSeenError, subprocess.SubprocessError, ValueError) as error:
                     print(error, file=sys.stderr)
-                    for metric in metrics:
-                        self.failures[metric].append(str(error).splitlines()[0])
-                    continue
-            for metric, value in zip(metrics, values, strict=True):
-                self.samples[metric].append(value)
+                    samples.fail(error, *names)
 
-    def row(self, metric: str, unit: str, target: float | None, note: str, per_run: int = 1) -> Row:
-        """The row of a metric that was measured."""
-        return row(
-            metric,
-            unit,
-            self.samples[metric],
-            expected=self.runs * per_run,
-            target=target,
-            note=note,
-            failures=self.failures[metric],
-        )
-
-
-def run(*, quick: bool, loop: str = "uvloop") -> tuple[dict[str, object], list[Row]]:
-    """All metrics; `quick` measures each once or twice."""
-    sampler = Sampler(2 if quick else 9, loop)
-    sampler.measure(["start_s"], _start)
-    sampler.measure(["imports3_s"], _imports)
-    sampler.measure(["join3_s", "kill9_gap_s", "leave_gap_ms"], _failover)
-    sampler.measure(["join3_http_s"], _join_http)
-    few = Sampler(1 if quick else 3, loop)
-    few.measure(["idle_rss_mb"], lambda members: [_idle_rss_mb(members, http=False)])
-    few.measure(["idle_rss_http_mb"], lambda members: [_idle_rss_mb(members, http=True)])
-    few.measure(["simulate_60s_s"], _simulate)
-    rows = [
-        sampler.row("start_s", "s", 0.25, "process start to both lanes bound"),
-        sampler.row("imports3_s", "s", None, "three processes that only import, last one done"),
-        sampler.row("join3_s", "s", 0.6, "first process start to the last that sees three up"),
-        sampler.row("join3_http_s", "s", 1.0, "the same, with --http"),
-        sampler.row(
-            "kill9_gap_s", "s", 0.5, "SIGKILL of the host to started elsewhere, level none"
-        ),
-        sampler.row("leave_gap_ms", "ms", 50, "old stopped to new started"),
-        few.row("idle_rss_mb", "MB", 36, "5 s after up, the largest of three"),
-        few.row("idle_rss_http_mb", "MB", 52, "the same, with --http"),
-        few.row("simulate_60s_s", "s", 0.6, "5 nodes, 60 virtual seconds idle, one core"),
-    ]
-    return {"quick": quick, "loop": loop, "protection": "none", "preset": "lan"}, rows
+    many, few = (2, 1) if quick else (9, 3)
+    repeat(many, _start, "start_s")
+    repeat(many, _imports, "imports3_s")
+    repeat(many, _failover, "join3_s", "kill9_gap_s", "leave_gap_ms")
+    repeat(many, lambda members: [_join3(members, http=True)[1]], "join3_http_s")
+    repeat(few, lambda members: [_idle_rss_mb(members, http=False)], "idle_rss_mb")
+    repeat(few, lambda members: [_idle_rss_mb(members, http=True)], "idle_rss_http_mb")
+    repeat(few, _simulate, "simulate_60s_s")
+    return samples.rows(METRICS)
 
 
 def _start(members: Members) -> list[float]:
@@ -148,10 +133,6 @@ def _join3(members: Members, *, http: bool) -> tuple[list[Member], float]:
     return three, last - three[0].started_at_s
 
 
-def _join_http(members: Members) -> list[float]:
-    return [_join3(members, http=True)[1]]
-
-
 def _failover(members: Members) -> list[float]:
     """Form a cluster, kill the host, then let the next host leave."""
     _, join_s = _join3(members, http=False)
@@ -165,7 +146,7 @@ def _failover(members: Members) -> list[float]:
     stopped_at_s = second.seen("stopped", singleton=SINGLETON)[-1].at_s
     started_at_s = third.seen("started", singleton=SINGLETON)[-1].at_s
     if started_at_s < stopped_at_s:
-        raise ValueError("two instances ran: started before the old one had stopped")
+        raise ValueError("the new instance started before the old one stopped")
     return [join_s, kill_gap_s, (started_at_s - stopped_at_s) * 1000]
 
 

@@ -19,17 +19,10 @@ from rich.live import Live
 from rich.table import Table
 from rich.text import Text
 
-from bench.failover.rounds import spans_of
-from bench.harness.cluster import (
-    Cluster,
-    Life,
-    LoopbackNetwork,
-    NamespaceNetwork,
-    Network,
-)
-from bench.harness.judging import Instance
+from bench.harness.cluster import Cluster, LoopbackNetwork, NamespaceNetwork, Network, links_between
 from bench.harness.namespaces import Hosts, can_make_networks
 from bench.harness.ports import free_ports
+from bench.harness.steps import Instance, spans_of, total_overlap_s
 from node.system.history import boottime_s
 
 NODES = 3
@@ -39,9 +32,9 @@ SHORT = (
     *("--preset", "local", "--hand-over-timeout-s", "2"),
     *("--lease-ttl-s", "3", "--acquire-retry-interval-s", "1"),
 )
-DECIDES = ("--contact-s", "1", "--down-after-s", "2")
+FAST_DOWNING = ("--contact-s", "1", "--down-after-s", "2")
 COLOURS = ("cyan", "magenta", "yellow", "green")
-NOBODY, ACTS, TWO = "·", "█", "▓"
+IDLE, ACTS, TWO = "·", "█", "▓"
 
 
 @dataclass
@@ -50,7 +43,6 @@ class Level:
 
     name: str
     cluster: Cluster
-    old: Instance | None = None
     fault_s: float = 0.0
 
     def spans(self) -> list[tuple[Instance, list[tuple[float, float]]]]:
@@ -80,7 +72,7 @@ class Level:
             elif acting:
                 text.append(ACTS, COLOURS[acting[0] % len(COLOURS)])
             else:
-                text.append(NOBODY, "dim")
+                text.append(IDLE, "dim")
         return text
 
     def gap_s(self) -> float:
@@ -92,34 +84,8 @@ class Level:
         )
         return max((b - a for a, b in itertools.pairwise(steps)), default=FAULT_S)
 
-    def two_s(self) -> float:
-        """For how long two instances acted at once."""
-        return sum(
-            max(0.0, min(end, other_end) - max(begin, other_begin))
-            for (_, ours), (_, theirs) in itertools.combinations(self.spans(), 2)
-            for begin, end in ours
-            for other_begin, other_end in theirs
-        )
-
-
-class _Part:
-    """Some hosts of a network as a network of their own."""
-
-    def __init__(self, network: NamespaceNetwork, first: int) -> None:
-        self._network, self._first = network, first
-        self.addresses = network.addresses[first : first + NODES]
-
-    def command(self, host: int) -> Sequence[str]:
-        """On its host."""
-        return self._network.command(self._first + host)
-
-    def cut(self, source: int, target: int) -> None:
-        """Lose what goes from one to the other."""
-        self._network.cut(self._first + source, self._first + target)
-
-    def heal(self, source: int, target: int) -> None:
-        """End a cut."""
-        self._network.heal(self._first + source, self._first + target)
+    def overlap_s(self) -> float:
+        return total_overlap_s([spans for _, spans in self.spans()])
 
 
 def play(console: Console, directory: Path) -> list[tuple[str, float, float]]:
@@ -127,40 +93,37 @@ def play(console: Console, directory: Path) -> list[tuple[str, float, float]]:
     with ExitStack() as stack:
         levels = _start(stack, directory)
         cuts = can_make_networks()
-        fault = "cut off from the others" if cuts else "stopped (SIGSTOP)"
-        console.print(
-            Text(f"Three clusters, one per level. The host of each is {fault} at once.", "bold")
-        )
+        fault = "isolated by a network partition" if cuts else "paused with SIGSTOP"
+        console.print(Text("Part 2: three clusters, one per protection level.", "bold"))
+        console.print(f"In each, the singleton's host is {fault} for {FAULT_S:g} s.")
         for level in levels:
             level.cluster.settle()
-        _calm(levels, 1.0)
-        mends = [_befall(level, cuts=cuts) for level in levels]
+        _poll(levels, 1.0)
+        recoveries = [_inject_fault(level, cuts=cuts) for level in levels]
         with Live(console=console, auto_refresh=False, transient=True) as live:
             _watch(levels, FAULT_S, live, console)
-            for mend in mends:
-                mend()
+            for recover in recoveries:
+                recover()
             _watch(levels, AFTER_S, live, console)
         console.print(_table(levels))
-        return [(level.name, level.gap_s(), level.two_s()) for level in levels]
+        return [(level.name, level.gap_s(), level.overlap_s()) for level in levels]
 
 
 def _start(stack: ExitStack, directory: Path) -> list[Level]:
     flags = {
         "none": ("--protection", "none"),
-        "downing": ("--protection", "downing", *DECIDES),
+        "downing": ("--protection", "downing", *FAST_DOWNING),
         "downing + lease": (
-            *("--protection", "downing+lease", *DECIDES),
+            *("--protection", "downing+lease", *FAST_DOWNING),
             *("--lease", f"sqlite://{directory}/leases.db"),
         ),
     }
-    whole = None
-    if can_make_networks():
-        whole = NamespaceNetwork(stack.enter_context(Hosts(NODES * len(flags))))
+    hosts = stack.enter_context(Hosts(NODES * len(flags))) if can_make_networks() else None
     levels = []
     for place, (name, own) in enumerate(flags.items()):
         network: Network
-        if whole is not None:
-            network = _Part(whole, place * NODES)
+        if hosts is not None:
+            network = NamespaceNetwork(hosts, range(place * NODES, (place + 1) * NODES))
         else:
             network = LoopbackNetwork(free_ports(NODES))
         home = directory / str(place)
@@ -172,61 +135,42 @@ def _start(stack: ExitStack, directory: Path) -> list[Level]:
     return levels
 
 
-def _befall(level: Level, *, cuts: bool) -> Callable[[], None]:
-    """Let the fault happen; what ends it."""
+def _inject_fault(level: Level, *, cuts: bool) -> Callable[[], None]:
+    """Inject the fault and return the function that ends it."""
     cluster = level.cluster
-    level.old = cluster.acting() or cluster.settle()
-    life = cluster.life_of(level.old)
+    life = cluster.life_of(cluster.acting() or cluster.settle())
     if not cuts:
         level.fault_s = cluster.signal(life, signal.SIGSTOP)
-        return lambda: _go_on(cluster, life)
-    others = [host for host in cluster.hosts if host != life.host]
-    level.fault_s = cluster.cut_apart([life.host], others)
-
-    def heal() -> None:
-        for other in others:
-            cluster.network.heal(life.host, other)
-            cluster.network.heal(other, life.host)
-
-    return heal
+        return lambda: life.process.send_signal(signal.SIGCONT)
+    links = links_between([life.host], [host for host in cluster.hosts if host != life.host])
+    level.fault_s = cluster.cut(links)
+    return lambda: cluster.heal(links)
 
 
-def _go_on(cluster: Cluster, life: Life) -> None:
-    if life.running:
-        cluster.signal(life, signal.SIGCONT)
-
-
-def _calm(levels: Sequence[Level], seconds: float) -> None:
+def _poll(levels: Sequence[Level], seconds: float) -> None:
     until_s = boottime_s() + seconds
     while boottime_s() < until_s:
         for level in levels:
-            level.cluster.look()
+            level.cluster.poll()
         time.sleep(0.05)
 
 
 def _watch(levels: Sequence[Level], seconds: float, live: Live, console: Console) -> None:
     until_s = boottime_s() + seconds
     while boottime_s() < until_s:
-        _calm(levels, 0.2)
+        _poll(levels, 0.2)
         if console.is_terminal:
             live.update(_table(levels), refresh=True)
 
 
 def _table(levels: Sequence[Level]) -> Table:
     table = Table(box=None, padding=(0, 1))
-    for title in (
-        "level",
-        f"from 1 s before the fault; healed {FAULT_S:g} s later",
-        "nobody",
-        "two",
-    ):
+    for title in ("Level", "Timeline, from 1 s before the fault", "Gap", "Overlap"):
         table.add_column(title)
     now_s = boottime_s()
     for level in levels:
-        two_s = level.two_s()
-        two = Text(f"{two_s:.1f} s", "bold red") if two_s > 0 else Text("never", "green")
+        overlap_s = level.overlap_s()
+        two = Text(f"{overlap_s:.1f} s", "bold red") if overlap_s > 0 else Text("none", "green")
         table.add_row(level.name, level.bar(now_s), f"{level.gap_s():.1f} s", two)
-    table.caption = (
-        f"{ACTS} an instance acts, a colour each   {TWO} two act at once   {NOBODY} nobody"
-    )
+    table.caption = f"{ACTS} one instance (a colour each)   {TWO} two instances   {IDLE} none"
     return table

@@ -27,7 +27,7 @@ from node.system.history import boottime_s
 
 CARTS = 120
 ROUND_S = 0.05  # Pause between two asks to one cart.
-CALM_S = 1.5
+PAUSE_S = 1.5
 POLL_S = 0.02
 APP = "examples.carts:setup"
 PROTECTION = ("--protection", "downing")
@@ -35,7 +35,7 @@ COLOURS = {"a": "cyan", "b": "magenta", "c": "yellow", "d": "green"}
 
 
 @dataclass
-class Act:
+class Scene:
     """The client's statistics for one scene."""
 
     asked: int = 0
@@ -45,25 +45,25 @@ class Act:
 
 
 @dataclass
-class Customer:
-    """Keeps asking all carts and records the results in `act`."""
+class Client:
+    """Keeps asking all carts and records the results in `scene`."""
 
     carts: Entities[AddItem]
-    act: Act = field(default_factory=Act)
+    scene: Scene = field(default_factory=Scene)
     stopping: bool = False
 
     async def shop(self, number: int) -> None:
         """Ask one cart repeatedly, one ask at a time."""
         cart_id = f"cart-{number}"
         while not self.stopping:
-            act, began_s = self.act, boottime_s()
-            act.asked += 1
+            scene, began_s = self.scene, boottime_s()
+            scene.asked += 1
             try:
                 await self.carts.ask(AddItem(cart_id, "book"), timeout_s=5.0)
             except TenureError as error:
-                act.failed += 1
-                act.why = str(error)
-            act.longest_s = max(act.longest_s, boottime_s() - began_s)
+                scene.failed += 1
+                scene.why = str(error)
+            scene.longest_s = max(scene.longest_s, boottime_s() - began_s)
             await asyncio.sleep(ROUND_S)
 
 
@@ -96,20 +96,20 @@ class Stage:
             count = counts.get(member.name, 0)
             colour = COLOURS[member.name]
             text.append(f"  {member.name} ", colour).append("█" * count, colour)
-            text.append(f" {count}\n" if member.running else " gone\n", "dim")
+            text.append(f" {count}\n" if member.running else " exited\n", "dim")
         return text
 
     async def wait(self, what: str, fact: Callable[[], bool], timeout_s: float = 20.0) -> None:
         until = boottime_s() + timeout_s
         while not fact():
             if boottime_s() > until:
-                raise NotSeenError(f"not seen: {what}\n{self._members.logs()}")
+                raise NotSeenError(f"timed out: {what}\n{self._members.logs()}")
             self._live.update(self.bars())
             await asyncio.sleep(POLL_S)
         self._live.update(self.bars())
 
     async def calm(self) -> None:
-        until = boottime_s() + CALM_S
+        until = boottime_s() + PAUSE_S
         await self.wait("time passes", lambda: boottime_s() > until)
 
     def is_even(self, names: str) -> bool:
@@ -127,60 +127,60 @@ async def play(members: Members, console: Console, live: Live) -> bool:
     async with system:
         carts = system.cluster.sharding.start_proxy(type_name="cart", shard_count=SHARD_COUNT)
         stage = Stage(members, system, console, live)
-        stage.say(f"Three processes host carts: {SHARD_COUNT} shards, {CARTS} carts.")
+        stage.say(f"Three members host {CARTS} shopping carts. Each block is a shard.")
         await system.cluster.up(4)
-        customer = Customer(carts)
+        client = Client(carts)
         stage.shards_used = len({carts[f"cart-{number}"].shard_id for number in range(CARTS)})
-        shopping = [asyncio.create_task(customer.shop(number)) for number in range(CARTS)]
+        shopping = [asyncio.create_task(client.shop(number)) for number in range(CARTS)]
         await stage.wait("an even spread", lambda: stage.is_even("abc"))
         stage.show()
-        calm = await joins(members, stage, customer, seed)
-        calm &= await leaves(three[0], stage, customer)
-        back = await killed(three[1], stage, customer)
-        customer.stopping = True
+        calm = await joins(members, stage, client, seed)
+        calm &= await leaves(three[0], stage, client)
+        back = await killed(three[1], stage, client)
+        client.stopping = True
         await asyncio.gather(*shopping)
     return calm and back
 
 
-async def joins(members: Members, stage: Stage, customer: Customer, seed: str) -> bool:
-    stage.say("A fourth process joins, and gets its part, a few shards at a time.")
-    customer.act = act = Act()
+async def joins(members: Members, stage: Stage, client: Client, seed: str) -> bool:
+    stage.say("A fourth member joins. Shards move to it, a few at a time.")
+    client.scene = scene = Scene()
     port = free_port()
     members.start("d", port=port, seeds=[seed], app=APP, arguments=PROTECTION)
-    await stage.wait("the fourth has its part", lambda: stage.is_even("abcd"))
+    await stage.wait("the shards are rebalanced", lambda: stage.is_even("abcd"))
     await stage.calm()
-    return told(stage, act)
+    return summarize(stage, scene)
 
 
-async def leaves(member: Member, stage: Stage, customer: Customer) -> bool:
-    stage.say(f"{member.name} is asked to leave (SIGTERM): its shards move, then it goes.")
-    customer.act = act = Act()
+async def leaves(member: Member, stage: Stage, client: Client) -> bool:
+    stage.say(f"Member {member.name} leaves (SIGTERM). It hands over its shards and exits.")
+    client.scene = scene = Scene()
     member.process.send_signal(signal.SIGTERM)
     await stage.wait(f"{member.name} ends", lambda: not member.running)
     await stage.wait("an even spread", lambda: stage.is_even("bcd"))
     await stage.calm()
-    return told(stage, act) and member.process.returncode == 0
+    return summarize(stage, scene) and member.process.returncode == 0
 
 
-async def killed(member: Member, stage: Stage, customer: Customer) -> bool:
-    stage.say(f"kill -9 of {member.name}: its kernel proves the crash, its carts start elsewhere.")
-    customer.act = act = Act()
+async def killed(member: Member, stage: Stage, client: Client) -> bool:
+    stage.say(f"Member {member.name} crashes (kill -9). Its carts restart on the other members.")
+    client.scene = scene = Scene()
     member.process.kill()
-    await stage.wait("its shards live elsewhere", lambda: stage.is_even("cd"))
+    await stage.wait("its shards are reallocated", lambda: stage.is_even("cd"))
     await stage.calm()
-    told(stage, act)
-    customer.act = after = Act()
+    summarize(stage, scene)
+    client.scene = after = Scene()
     await stage.calm()
     return after.asked > 0 and after.failed == 0
 
 
-def told(stage: Stage, act: Act) -> bool:
+def summarize(stage: Stage, scene: Scene) -> bool:
     """Print the scene's statistics and return whether every ask succeeded."""
-    lost = f"{act.failed} failed ({act.why})" if act.failed else "none failed"
-    text = f"{act.asked} asks, {lost}; the longest took {act.longest_s * 1000:.0f} ms."
+    lost = f"{scene.failed} failed ({scene.why})" if scene.failed else "none failed"
+    text = f"{scene.asked} asks, {lost}; the slowest took {scene.longest_s * 1000:.0f} ms."
     stage.show()
-    stage.say(text, "bold red" if act.failed else "bold green")
-    return not act.failed
+    stage.say(text, "bold red" if scene.failed else "bold green")
+    return not scene.failed
 
 
 def main() -> int:
@@ -193,11 +193,11 @@ def main() -> int:
         Live(console=console, auto_refresh=console.is_terminal, transient=True) as live,
     ):
         try:
-            is_well = asyncio.run(play(members, console, live))
+            succeeded = asyncio.run(play(members, console, live))
         except NotSeenError as error:
             console.print(Text(str(error), "red"))
             return 1
         except KeyboardInterrupt:
-            console.print("stopped; the members are ended")
+            console.print("Interrupted. Stopping all members.")
             return 130
-    return 0 if is_well else 1
+    return 0 if succeeded else 1

@@ -21,7 +21,7 @@ from bench.harness.processes import Line, Member, Members, NotSeenError
 from node.system.history import boottime_s
 
 SINGLETON = "counter"
-CALM_S = 1.5  # A pause between scenes, so that the viewer can follow.
+PAUSE_S = 1.5  # A pause between scenes, so that the viewer can follow.
 COLOURS = {"a": "cyan", "b": "magenta", "c": "yellow"}
 CELLS = 64
 
@@ -51,8 +51,8 @@ class Stage:
 
         return self._members.wait(what, shown_and_true, timeout_s)
 
-    def calm(self) -> None:
-        until = boottime_s() + CALM_S
+    def pause(self) -> None:
+        until = boottime_s() + PAUSE_S
         self.wait("time passes", lambda: boottime_s() > until)
 
     def ended(self, member: Member, at_s: float, how: str) -> None:
@@ -66,9 +66,9 @@ class Stage:
             fresh += [(line, member) for line in lines[self._shown.get(member.name, 0) :]]
             self._shown[member.name] = len(lines)
         for line, member in sorted(fresh, key=lambda pair: pair[0].at_s):
-            words = self._words(line)
-            if words is not None:
-                self.fact(line.at_s, member, *words)
+            text = self._describe(line)
+            if text is not None:
+                self.fact(line.at_s, member, *text)
         self._live.update(self.bars())
 
     def fact(self, at_s: float, member: Member, text: str, style: str = "") -> None:
@@ -88,58 +88,58 @@ class Stage:
                 at_s = self.begun_at_s + (cell + 1) * cell_s
                 text.append(_mark(member, at_s, cell_s, end_at_s, spans), COLOURS[member.name])
             text.append(f" {how}\n", "dim")
-        text.append(f"    {HOSTS} hosts the counter   {RUNS} runs", "dim")
+        text.append(f"    {HOSTS} hosts the counter   {RUNS} running", "dim")
         return text
 
-    def _words(self, line: Line) -> tuple[str, str] | None:
+    def _describe(self, line: Line) -> tuple[str, str] | None:
         """Return an event's text and style, or None to hide it."""
         names = {member.address: member.name for member in self._members.members}
         about = names.get((line.detail.split() or [""])[0], "?")
         if line.singleton == SINGLETON:
-            words = {"started": "hosts the counter", "stopped": "has stopped the counter"}
-            return (words[line.event], "bold green") if line.event in words else None
+            text = {"started": "starts the counter", "stopped": "stops the counter"}
+            return (text[line.event], "bold green") if line.event in text else None
         if line.event == "bound":
             return f"listens on {line.node}", ""
         if line.event == "member_up":
             return f"sees {about} up", "dim"
         if line.event == "member_removed":
-            return f"sees {about} gone", "dim"
+            return f"removes {about}", "dim"
         return None
 
 
 def play(members: Members, stage: Stage) -> tuple[float, float]:
     """Run the scenes. Return the gaps in seconds after the kill and after the leave."""
-    stage.say("Three processes start; each is told only the address of the first.")
+    stage.say("Part 1: three members form a cluster and run one counter as a singleton.")
     three = members.start_three()
     stage.wait("all see three up", lambda: all(len(one.up_members()) == 3 for one in three))
     first: Member = stage.wait("a host", lambda: members.host_now(SINGLETON))
-    stage.calm()
+    stage.pause()
 
-    stage.say(f"kill -9 of the host, {first.name} (process {first.process.pid}).")
+    stage.say(f"Killing the singleton's host, {first.name} (kill -9 {first.process.pid}).")
     killed_at_s = members.end(first, signal.SIGKILL)
     stage.ended(first, killed_at_s, "killed")
     stage.fact(killed_at_s, first, "is killed", "bold red")
     second: Member = stage.wait("the next host", lambda: members.host_now(SINGLETON, but=[first]))
     kill_gap_s = second.seen("started", singleton=SINGLETON)[-1].at_s - killed_at_s
-    stage.say(f"Nobody hosted it for {kill_gap_s:.3f} s.", "bold green")
-    stage.calm()
+    stage.say(f"The counter was unavailable for {kill_gap_s:.3f} s.", "bold green")
+    stage.pause()
 
-    stage.say(f"The new host, {second.name}, is asked to leave (SIGTERM).")
+    stage.say(f"Stopping the new host, {second.name}, gracefully (SIGTERM).")
     asked_at_s = members.end(second, signal.SIGTERM)
-    stage.fact(asked_at_s, second, "is asked to leave", "bold yellow")
+    stage.fact(asked_at_s, second, "receives SIGTERM", "bold yellow")
     stage.wait(f"{second.name} ends", lambda: not second.running)
     stage.ended(second, boottime_s(), f"left, exit code {second.process.returncode}")
     third: Member = stage.wait("the last host", lambda: members.host_now(SINGLETON))
     stopped_at_s = second.seen("stopped", singleton=SINGLETON)[-1].at_s
     leave_gap_s = third.seen("started", singleton=SINGLETON)[-1].at_s - stopped_at_s
-    stage.say(f"Nobody hosted it for {leave_gap_s * 1000:.1f} ms.", "bold green")
-    stage.calm()
+    stage.say(f"The counter was unavailable for {leave_gap_s * 1000:.1f} ms.", "bold green")
+    stage.pause()
 
     members.end(third, signal.SIGTERM)
     stage.wait(f"{third.name} ends", lambda: not third.running)
     stage.ended(third, boottime_s(), f"left, exit code {third.process.returncode}")
     if second.process.returncode or third.process.returncode:
-        raise NotSeenError(f"a member that left in order did not exit with 0\n{members.logs()}")
+        raise NotSeenError(f"a graceful leave ended with a non-zero exit code\n{members.logs()}")
     return kill_gap_s, leave_gap_s
 
 
@@ -159,29 +159,30 @@ def main() -> int:
                 console.print(Text(str(error), "red"))
                 return 1
             except KeyboardInterrupt:
-                console.print("stopped; the members are ended")
+                console.print("Interrupted. Stopping all members.")
                 return 130
             bars = stage.bars()
         console.print(bars)
         console.print(
-            f"\nSIGKILL of the host: [bold]{gaps[0]:.3f} s[/] without the counter. "
-            f"Graceful leave: [bold]{gaps[1] * 1000:.1f} ms[/].\n"
+            f"\nAfter the crash: [bold]{gaps[0]:.3f} s[/] of downtime. "
+            f"After the graceful leave: [bold]{gaps[1] * 1000:.1f} ms[/].\n"
         )
-        return second_act(console, Path(directory))
+        return compare_levels(console, Path(directory))
 
 
-def second_act(console: Console, directory: Path) -> int:
+def compare_levels(console: Console, directory: Path) -> int:
     try:
         found = demo_levels.play(console, directory)
     except NotSeenError as error:
         console.print(Text(str(error), "red"))
         return 1
     except KeyboardInterrupt:
-        console.print("stopped; the members are ended")
+        console.print("Interrupted. Stopping all members.")
         return 130
-    for name, gap_s, two_s in found:
-        two = f"[bold red]two acted for {two_s:.1f} s[/]" if two_s > 0 else "never two"
-        console.print(f"{name}: {gap_s:.1f} s without one, {two}", highlight=False)
+    for name, gap_s, overlap_s in found:
+        overlap = f"[bold red]two instances ran at once for {overlap_s:.1f} s[/]"
+        verdict = overlap if overlap_s > 0 else "never more than one instance"
+        console.print(f"{name}: unavailable for {gap_s:.1f} s, {verdict}", highlight=False)
     return 0
 
 

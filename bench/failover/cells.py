@@ -11,20 +11,20 @@ import signal
 import sys
 import tempfile
 from collections import deque
-from collections.abc import Callable, Generator, Sequence
-from contextlib import ExitStack
+from collections.abc import Callable, Generator, Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from pathlib import Path
 
-from bench.failover.rounds import PAUSES, Rounds, Samples
-from bench.harness.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceNetwork, Network
-from bench.harness.namespaces import Hosts, NotPossibleError
+from bench.failover.rounds import PAUSES, CellSamples, FailoverRounds
+from bench.harness.cluster import NO_PROOF, Cluster, NamespaceNetwork, Network
+from bench.harness.namespaces import NotPossibleError
 from bench.harness.ports import free_ports
-from bench.harness.processes import NotSeenError
-from bench.harness.proxies import OneWayProxies, ProxyNetwork
-from bench.harness.stores import EtcdOfOne, SqliteFile, Store
+from bench.harness.proxies import ProxyNetwork, open_network
+from bench.harness.rounds import run_rounds
+from bench.harness.stores import SingleEtcd, SqliteFile, Store
 from bench.harness.subject import BLOCK, SENT, SHARDED, WORK_EVERY, WORK_EVERY_S
 
 UNDER_LEASE = ("lease", "lease+guard")
@@ -64,18 +64,18 @@ class Cell:
 
 def measure_all(
     cells: Sequence[Cell], jobs: int, one_more: Callable[[], None]
-) -> Generator[tuple[Cell, Samples | NotPossibleError]]:
+) -> Generator[tuple[Cell, CellSamples | NotPossibleError]]:
     """Yield each finished cell, running `jobs` at a time and calling `one_more` after each round.
 
     Closing the generator stops the running cells. Raises RuntimeError if a cell's process dies.
     """
-    yield from _measure_beside([cell for cell in cells if cell.needs_quiet], 1, one_more)
-    yield from _measure_beside([cell for cell in cells if not cell.needs_quiet], jobs, one_more)
+    yield from _measure_parallel([cell for cell in cells if cell.needs_quiet], 1, one_more)
+    yield from _measure_parallel([cell for cell in cells if not cell.needs_quiet], jobs, one_more)
 
 
-def _measure_beside(
+def _measure_parallel(
     cells: Sequence[Cell], jobs: int, one_more: Callable[[], None]
-) -> Generator[tuple[Cell, Samples | NotPossibleError]]:
+) -> Generator[tuple[Cell, CellSamples | NotPossibleError]]:
     # A pool could neither report rounds nor let a terminated worker stop its members.
     context = multiprocessing.get_context("spawn")
     waiting = deque(cells)
@@ -93,17 +93,17 @@ def _measure_beside(
             for pipe in [pipe for pipe in running if pipe in ready]:
                 cell, process = running[pipe]
                 try:
-                    told = pipe.recv()
+                    received = pipe.recv()
                 except EOFError:
                     about = f"{cell.fault} at level {cell.level}"
                     raise RuntimeError(f"the process that measured {about} died") from None
-                if told is None:
+                if received is None:
                     one_more()
                     continue
                 process.join()
                 del running[pipe]
                 pipe.close()
-                yield cell, told
+                yield cell, received
     finally:
         for _, process in running.values():
             process.terminate()
@@ -130,70 +130,45 @@ def _work(cell: Cell, pipe: Connection) -> None:
         pipe.send(error)
 
 
-def _measure(cell: Cell, one_more: Callable[[], None]) -> Samples:
-    """All rounds of one cell; a cluster that gave up is replaced a few times."""
-    dice = random.Random(f"failover {cell.seed} {cell.level} {cell.fault}")
-    samples = Samples()
-    work_every_s = LEAVE_WORK_EVERY_S if cell.fault == "leave" else WORK_EVERY_S
-    done = 0
-    for _ in range(CLUSTERS_MAX):
-        if done >= cell.rounds:
-            break
-        with ExitStack() as stack:
-            directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="tenure-")))
-            network, store = _places(stack, cell, directory)
+def _measure(cell: Cell, one_more: Callable[[], None]) -> CellSamples:
+    rng = random.Random(f"failover {cell.seed} {cell.level} {cell.fault}")
+    samples = CellSamples()
+
+    @contextmanager
+    def open_rounds() -> Iterator[FailoverRounds]:
+        with tempfile.TemporaryDirectory(prefix="tenure-") as name, ExitStack() as stack:
+            directory = Path(name)
+            network, store = _network_and_store(stack, cell, directory)
             sent = directory / "sent"
-            cluster = stack.enter_context(
-                Cluster(
-                    directory,
-                    network,
-                    _flags(cell, store),
-                    spare=len(network.addresses) - cell.nodes,
-                    guarded=cell.level == "lease+guard",
-                    environment={
-                        SENT: str(sent),
-                        WORK_EVERY: f"{work_every_s:g}",
-                        BLOCK: f"{PAUSES['pause-mid'] * cell.ttl_s:g}",
-                        SHARDED: "1" if cell.sharded else "",
-                    },
+            environment = {
+                SENT: str(sent),
+                WORK_EVERY: f"{LEAVE_WORK_EVERY_S if cell.fault == 'leave' else WORK_EVERY_S:g}",
+                BLOCK: f"{PAUSES['pause-mid'] * cell.ttl_s:g}",
+                SHARDED: "1" if cell.sharded else "",
+            }
+            with Cluster(
+                directory, network, _flags(cell, store), spare=len(network.addresses) - cell.nodes,
+                guarded=cell.level == "lease+guard", environment=environment,
+            ) as cluster:  # fmt: skip
+                yield FailoverRounds(
+                    cluster, rng, samples, cell.fault, cell.ttl_s, store, sent, cell.sharded
                 )
-            )
-            rounds = Rounds(
-                cluster, cell.fault, cell.ttl_s, store, sent, dice, samples, sharded=cell.sharded
-            )
-            try:
-                cluster.start()
-                while done < cell.rounds:
-                    rounds.run()
-                    done += 1
-                    one_more()
-            except NotSeenError as error:
-                print(f"{cell.fault} at level {cell.level}: {error}", file=sys.stderr)
-                samples.failures.append(str(error).splitlines()[0])
-                done += 1
-                one_more()
+
+    run_rounds(cell.rounds, CLUSTERS_MAX, open_rounds, lambda _done: one_more())
     return samples
 
 
-def _places(stack: ExitStack, cell: Cell, directory: Path) -> tuple[Network, Store | None]:
-    """Where the members of a cell run, and the store of its leases: an etcd is the last host."""
+def _network_and_store(stack: ExitStack, cell: Cell, folder: Path) -> tuple[Network, Store | None]:
+    """An etcd store runs on an extra, last host of the network."""
     etcd = cell.level in UNDER_LEASE and cell.store == "etcd"
-    count = cell.nodes + etcd
-    free = free_ports(2 * count)
-    ports = [free[2 * host : 2 * host + 2] for host in range(count)]
-    hosts = None
-    network: Network
-    if cell.fault not in CUT:
-        network = LoopbackNetwork([control for control, _ in ports])
-    elif cell.network == "proxies":
-        network = ProxyNetwork(ports, stack.enter_context(OneWayProxies(ports)))
-    else:
-        hosts = stack.enter_context(Hosts(count))
-        network = NamespaceNetwork(hosts)
+    kind = cell.network if cell.fault in CUT else "loopback"
+    network = open_network(stack, kind, cell.nodes + etcd)
     if not etcd:
-        return network, SqliteFile(directory / "leases.db") if cell.level in UNDER_LEASE else None
+        return network, SqliteFile(folder / "leases.db") if cell.level in UNDER_LEASE else None
+    hosts = network.hosts if isinstance(network, NamespaceNetwork) else None
+    ports = network.ports[-1] if isinstance(network, ProxyNetwork) else free_ports(2)
     try:
-        return network, stack.enter_context(EtcdOfOne(directory, hosts, cell.nodes, ports[-1]))
+        return network, stack.enter_context(SingleEtcd(folder, hosts, cell.nodes, ports))
     except RuntimeError as error:
         raise NotPossibleError(str(error)) from error
 

@@ -3,22 +3,22 @@
 from __future__ import annotations
 
 import argparse
-import math
 import os
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import closing
-from dataclasses import replace
 from pathlib import Path
 
-from bench.failover import beside, pages
+from bench.failover import comparison, pages
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
-from bench.failover.rounds import FAULTS, Picture, Samples, metrics_of
+from bench.failover.rounds import FAULTS, CellSamples, Picture, metrics_of
+from bench.harness import flags
+from bench.harness.environments import NotAvailableError
 from bench.harness.namespaces import NotPossibleError, can_make_networks
 from bench.harness.subject import TICK_S
 from bench.reporting import report
-from bench.reporting.report import Row
+from bench.reporting.report import Metric, Row, Samples
 
 LEVELS = ("none", "downing", "lease", "lease+guard")
 TTL_S, QUICK_TTL_S = 15.0, 3.0
@@ -32,82 +32,29 @@ SHOWN = (
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """Its flags."""
-    parser.add_argument("--levels", type=_names(LEVELS), default=LEVELS, metavar="NAME,…")
-    parser.add_argument(
-        "--faults", type=_names(FAULTS), default=FAULTS, metavar="NAME,…", help=", ".join(FAULTS)
-    )
-    parser.add_argument(
-        "--store",
-        choices=("sqlite", "etcd"),
-        default="sqlite",
-        help="of the leases: a file, or a real etcd on a host of its own (sqlite)",
-    )
-    parser.add_argument(
-        "--subject",
-        choices=("singleton", "sharding"),
-        default="singleton",
-        help="what must be unique: a singleton, or a sharded entity (singleton)",
-    )
-    parser.add_argument(
-        "--network",
-        choices=("namespaces", "proxies"),
+    add = parser.add_argument
+    for flag, known in (("--levels", LEVELS), ("--faults", FAULTS)):
+        add(flag, type=flags.names(known), default=known, metavar="NAME,…", help=", ".join(known))
+    add("--store", choices=("sqlite", "etcd"), default="sqlite", help="lease store (sqlite)")
+    add("--subject", choices=("singleton", "sharding"), default="singleton",
+        help="measure a singleton (default) or a sharded entity")  # fmt: skip
+    add("--network", choices=("namespaces", "proxies"),
         default="namespaces" if can_make_networks() else "proxies",
-        help="what cuts hosts apart (namespaces as root, else proxies)",
-    )
-    parser.add_argument(
-        "--jobs",
-        type=_above(0, int),
-        default=JOBS_PER_CORE * (os.cpu_count() or 1),
-        metavar="N",
-        help=f"cells at once; those of milliseconds always run alone ({JOBS_PER_CORE} per core)",
-    )
-    parser.add_argument(
-        "--rounds", type=_above(0, int), default=10, metavar="N", help="of each cell (10)"
-    )
-    parser.add_argument("--nodes", type=_above(2, int), default=3, metavar="N", help="members (3)")
-    parser.add_argument(
-        "--ttl-s", type=_above(0, float), metavar="S", help="of the lease (15; --quick: 3)"
-    )
-    parser.add_argument("--seed", type=int, default=1, help="of instants (1)")
-    parser.add_argument("--out", type=Path, metavar="DIR", help="failover.{json,md,svg,html} here")
-    parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
-    parser.add_argument("--quick", action="store_true", help="one round, not to be quoted")
-    parser.add_argument(
-        "--peers",
-        type=_names(tuple(beside.ADAPTERS)),
-        default=(),
-        metavar="NAME,…",
-        help=f"beside them, a kill of each of {', '.join(beside.ADAPTERS)}",
-    )
-
-
-def _above(limit: int, kind: Callable[[str], float]) -> Callable[[str], float]:
-    def number(text: str) -> float:
-        if not limit < kind(text) < math.inf:
-            raise argparse.ArgumentTypeError(f"{text} cannot be measured: give more than {limit}")
-        return kind(text)
-
-    return number
-
-
-def _names(known: Sequence[str]) -> Callable[[str], tuple[str, ...]]:
-    def names(text: str) -> tuple[str, ...]:
-        chosen = tuple(dict.fromkeys(part.strip() for part in text.split(",") if part.strip()))
-        unknown = [name for name in chosen if name not in known]
-        if unknown or not chosen:
-            raise argparse.ArgumentTypeError(
-                f"{', '.join(unknown) or 'nothing'} is not known: name some of {', '.join(known)}"
-            )
-        return chosen
-
-    return names
+        help="how to create partitions (namespaces as root, otherwise proxies)")  # fmt: skip
+    add("--jobs", type=flags.above(0), default=JOBS_PER_CORE * (os.cpu_count() or 1), metavar="N",
+        help=f"parallel clusters ({JOBS_PER_CORE} per core); short gaps run alone")  # fmt: skip
+    add("--rounds", type=flags.above(0), default=10, metavar="N", help="per level and fault (10)")
+    add("--nodes", type=flags.above(2), default=3, metavar="N", help="cluster size (3)")
+    add("--ttl-s", type=flags.above(0, float), metavar="S", help="lease TTL (15; 3 with --quick)")
+    add("--seed", type=int, default=1, help="random seed for fault times (1)")
+    add("--peers", type=flags.names(comparison.ADAPTERS), default=(), metavar="NAME,…",
+        help=f"also measure a crash with: {', '.join(comparison.ADAPTERS)}")  # fmt: skip
+    add("--out", type=Path, metavar="DIR", help="write failover.{json,md,svg,html} here")
+    flags.add_quick(parser)
+    flags.add_outputs(parser)
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Run the cells, write and draw; 1 when a count does not add up, or nothing was measured."""
-    from rich.progress import Progress
-
     rounds = 1 if arguments.quick else arguments.rounds
     ttl_s = arguments.ttl_s or (QUICK_TTL_S if arguments.quick else TTL_S)
     if arguments.out is not None:
@@ -131,27 +78,27 @@ def run(arguments: argparse.Namespace) -> int:
     ]  # fmt: skip
     cells = [cell for cell in asked if cell.applies]
     if not cells:
-        print("no cell: a store's faults need a lease, its cuts --store etcd", file=sys.stderr)
-    outcomes: dict[Cell, Samples | NotPossibleError] = {}
-    with Progress(disable=not sys.stderr.isatty()) as progress:
-        bar = progress.add_task("rounds", total=len(cells) * rounds)
-        with closing(measure_all(cells, arguments.jobs, lambda: progress.advance(bar))) as ended:
-            for cell, outcome in ended:
-                outcomes[cell] = outcome
-                if isinstance(outcome, NotPossibleError):
-                    print(_note_of(cell, outcome), file=sys.stderr)
-                elif outcome.picture is not None:
-                    drawn[cell.level, cell.fault] = outcome.picture
-                done = [(one, outcomes[one]) for one in cells if one in outcomes]
-                notes = [_note_of(*one) for one in done]
-                rows = [
-                    row for one, of in done if isinstance(of, Samples) for row in rows_of(one, of)
-                ]
-                _write(arguments, settings, rows, drawn, notes, ttl_s)
+        print("no applicable fault: store faults need a lease level, and store partitions need "
+              "--store etcd", file=sys.stderr)  # fmt: skip
+    outcomes: dict[Cell, CellSamples | NotPossibleError] = {}
+    with (
+        report.progress("rounds", len(cells) * rounds) as advance,
+        closing(measure_all(cells, arguments.jobs, advance)) as ended,
+    ):
+        for cell, outcome in ended:
+            outcomes[cell] = outcome
+            if isinstance(outcome, NotPossibleError):
+                print(_note_of(cell, outcome), file=sys.stderr)
+            elif outcome.picture is not None:
+                drawn[cell.level, cell.fault] = outcome.picture
+            done = [(one, outcomes[one]) for one in cells if one in outcomes]
+            notes = [_note_of(*one) for one in done]
+            rows = [row for one, of in done if isinstance(of, Samples) for row in rows_of(one, of)]
+            _write(arguments, settings, rows, drawn, notes, ttl_s)
     for peer in arguments.peers:
         try:
-            rows.append(beside.measure(peer, rounds))
-        except beside.NotAvailableError as error:
+            rows.append(comparison.measure(peer, rounds))
+        except NotAvailableError as error:
             notes.append(f"{peer} was not run: {error}.")
         _write(arguments, settings, rows, drawn, notes, ttl_s)
     report.draw("bench failover", [row for row in rows if row.metric in SHOWN or row.met is False])
@@ -164,9 +111,9 @@ def _note_of(cell: Cell, outcome: Samples | NotPossibleError) -> str:
     about = f"{cell.fault} at level {cell.level}"
     if isinstance(outcome, NotPossibleError):
         return f"{about} was not run: {outcome}."
-    facts = [f"{n} x {what}" for what, n in outcome.proofs.items()]
+    facts = [f"{n} x {what}" for what, n in outcome.outcomes.items()]
     if cell.fault in CUT:
-        facts.append(f"cut by {cell.network}")
+        facts.append(f"partitioned with {cell.network}")
     lost, sent = (sum(outcome.values.get(metric, ())) for metric in ("lost", "sent"))
     return f"{about}: {', '.join(facts)}; {lost:,.0f} of {sent:,.0f} messages lost."
 
@@ -181,7 +128,7 @@ def _write(
 ) -> None:
     """Save the results so far, so that an interrupted run keeps them."""
     content = report.report("failover", settings, rows)
-    for entry in content["rows"]:  # type: ignore[attr-defined]
+    for entry in content["rows"]:
         about = entry["note"].partition(";")[0]
         entry["fault"], _, entry["level"] = about.partition(" at level ")
         entry["store"] = arguments.store if entry["level"] in UNDER_LEASE else None
@@ -191,7 +138,6 @@ def _write(
         return
     report.write(arguments.out / "failover.json", content)
     levels, faults = arguments.levels, arguments.faults
-    pages.draw(rows, levels, faults, drawn, arguments.out / "failover.svg")
     quick = " --quick" if arguments.quick else ""
     command = (
         f"python -m bench failover --levels {','.join(levels)} --faults {','.join(faults)} "
@@ -199,10 +145,8 @@ def _write(
         f"--store {arguments.store} --rounds {settings['rounds']} --ttl-s {ttl_s:g}{quick} "
         f"--nodes {arguments.nodes} --network {arguments.network} --jobs {arguments.jobs} --out DIR"
     )
-    text = pages.markdown(rows, levels, faults, command, notes)
-    (arguments.out / "failover.md").write_text(text)
-    page = pages.page(rows, levels, faults, arguments.out / "failover.svg")
-    (arguments.out / "failover.html").write_text(page)
+    cells, timelines = pages.matrix(rows, levels, faults), pages.draw(rows, levels, faults, drawn)
+    pages.write(arguments.out, command, cells, rows, notes, timelines)
 
 
 def target_of(
@@ -280,17 +224,9 @@ def rows_of(cell: Cell, samples: Samples) -> list[Row]:
             least_s, most_s = expected_s
             within = sum(least_s <= value <= most_s for value in values)
             note += f"; predicted {least_s:.2g} to {most_s:.3g} s, {within} of {len(values)} within"
-        one = report.row(
-            metric,
-            "s" if metric.endswith("_s") else "",
-            values,
-            expected=cell.rounds,
-            target=target_of(metric, level, fault, store=cell.store, ttl_s=ttl_s, sharded=sharded),
-            note=note,
-            failures=samples.failures,
-        )
-        is_promise = one.target == 0.0 or metric == "acts_without_store_s"
-        if is_promise and one.target is not None and one.max is not None:
-            one = replace(one, met=one.max <= one.target)
-        found.append(one)
+        target = target_of(metric, level, fault, store=cell.store, ttl_s=ttl_s, sharded=sharded)
+        by_worst = target == 0.0 or metric == "acts_without_store_s"
+        unit = "s" if metric.endswith("_s") else ""
+        described = Metric(metric, unit, note, target, by_worst=by_worst)
+        found.append(described.row(values, cell.rounds, samples.failures))
     return found

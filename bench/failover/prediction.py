@@ -70,8 +70,8 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
         case "store-cut-host" if leased:
             # From the holder's deadline until it is unfit, one TTL after its last renewal. With a
             # short TTL, the others also need time to read the store after a failed renewal.
-            looked_s = w.acquire_retry_interval_s + LOOK_TIMEOUT_MAX_S + HEARSAY_S - w.ttl_s / 2
-            return w.ttl_s / 6, max(w.ttl_s / 6, looked_s) + w.steps_s + 1.5
+            checked_s = w.acquire_retry_interval_s + LOOK_TIMEOUT_MAX_S + HEARSAY_S - w.ttl_s / 2
+            return w.ttl_s / 6, max(w.ttl_s / 6, checked_s) + w.steps_s + 1.5
         case "store-outage" if leased:
             # From the holder's deadline until the store recovers, plus one retry.
             outage_s = OUTAGE_TTLS * w.ttl_s

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from multiprocessing.connection import Connection, wait
 from typing import Any, NamedTuple
 
-from bench.reporting.report import Row, row
+from bench.reporting.report import Metric, Row
 
 Outcome = Mapping[str, Any]
 
@@ -32,15 +32,13 @@ class Scale:
     def sizes(
         self, *, quick: Sequence[int], usual: Sequence[int], full: Sequence[int]
     ) -> list[int]:
-        if self.members is not None:
-            return list(self.members)
-        return list(quick if self.is_quick else full if self.is_full else usual)
+        return list(self.members or self.pick(quick=quick, usual=usual, full=full))
 
     def pick(self, *, quick: Any, usual: Any, full: Any) -> Any:
         return quick if self.is_quick else full if self.is_full else usual
 
     def seeds_of(self, *, usual: int, full: int, quick: int = 1) -> range:
-        count = self.seeds or (quick if self.is_quick else full if self.is_full else usual)
+        count = self.seeds or self.pick(quick=quick, usual=usual, full=full)
         return range(1, count + 1)
 
 
@@ -108,18 +106,10 @@ class Results:
         note: str = "",
         why_none: str = "",
     ) -> Row:
-        """A row of these samples; an experiment with a failed run tells so in each. why_none: the
-        reason when there is no sample at all."""
-        return row(
-            metric,
-            unit,
-            samples,
-            expected=max(len(samples), 1),
-            target=target,
-            at_least=at_least,
-            note=note,
-            failures=[*self.failures, *([] if samples or not why_none else [why_none])],
-        )
+        """Summarize samples. A failed run is an error in every row, as is `why_none` if empty."""
+        failures = [*self.failures, *([] if samples or not why_none else [why_none])]
+        described = Metric(metric, unit, note, target, at_least=at_least)
+        return described.row(samples, max(len(samples), 1), failures)
 
 
 class Experiment(NamedTuple):
@@ -129,7 +119,7 @@ class Experiment(NamedTuple):
     simulate: Callable[[Run], Outcome]
     rows: Callable[[Results], list[Row]]
     plot: Callable[[Results], str | None]
-    notes: Callable[[Results], list[str]]
+    note: str = ""
 
 
 def run_all(
@@ -185,9 +175,7 @@ def run_all(
             process.join()
 
 
-def _simulate_into(
-    pipe: Connection, simulate: Callable[[Run], Outcome], run: Run
-) -> None:  # fmt: skip
+def _simulate_into(pipe: Connection, simulate: Callable[[Run], Outcome], run: Run) -> None:
     pipe.send(_outcome_of(simulate, run))
     pipe.close()
 
@@ -199,7 +187,7 @@ def _outcome_of(simulate: Callable[[Run], Outcome], run: Run) -> Outcome | str:
     gc.disable()
     try:
         return {**simulate(run), "cpu_s": time.process_time() - began}
-    except Exception:  # noqa: BLE001 - a bench goes on and tells which run failed
+    except Exception:  # noqa: BLE001 - report the failed run and continue
         return f"{run}: {traceback.format_exc(limit=-2)}"
     finally:
         gc.enable()

@@ -14,11 +14,11 @@ import statistics
 from dataclasses import replace
 from functools import partial
 
-from bench.gossip import plot
+from bench.gossip.checker import Checker
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
-from bench.gossip.judging import Judge
 from bench.gossip.network import Conditions, Network
-from bench.reporting.report import Row, row
+from bench.reporting import plots
+from bench.reporting.report import Metric, Row
 from gossip.settings import GossipSettings
 
 SETTLE_S = 5.0
@@ -45,10 +45,10 @@ def _network(run: Run) -> Network:
     )
 
 
-def _figures(network: Network, judge: Judge, blocked: list[int]) -> Outcome:
+def _figures(network: Network, checker: Checker, blocked: list[int]) -> Outcome:
     return {
-        "false": judge.false(blocked),
-        "false_healthy": judge.false(blocked, at_healthy=True),
+        "false": checker.false(blocked),
+        "false_healthy": checker.false(blocked, at_healthy=True),
         "frames": sum(network.frames_sent),
     }
 
@@ -95,7 +95,7 @@ def _simulate_s3(run: Run) -> Outcome:
     rng = random.Random(f"S3 {run.seed} {run.cell['C']}")
     network = _network(run)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S)
     blocked = rng.sample(range(run.members), run.cell["C"])
     blocked_s, pause_s = run.cell["D"], run.cell["I"]
@@ -105,7 +105,7 @@ def _simulate_s3(run: Run) -> Outcome:
         for member in blocked:
             network.after(number * (blocked_s + pause_s), partial(block, member, blocked_s))
     network.run_for(rounds * (blocked_s + pause_s) + TAIL_S)
-    return _figures(network, judge, blocked)
+    return _figures(network, checker, blocked)
 
 
 def _totals(results: Results, key: str, detector: str, **cell: object) -> dict[int, int]:
@@ -133,18 +133,20 @@ def _rows_s3(results: Results) -> list[Row]:
     ):
         plain, ours = (_totals(results, key, detector, kind=kind) for detector in (PLAIN, OURS))
         shares = _percents(ours, plain)
-        note = f"false declarations {at}, of plain SWIM under the same seeds; members {kind}"
+        note = f"false verdicts {at}, relative to plain SWIM; members {kind}"
         rows += [
             results.row(f"{metric}_vs_swim", "%", shares, target=1.0, note=note)
             if shares
-            else row(f"{metric}_vs_swim", "%", (), expected=0, note=f"{note}: it had none"),
+            else Metric(f"{metric}_vs_swim", "%", f"{note}: it had none").row((), 0),
             results.row(f"{metric}_ours", "", list(ours.values()), note=f"{at}; per seed"),
             results.row(f"{metric}_swim", "", list(plain.values()), note=f"{at}; per seed"),
         ]
     ours = _totals(results, "frames", OURS, kind=FROZEN)
     plain = _totals(results, "frames", PLAIN, kind=FROZEN)
     frames = _percents(ours, plain)
-    rows.append(results.row("s3_frames_vs_swim", "%", frames, note="frames sent, of plain SWIM"))
+    rows.append(
+        results.row("s3_frames_vs_swim", "%", frames, note="frames sent, relative to plain SWIM")
+    )
     return rows
 
 
@@ -157,23 +159,17 @@ def _plot_s3(results: Results) -> str | None:
             / len({run.seed for run, _ in results.outcomes if run.cell["kind"] == kind})
             for detector in (PLAIN, OURS)
         }
-    return plot.bars(
-        "S3: false declarations per seed, by members blocked", plot.Axis("count", is_log=True),
-        groups,
-    )  # fmt: skip
+    return plots.bars("False verdicts per seed, by paused members", "count", groups, log=True)
 
 
-def _notes_s3(results: Results) -> list[str]:
-    return [
-        "C members are blocked for D seconds, run for I, and so on; all other figures of the "
-        "preset are the same for plain SWIM: no local health, fixed suspicion, no buddy, no link "
-        "evidence, no pause detection (what is due when a member goes on comes before the frames "
-        "that waited). Frozen members do nothing at all; stalled ones go on to probe and to judge "
-        "while nothing comes in or goes out, and what they said meanwhile goes out in the end."
-    ]
-
-
-S3 = Experiment(_plan_s3, _simulate_s3, _rows_s3, _plot_s3, _notes_s3)
+S3 = Experiment(
+    _plan_s3, _simulate_s3, _rows_s3, _plot_s3,
+    "C members repeatedly pause for D seconds and run for I seconds. Plain SWIM uses the same "
+    "preset with a fixed suspicion timeout and without local health, the buddy system, link "
+    "evidence or pause detection, so its timers fire before it reads waiting frames. Frozen "
+    "members do nothing. Stalled members keep probing while their frames are queued in both "
+    "directions.",
+)  # fmt: skip
 
 
 # A single pause
@@ -203,7 +199,7 @@ def _simulate_s4(run: Run) -> Outcome:
     rng = random.Random(f"S4 {run.seed}")
     network = _network(run)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S + rng.random())
     blocked = rng.sample(range(run.members), run.cell["C"])
     healthy = [index for index in range(run.members) if index not in blocked]
@@ -211,13 +207,13 @@ def _simulate_s4(run: Run) -> Outcome:
     for member in blocked:
         network.block(member, run.cell["D"])
     network.run_for(run.cell["D"])
-    found = [judge.declared_at(member, healthy, began) for member in blocked]
+    found = [checker.declared_at(member, healthy, began) for member in blocked]
     network.run_for(run.cell["quiet_s"])
     return {
         "first_s": [times[0] - began for times in found if times],
         "all_s": [times[-1] - began for times in found if len(times) == len(healthy)],
         "blocked": len(blocked),
-        **_figures(network, judge, blocked),
+        **_figures(network, checker, blocked),
     }
 
 
@@ -229,7 +225,7 @@ def _rows_s4(results: Results) -> list[Row]:
         for detector, name in ((OURS, "s4"), (ALPHA5, "s4_alpha5")):
             cell = {"D": blocked_s, "detector": detector}
             asked, first = sum(results.values("blocked", **cell)), results.values("first_s", **cell)
-            note = f"D={blocked_s:g} s; {detector}; {len(first)} of {asked} were found out"
+            note = f"D={blocked_s:g} s; {detector}; {len(first)} of {asked} detected"
             if not first:
                 rows.append(results.row(f"{name}_found", "", [0], note=note))
                 continue
@@ -237,48 +233,40 @@ def _rows_s4(results: Results) -> list[Row]:
             rows.append(
                 results.row(f"{name}_first_s", "s", first, note=f"{note}; p99.9 {worst:.2f} s")
             )
-            everybody = results.values("all_s", **cell)
-            if everybody:
-                rows.append(results.row(f"{name}_all_s", "s", everybody, note=note))
+            by_all = results.values("all_s", **cell)
+            if by_all:
+                rows.append(results.row(f"{name}_all_s", "s", by_all, note=note))
             if len(first) == asked:
                 medians[detector] = statistics.median(first)
         if len(medians) == 2:
             rows.append(
                 results.row(
                     "s4_latency_vs_alpha5", "×", [medians[OURS] / medians[ALPHA5]], target=0.7,
-                    note=f"D={blocked_s:g} s; medians of the first that declares it",
+                    note=f"D={blocked_s:g} s; ratio of the median times to the first verdict",
                 )
             )  # fmt: skip
     for detector, metric in ((OURS, "s4_fp"), (ALPHA5, "s4_fp_alpha5")):
         false = sum(results.values("false", detector=detector))
         target = sum(results.values("false", detector=ALPHA5)) if detector == OURS else None
         rows.append(
-            results.row(metric, "", [false], target=target, note=f"{detector}; false, all runs")
+            results.row(metric, "", [false], target=target, note=f"{detector}; false verdicts")
         )
     return rows
 
 
 def _plot_s4(results: Results) -> str | None:
-    series: dict[str, list[plot.Point]] = {}
+    series: dict[str, list[plots.Point]] = {}
     for detector in (OURS, ALPHA5):
         for blocked_s in sorted({run.cell["D"] for run, _ in results.outcomes}):
             first = results.values("first_s", D=blocked_s, detector=detector)
             if first:
                 series.setdefault(detector, []).append((blocked_s, statistics.median(first)))
-    if not series:
-        return None
-    return plot.lines(
-        "S4: first declaration of a member blocked for D (median)",
-        plot.Axis("D, s", is_log=True), plot.Axis("s"), series,
-    )  # fmt: skip
+    return plots.lines("Time to the first verdict (median)", "pause, s", series)
 
 
-def _notes_s4(results: Results) -> list[str]:
-    return [
-        "A latency counts when the member was still blocked; D shorter than the detection is no "
-        "failure, and being found out then is not wanted either. alpha 5: the same machines with "
-        "probe_interval_s=1, ack_timeout_s=0.5, suspicion_mult=5."
-    ]
-
-
-S4 = Experiment(_plan_s4, _simulate_s4, _rows_s4, _plot_s4, _notes_s4)
+S4 = Experiment(
+    _plan_s4, _simulate_s4, _rows_s4, _plot_s4,
+    "A verdict counts only while the member is still paused; a short pause should get none. "
+    "alpha 5 is the same state machine with probe_interval_s=1, ack_timeout_s=0.5 and "
+    "suspicion_mult=5.",
+)  # fmt: skip

@@ -13,10 +13,10 @@ import time
 from functools import partial
 from itertools import pairwise
 
-from bench.gossip import plot
+from bench.gossip.checker import Checker
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
-from bench.gossip.judging import Judge
 from bench.gossip.network import Conditions, Network
+from bench.reporting import plots
 from bench.reporting.report import Row
 
 SETTLE_S = 5.0
@@ -86,7 +86,7 @@ def _crash(run: Run) -> Outcome:
     rng = random.Random(f"{run.experiment} {run.seed}")
     network = Network(run.members, seed=run.seed)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S)
     first_s, all_s, observed_s, never = [], [], [], 0
     victims = rng.sample(range(run.members), crashes_in(run.members))
@@ -96,14 +96,14 @@ def _crash(run: Run) -> Outcome:
         network.crash(victim, sockets_close=run.experiment == "S2")
         others = network.living()
         is_known = network.run_until(
-            partial(judge.is_held_by, victim, others),
+            partial(checker.is_held_by, victim, others),
             within_s=KNOWN_WITHIN_S,
         )
-        heard_s = [at - began for at in sorted(judge.holders(victim).values())]
+        detected_s = [at - began for at in sorted(checker.holders(victim).values())]
         if is_known:
-            first_s.append(heard_s[0])
-            all_s.append(heard_s[-1])
-            observed_s.extend(heard_s)
+            first_s.append(detected_s[0])
+            all_s.append(detected_s[-1])
+            observed_s.extend(detected_s)
         else:
             never += 1
     return {
@@ -111,7 +111,7 @@ def _crash(run: Run) -> Outcome:
         "all_s": all_s,
         "observer_s": observed_s,
         "never": never,
-        "false": judge.false(victims),
+        "false": checker.false(victims),
     }
 
 
@@ -151,33 +151,33 @@ def _crash_rows(results: Results, name: str) -> list[Row]:
     for size in results.sizes(what="crash"):
         cell = {"members": size, "what": "crash"}
         note, is_large = f"N={size}", size >= 2048
-        first, everybody = results.values("first_s", **cell), results.values("all_s", **cell)
+        first, by_all = results.values("first_s", **cell), results.values("all_s", **cell)
         if name == "S1":
             ours = statistics.median(first) if first else math.nan
             model_s = memberlist_first_s(size)
             rows += [
                 results.row("s1_first_s", "s", first, note=f"{note}; memberlist {model_s:.1f} s"),
-                results.row("s1_all_s", "s", everybody, note=note),
+                results.row("s1_all_s", "s", by_all, note=note),
                 results.row(
                     "s1_first_vs_memberlist", "×", [ours / model_s] if first else [],
-                    target=MEMBERLIST_TARGET, note=f"{note}; of the model of its timing rules",
+                    target=MEMBERLIST_TARGET, note=f"{note}; relative to memberlist's timing rules",
                 ),
             ]  # fmt: skip
         else:
             rows += [
                 results.row("s2_first_s", "s", first, note=note),
-                results.row("s2_all_s", "s", everybody, target=0.3, note=note),
+                results.row("s2_all_s", "s", by_all, target=0.3, note=note),
             ]
             if is_large:
-                last = [max(everybody)] if everybody else []
+                last = [max(by_all)] if by_all else []
                 rows.append(results.row("s2_all_p99_s", "s", last, target=1.0, note=note))
         rows += [
             results.row(f"{name.lower()}_observer_s", "s", results.values("observer_s", **cell),
                         note=f"{note}; each observer"),
             results.row(f"{name.lower()}_never", "", [sum(results.values("never", **cell))],
-                        target=0, note=f"{note}; not known by all in {KNOWN_WITHIN_S:g} s"),
+                        target=0, note=f"{note}; not detected by all within {KNOWN_WITHIN_S:g} s"),
             results.row(f"{name.lower()}_false", "", [sum(results.values("false", **cell))],
-                        target=0, note=f"{note}; verdicts about members that live"),
+                        target=0, note=f"{note}; verdicts about healthy members"),
         ]  # fmt: skip
     return rows
 
@@ -202,17 +202,13 @@ def _load_rows(results: Results) -> list[Row]:
             spread = [100.0 * (max(figures) / min(figures) - 1.0)]
             rows.append(
                 results.row("load_flat_percent", "%", spread, target=5,
-                            note=f"{note} of a member: greatest over least N")
+                            note=f"{note} per member: spread across cluster sizes")
             )  # fmt: skip
     return rows
 
 
 def _rows_s1(results: Results) -> list[Row]:
     return [*_crash_rows(results, "S1"), *_load_rows(results)]
-
-
-def _rows_s2(results: Results) -> list[Row]:
-    return _crash_rows(results, "S2")
 
 
 def _rows_speed(results: Results) -> list[Row]:
@@ -226,48 +222,37 @@ def _rows_speed(results: Results) -> list[Row]:
             results.row(
                 f"simulate_{size}x{SPEED_S:g}_s", "s", spent,
                 target=SPEED_S if size == SPEED_MEMBERS else None,
-                note=f"CPU of one core for {SPEED_S:g} virtual s, nothing happens; {steps:,.0f} "
-                f"steps/s; {warm:.1f} s to begin with",
+                note=f"CPU of one core for {SPEED_S:g} virtual s, idle; {steps:,.0f} "
+                f"steps/s; {warm:.1f} s of warm-up",
             )
         )  # fmt: skip
     return rows
 
 
 def _plot(results: Results, name: str, limit: float | None) -> str | None:
-    series: dict[str, list[plot.Point]] = {"first": [], "all": []}
+    series: dict[str, list[plots.Point]] = {"first": [], "all": []}
     for size in results.sizes(what="crash"):
         for label, key in (("first", "first_s"), ("all", "all_s")):
             samples = results.values(key, members=size, what="crash")
             if samples:
                 series[label].append((size, statistics.median(samples)))
-    if not series["first"]:
-        return None
     if name == "S1":
         series["memberlist, first"] = [
             (size, memberlist_first_s(int(size))) for size, _ in series["first"]
         ]
-    return plot.lines(
-        f"{name}: a crash is known (median)", plot.Axis("members", is_log=True), plot.Axis("s"),
-        series, limit=limit,
-    )  # fmt: skip
+    return plots.lines("Time to detect the failure (median)", "members", series, limit)
 
 
-def _notes_s1(results: Results) -> list[str]:
-    return [
-        "A frame counts its encoded size, its head, and 40 bytes of TCP and IP; acknowledgements "
-        "of TCP and the heartbeats of kept links come on top. memberlist: the median that its "
-        "timing rules give (LAN preset), computed, not measured here."
-    ]
-
-
-def _notes_s2(results: Results) -> list[str]:
-    return [
-        "A kernel tells the crash to members with a control link to the victim: those that keep "
-        "one, and the 32 peers each spoke to last within 30 s. Every member is on a host of its "
-        "own, so nothing proves the crash: it is links and refused dials alone."
-    ]
-
-
-S1 = Experiment(_plan_s1, _simulate, _rows_s1, lambda found: _plot(found, "S1", None), _notes_s1)
-S2 = Experiment(_plan_s2, _simulate, _rows_s2, lambda found: _plot(found, "S2", 0.3), _notes_s2)
-SPEED = Experiment(_plan_speed, _simulate_speed, _rows_speed, lambda found: None, lambda found: [])
+S1 = Experiment(
+    _plan_s1, _simulate, _rows_s1, partial(_plot, name="S1", limit=None),
+    "A frame counts as its encoded size, its header and 40 bytes of TCP and IP. TCP "
+    "acknowledgements and link heartbeats are not counted. The memberlist medians are computed "
+    "from the timing rules of its LAN preset, not measured.",
+)  # fmt: skip
+S2 = Experiment(
+    _plan_s2, _simulate, partial(_crash_rows, name="S2"), partial(_plot, name="S2", limit=0.3),
+    "Members see a connection close if they keep a control link to the victim, or if it is among "
+    "the 32 peers they contacted last within 30 s. Every member has its own host, so the crash is "
+    "not proven: only closed and refused connections reveal it.",
+)  # fmt: skip
+SPEED = Experiment(_plan_speed, _simulate_speed, _rows_speed, lambda results: None)

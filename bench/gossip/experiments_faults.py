@@ -12,10 +12,10 @@ import statistics
 from collections.abc import Sequence
 from functools import partial
 
-from bench.gossip import plot
+from bench.gossip.checker import Checker
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
-from bench.gossip.judging import Judge
 from bench.gossip.network import Network
+from bench.reporting import plots
 from bench.reporting.report import Row
 from gossip.membership import Status
 
@@ -39,7 +39,7 @@ def _plan_s5(scale: Scale) -> list[Run]:
 def _simulate_s5(run: Run) -> Outcome:
     network = Network(run.members, seed=run.seed)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S)
     network.lose_everywhere(run.cell["loss"])
     network.run_for(run.cell["for_s"])
@@ -49,8 +49,8 @@ def _simulate_s5(run: Run) -> Outcome:
         members = () if view is None else view.reachable()
         sizes.append(sum(member.status is Status.UP for member in members))
     return {
-        "episodes": sum(judge.episodes.values()),
-        "declarations": len(judge.declarations),
+        "episodes": sum(checker.episodes.values()),
+        "declarations": len(checker.declarations),
         "size": min(sizes),
         "hours": run.cell["for_s"] / 3600.0,
     }
@@ -69,7 +69,7 @@ def _rows_s5(results: Results) -> list[Row]:
             false_target = 0 if loss < 0.2 else None
             rows += [
                 results.row("s5_false", "", episodes, target=false_target,
-                            note=f"{note}; times that a member began to be held unreachable"),
+                            note=f"{note}; times a member was marked unreachable"),
                 results.row("s5_size", "", results.values("size", **cell), at_least=True,
                             target=size if size == 17 and loss < 0.2 else None,
                             note=f"{note}; up and reachable at the end, in the worst view"),
@@ -84,13 +84,6 @@ def _rows_s5(results: Results) -> list[Row]:
     return rows
 
 
-def _notes_s5(results: Results) -> list[str]:
-    return [
-        "A lost frame never arrives. On TCP it comes late instead (200 ms and doubling), so this "
-        "is harsher than a network that loses packets."
-    ]
-
-
 def _plot_s5(results: Results) -> str | None:
     groups = {
         f"N={size}, {loss:.0%}": {
@@ -102,19 +95,23 @@ def _plot_s5(results: Results) -> str | None:
         for loss in (0.10, 0.25)
         if results.values("episodes", members=size, loss=loss)
     }
-    return plot.bars("S5: false verdicts under packet loss", plot.Axis("count"), groups)
+    return plots.bars("False verdicts under packet loss", "count", groups)
 
 
-S5 = Experiment(_plan_s5, _simulate_s5, _rows_s5, _plot_s5, _notes_s5)
+S5 = Experiment(
+    _plan_s5, _simulate_s5, _rows_s5, _plot_s5,
+    "A lost frame never arrives. TCP would retransmit it (after 200 ms, then doubling), so this is "
+    "harsher than real packet loss.",
+)  # fmt: skip
 
 # Concurrent failures
 
 CRASH, ONE_WAY, LOSS_OUT, LOSS_BOTH = "crash", "one-way", "loss-out", "loss-both"
 FAULTS = {
-    CRASH: "crash at once, hosts gone",
-    ONE_WAY: "hear nothing for 20 s, hear 20 s, and so on",
-    LOSS_OUT: "80 % of what they send is lost",
-    LOSS_BOTH: "80 % of what they send and get is lost",
+    CRASH: "simultaneous host loss",
+    ONE_WAY: "input dropped for 20 s out of every 40 s",
+    LOSS_OUT: "80 % outgoing loss",
+    LOSS_BOTH: "80 % loss in both directions",
 }
 SLUGS = {CRASH: "crash", ONE_WAY: "oneway", LOSS_OUT: "lossout", LOSS_BOTH: "lossboth"}
 LOST = 0.8
@@ -141,7 +138,7 @@ def _simulate_s6(run: Run) -> Outcome:
     rng = random.Random(f"S6 {run.seed}")
     network = Network(run.members, seed=run.seed)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S + rng.random())
     faulty = rng.sample(range(run.members), run.cell["faulty"])
     healthy = [index for index in range(run.members) if index not in faulty]
@@ -151,18 +148,20 @@ def _simulate_s6(run: Run) -> Outcome:
     network.run_for(for_s)
     removed_s, never = [], 0
     for member in faulty:
-        times = judge.declared_at(member, healthy, began)
+        times = checker.declared_at(member, healthy, began)
         if len(times) == len(healthy):
             removed_s.append(times[-1] - began)
         else:
             never += 1
-    changes = [sorted(judge.changes[observer, member] for observer in healthy) for member in faulty]
+    changes = [
+        sorted(checker.changes[observer, member] for observer in healthy) for member in faulty
+    ]
     return {
         "removed_s": removed_s,
         "never": never,
-        "wrong": judge.false(faulty, at_healthy=True),
-        "wrong_anywhere": judge.false(faulty),
-        "wrong_subjects": len({one.subject for one in judge.declarations} - set(faulty)),
+        "wrong": checker.false(faulty, at_healthy=True),
+        "wrong_anywhere": checker.false(faulty),
+        "wrong_subjects": len({one.subject for one in checker.declarations} - set(faulty)),
         "changes_median": [statistics.median(one) for one in changes],
         "changes_max": [one[-1] for one in changes],
     }
@@ -201,13 +200,13 @@ def _rows_of_fault(results: Results, slug: str, note: str, cell: dict[str, objec
     if removed:
         rows.append(
             results.row(f"s6_{slug}_removed_s", "s", removed, target=20,
-                        note=f"{note}; held unreachable by all healthy ones")
+                        note=f"{note}; detected by all healthy members")
         )  # fmt: skip
     most: Sequence[float] = results.values("changes_max", **cell)
     return [
         *rows,
         results.row(f"s6_{slug}_never", "", [never], target=0,
-                    note=f"{note}; faulty members that not all held unreachable"),
+                    note=f"{note}; faulty members not detected by all"),
         results.row(f"s6_{slug}_wrong", "", [sum(results.values("wrong", **cell))], target=0,
                     note=f"{note}; verdicts about healthy members at healthy observers (about "
                     f"{sum(results.values('wrong_subjects', **cell))} members; at any observer "
@@ -225,22 +224,12 @@ def _plot_s6(results: Results) -> str | None:
     for fault, slug in SLUGS.items():
         removed = results.values("removed_s", fault=fault)
         if removed:
-            groups[slug] = {
-                "median": statistics.median(removed), "last": max(removed)
-            }  # fmt: skip
-    if not groups:
-        return None
-    return plot.bars(
-        "S6: until all healthy members hold a faulty one unreachable", plot.Axis("s"), groups,
-        limit=20,
-    )  # fmt: skip
+            groups[slug] = {"median": statistics.median(removed), "last": max(removed)}
+    return plots.bars("Time until all healthy members detect a faulty one", "s", groups, 20)
 
 
-def _notes_s6(results: Results) -> list[str]:
-    return [
-        "One member in a hundred is faulty, all at the same instant. `wrong` must stay 0: healthy "
-        "members that healthy members held unreachable at any time."
-    ]
-
-
-S6 = Experiment(_plan_s6, _simulate_s6, _rows_s6, _plot_s6, _notes_s6)
+S6 = Experiment(
+    _plan_s6, _simulate_s6, _rows_s6, _plot_s6,
+    "One member in a hundred fails, all at the same time. `wrong` counts verdicts by healthy "
+    "members about healthy members and must stay 0.",
+)  # fmt: skip

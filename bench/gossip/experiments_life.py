@@ -10,10 +10,10 @@ import statistics
 from dataclasses import replace
 from functools import partial
 
-from bench.gossip import plot
+from bench.gossip.checker import Checker
 from bench.gossip.experiments import Experiment, Outcome, Results, Run, Scale
-from bench.gossip.judging import Judge
 from bench.gossip.network import Network
+from bench.reporting import plots
 from bench.reporting.report import Row
 from gossip.events import TypesHosted
 from gossip.membership import MembershipView, Status
@@ -23,7 +23,7 @@ SETTLE_S = 5.0
 SEEDS = (0, 1, 2)
 
 
-def is_right(network: Network, index: int, ids: frozenset[object]) -> bool:
+def is_correct(network: Network, index: int, ids: frozenset[object]) -> bool:
     """Return whether a member's view contains exactly `ids`, all up and reachable."""
     view = network.machine(index).view
     return (
@@ -34,10 +34,10 @@ def is_right(network: Network, index: int, ids: frozenset[object]) -> bool:
     )
 
 
-def _is_all_right(network: Network) -> bool:
+def _has_converged(network: Network) -> bool:
     living = network.living()
     ids = frozenset(network.ids[index] for index in living)
-    return all(is_right(network, index, ids) for index in living)
+    return all(is_correct(network, index, ids) for index in living)
 
 
 # Mass join
@@ -59,7 +59,7 @@ def _simulate_s7(run: Run) -> Outcome:
     network = Network(run.members, seed=run.seed)
     watch = _Sizes(run.members)
     network.watchers.append(watch)
-    judge = Judge(network)
+    checker = Checker(network)
     network.start(0, (0,))
     network.run_until_time(JOIN_AT_S)
     for index in range(1, run.members):
@@ -68,13 +68,13 @@ def _simulate_s7(run: Run) -> Outcome:
         lambda: len(watch.full_at) == run.members, within_s=FULL_WITHIN_S, step_s=0.05
     )
     is_up = is_full and network.run_until(
-        lambda: _is_all_right(network), within_s=FULL_WITHIN_S, step_s=0.05
+        lambda: _has_converged(network), within_s=FULL_WITHIN_S, step_s=0.05
     )
     return {
         "full_s": [max(watch.full_at.values()) - JOIN_AT_S] if is_full else [],
         "up_s": [network.now - JOIN_AT_S] if is_up else [],
         "sizes": len(watch.sizes),
-        "false": len(judge.declarations),
+        "false": len(checker.declarations),
         "missing": 0 if is_full else run.members - len(watch.full_at),
     }
 
@@ -102,35 +102,30 @@ def _rows_s7(results: Results) -> list[Row]:
         note, cell = f"N={size}", {"members": size}
         rows += [
             results.row("s7_full_s", "s", results.values("full_s", **cell), target=15,
-                        note=f"{note}; all see all",
+                        note=f"{note}; every view is complete",
                         why_none=f"not within {FULL_WITHIN_S:g} s"),
             results.row("s7_up_s", "s", results.values("up_s", **cell),
-                        note=f"{note}; and all are up",
+                        note=f"{note}; all members are up",
                         why_none=f"not within {FULL_WITHIN_S:g} s"),
             results.row("s7_sizes", "", results.values("sizes", **cell),
-                        note=f"{note}; different sizes of the cluster that anybody saw"),
+                        note=f"{note}; distinct cluster sizes seen"),
             results.row("s7_false", "", results.values("false", **cell), target=0,
-                        note=f"{note}; verdicts against anybody"),
+                        note=f"{note}; any verdicts"),
         ]  # fmt: skip
     return rows
 
 
 def _plot_s7(results: Results) -> str | None:
-    series: dict[str, list[plot.Point]] = {}
+    series: dict[str, list[plots.Point]] = {}
     for size in results.sizes():
-        for label, key in (("all see all", "full_s"), ("all are up", "up_s")):
+        for label, key in (("complete views", "full_s"), ("all are up", "up_s")):
             samples = results.values(key, members=size)
             if samples:
                 series.setdefault(label, []).append((size, statistics.median(samples)))
-    if not series:
-        return None
-    return plot.lines(
-        "S7: all join one seed at once (median)", plot.Axis("members", is_log=True),
-        plot.Axis("s"), series, limit=15,
-    )  # fmt: skip
+    return plots.lines("Mass join through one seed (median)", "members", series, 15)
 
 
-S7 = Experiment(_plan_s7, _simulate_s7, _rows_s7, _plot_s7, lambda found: [])
+S7 = Experiment(_plan_s7, _simulate_s7, _rows_s7, _plot_s7)
 
 # Mass restart
 
@@ -152,7 +147,7 @@ def _simulate_s8(run: Run) -> Outcome:
     rng = random.Random(f"S8 {run.seed}")
     network = Network(run.members, seed=run.seed)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S)
     restarted = rng.sample(range(run.members), max(1, round(RESTARTED * run.members)))
     for member in restarted:
@@ -164,18 +159,18 @@ def _simulate_s8(run: Run) -> Outcome:
         )
     network.run_for(RESTART_WITHIN_S + DOWN_S[1])
     began = network.now
-    is_right_at_all = network.run_until(
-        lambda: _is_all_right(network), within_s=SETTLED_AFTER_S, step_s=0.05
+    has_converged = network.run_until(
+        lambda: _has_converged(network), within_s=SETTLED_AFTER_S, step_s=0.05
     )
     right_s = network.now - began
     network.run_until_time(began + SETTLED_AFTER_S)
     living = network.living()
     ids = frozenset(network.ids[index] for index in living)
     return {
-        "wrong": run.members - sum(is_right(network, index, ids) for index in living),
-        "right_s": [right_s] if is_right_at_all else [],
+        "wrong": run.members - sum(is_correct(network, index, ids) for index in living),
+        "right_s": [right_s] if has_converged else [],
         "ended": len(network.exits),
-        "false": judge.false(restarted),
+        "false": checker.false(restarted),
     }
 
 
@@ -189,7 +184,9 @@ def _rows_s8(results: Results) -> list[Row]:
         )  # fmt: skip
         right = results.values("right_s", **cell)
         if right:
-            rows.append(results.row("s8_right_s", "s", right, note=f"{note}; all views are right"))
+            rows.append(
+                results.row("s8_right_s", "s", right, note=f"{note}; all views are correct")
+            )
         rows.append(
             results.row("s8_false", "", results.values("false", **cell), target=0,
                         note=f"{note}; verdicts about members that were not restarted")
@@ -197,32 +194,23 @@ def _rows_s8(results: Results) -> list[Row]:
     return rows
 
 
-def _notes_s8(results: Results) -> list[str]:
-    return [
-        "Three in ten are killed within 10 s, each comes back at its address as a new process "
-        "0.2 to 1 s later; the seeds are members 0, 1 and 2, which may be among them."
-    ]
-
-
-def _plot_s8(results: Results) -> str | None:
-    return _bars(results, "S8: three in ten restart, until all views are right (median)", "right_s",
-                 "until all are right", limit=SETTLED_AFTER_S)  # fmt: skip
-
-
 def _bars(
-    results: Results, title: str, key: str, name: str, *, limit: float, unit: str = "s",
-    **cell: object,
-) -> str | None:  # fmt: skip
-    """The median of one figure for each size; None when there is none."""
+    results: Results, title: str, key: str, limit: float, unit: str = "s", **cell: object
+) -> str | None:
     groups = {
-        f"N={size}": {name: statistics.median(values)}
+        f"N={size}": {"median": statistics.median(values)}
         for size in results.sizes()
         if (values := results.values(key, members=size, **cell))
     }
-    return plot.bars(title, plot.Axis(unit), groups, limit=limit) if groups else None
+    return plots.bars(title, unit, groups, limit)
 
 
-S8 = Experiment(_plan_s8, _simulate_s8, _rows_s8, _plot_s8, _notes_s8)
+S8 = Experiment(
+    _plan_s8, _simulate_s8, _rows_s8,
+    lambda found: _bars(found, "Convergence after a mass restart", "right_s", SETTLED_AFTER_S),
+    "Three members in ten are killed within 10 s, and each restarts at its address 0.2 to 1 s "
+    "later. The seeds are members 0, 1 and 2, which may be among them.",
+)  # fmt: skip
 
 # Partition recovery
 
@@ -244,18 +232,18 @@ def _simulate_s9(run: Run) -> Outcome:
     rng = random.Random(f"S9 {run.seed}")
     network = Network(run.members, seed=run.seed)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(SETTLE_S)
     side = [0] * run.members
     for member in rng.sample(range(run.members), run.members // 2):
         side[member] = 1
     network.partition(side)
     network.run_for(run.cell["cut_s"])
-    within = sum(side[one.observer] == side[one.subject] for one in judge.declarations)
-    split = sum(len(judge.holders(member)) for member in range(run.members))
+    within = sum(side[one.observer] == side[one.subject] for one in checker.declarations)
+    split = sum(len(checker.holders(member)) for member in range(run.members))
     network.partition(None)
     began = network.now
-    is_one = network.run_until(lambda: _is_all_right(network), within_s=HEAL_WITHIN_S, step_s=0.05)
+    is_one = network.run_until(lambda: _has_converged(network), within_s=HEAL_WITHIN_S, step_s=0.05)
     return {
         "healed_s": [network.now - began] if is_one else [],
         "within": within,
@@ -270,27 +258,25 @@ def _rows_s9(results: Results) -> list[Row]:
     rows: list[Row] = []
     for size in results.sizes():
         spans = {run.cell["cut_s"] for run, _ in results.outcomes if run.members == size}
-        note, cell = f"N={size}, cut for {max(spans):g} s", {"members": size}
+        note, cell = f"N={size}, partitioned for {max(spans):g} s", {"members": size}
         rows += [
             results.row("s9_one_view_s", "s", results.values("healed_s", **cell), target=30,
-                        note=f"{note}; after the heal all see all, up and reachable",
+                        note=f"{note}; healing → all up and reachable in every view",
                         why_none=f"not within {HEAL_WITHIN_S:g} s"),
             results.row("s9_split_percent", "%", results.values("split_percent", **cell),
-                        note=f"{note}; of the pairs across the cut held unreachable before it"),
+                        note=f"{note}; cross-partition pairs marked unreachable"),
             results.row("s9_false", "", results.values("within", **cell), target=0,
-                        note=f"{note}; verdicts about members of the own side"),
+                        note=f"{note}; verdicts about members on the same side"),
             results.row("s9_ended", "", results.values("ended", **cell), target=0,
-                        note=f"{note}; processes that ended"),
+                        note=f"{note}; processes that exited"),
         ]  # fmt: skip
     return rows
 
 
-def _plot_s9(results: Results) -> str | None:
-    return _bars(results, "S9: a partition heals, until one view (median)", "healed_s",
-                 "until one view", limit=30)  # fmt: skip
-
-
-S9 = Experiment(_plan_s9, _simulate_s9, _rows_s9, _plot_s9, lambda found: [])
+S9 = Experiment(
+    _plan_s9, _simulate_s9, _rows_s9,
+    lambda found: _bars(found, "Convergence after a partition heals", "healed_s", 30),
+)  # fmt: skip
 
 # Update propagation
 
@@ -330,9 +316,9 @@ def _simulate_s10(run: Run) -> Outcome:
     began = network.now
     network.feed(origin, TypesHosted(NEW_TYPES))
     within_s = SPREAD_WITHIN_S if run.cell["exchange"] else WORN_OUT_AFTER_S
-    is_at_all = network.run_until(is_known, within_s=within_s)
+    has_spread = network.run_until(is_known, within_s=within_s)
     ticks = (network.now - began) / settings.gossip_interval_s
-    return {"ticks": [ticks] if is_at_all else [], "missed": len(lacking)}
+    return {"ticks": [ticks] if has_spread else [], "missed": len(lacking)}
 
 
 def _rows_s10(results: Results) -> list[Row]:
@@ -343,22 +329,20 @@ def _rows_s10(results: Results) -> list[Row]:
         if both:
             rows.append(
                 results.row("s10_ticks", "ticks", both, target=12,
-                            note=f"N={size}; gossip ticks until all hold one changed record")
+                            note=f"N={size}; gossip ticks until all have one update")
             )  # fmt: skip
         if alone:
             missed = sum(outcome["missed"] for outcome in alone)
             share = missed / (size * len(alone))
             rows.append(
                 results.row("s10_missed_share", "", [share], target=1e-4,
-                            note=f"N={size}; whom the rumour alone missed, {missed} of "
+                            note=f"N={size}; missed by gossip alone, {missed} of "
                             f"{size * len(alone)}, views not exchanged")
             )  # fmt: skip
     return rows
 
 
-def _plot_s10(results: Results) -> str | None:
-    return _bars(results, "S10: one rumour, until all know it (median)", "ticks", "until all know",
-                 limit=12, unit="gossip ticks", exchange=True)  # fmt: skip
-
-
-S10 = Experiment(_plan_s10, _simulate_s10, _rows_s10, _plot_s10, lambda found: [])
+S10 = Experiment(
+    _plan_s10, _simulate_s10, _rows_s10,
+    lambda found: _bars(found, "Update propagation", "ticks", 12, "gossip ticks", exchange=True),
+)  # fmt: skip

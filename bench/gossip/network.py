@@ -13,7 +13,6 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from heapq import heappop, heappush
-from typing import Protocol
 
 from gossip.effects import Paused, Publish, Send
 from gossip.events import (
@@ -47,11 +46,8 @@ WALL_S = 1_700_000_000
 TICK, FRAME, ANSWER, ACTION = range(4)
 
 
-class Watcher(Protocol):
-    """Is given every fact that a machine publishes, with the index of its member."""
-
-    def __call__(self, index: int, fact: object, now: float) -> None:
-        """Take it in."""
+# Receives the member's index, each event that it publishes, and the time.
+Watcher = Callable[[int, object, float], None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,7 +95,7 @@ class Network:
         self._order = 0
         self._index: dict[NodeId, int] = {node: i for i, node in enumerate(self.ids)}
         self._due = [math.inf] * members  # The driver's timer deadline.
-        self._looked_at = [0.0] * members  # When the clock was last checked.
+        self._checked_at = [0.0] * members  # When the clock was last checked.
         self._entry = [math.inf] * members  # The member's earliest valid heap entry.
         self._frozen = [False] * members
         self._frozen_at = [0.0] * members
@@ -219,7 +215,7 @@ class Network:
         if not self.runs[index]:
             return
         machine = self.machine(index)
-        self._look_at_the_clock(index, machine)
+        self._detect_pause(index, machine)
         if not self.conditions.measures_pauses and self._due[index] <= self.now:
             self._tick(index, machine)
         for event in inbox:
@@ -286,13 +282,13 @@ class Network:
     def _watch_kept_links(self, index: int | None = None) -> None:
         """Close the kept links of one or all members that are still silent after the timeout."""
 
-        def look() -> None:
+        def check() -> None:
             for one in range(self.size):
                 for peer in sorted(self._kept[one]):
                     if index in (None, one, peer) and self._is_silent(one, peer):
                         self._later(0.0, ANSWER, one, LinkLost(self.ids[peer]))
 
-        self.after(self.rng.uniform(*HEARTBEAT_TIMEOUT_S), look)
+        self.after(self.rng.uniform(*HEARTBEAT_TIMEOUT_S), check)
 
     def _is_silent(self, one: int, peer: int) -> bool:
         if not self.runs[one] or self._frozen[one]:
@@ -371,7 +367,7 @@ class Network:
             self._rearm(index, machine)
 
     def _tick(self, index: int, machine: GossipMachine) -> None:
-        self._look_at_the_clock(index, machine)
+        self._detect_pause(index, machine)
         self.events += 1
         self._perform(index, machine, machine.tick(self.now))
         self._rearm(index, machine)
@@ -379,15 +375,15 @@ class Network:
     def _feed(self, index: int, event: object) -> None:
         machine = self.machines[index]
         assert machine is not None
-        self._look_at_the_clock(index, machine)
+        self._detect_pause(index, machine)
         self.events += 1
         self._perform(index, machine, machine.handle(event, self.now))
         self._rearm(index, machine)
 
-    def _look_at_the_clock(self, index: int, machine: GossipMachine) -> None:
+    def _detect_pause(self, index: int, machine: GossipMachine) -> None:
         # Report each pause once, by measuring from the previous check at the earliest.
-        gap_s = self.now - max(self._due[index], self._looked_at[index])
-        self._looked_at[index] = self.now
+        gap_s = self.now - max(self._due[index], self._checked_at[index])
+        self._checked_at[index] = self.now
         if gap_s > self.settings.probe_interval_s and self.conditions.measures_pauses:
             self._perform(index, machine, machine.handle(Paused(gap_s), self.now))
 
@@ -418,13 +414,13 @@ class Network:
                 for watcher in self.watchers:
                     watcher(index, effect.fact, self.now)
             else:
-                self._order_of(index, effect)
+                self._perform_command(index, effect)
         if frames is not None:
             head, sender = machine.head, self.ids[index]
             for to, messages in frames.items():
                 self._send(index, to, PeerFrame(sender, head, tuple(messages)))
 
-    def _order_of(self, index: int, effect: object) -> None:
+    def _perform_command(self, index: int, effect: object) -> None:
         match effect:
             case Dial():
                 self._dial(index, effect)

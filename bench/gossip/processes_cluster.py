@@ -6,23 +6,19 @@ It is *settled* when every running member sees all running members up and suspec
 from __future__ import annotations
 
 import os
-import signal
-import subprocess
 import sys
-import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, NamedTuple, Self
+from typing import NamedTuple
 
 from bench.harness.facts import BLOCK_S, BULK_TO, FACTS, GO, boottime_s
 from bench.harness.ports import free_ports
-from bench.harness.processes import NotSeenError, spawn
+from bench.harness.processes import NotSeenError, Process, ProcessGroup, Tail
 
 MEMBER_APP = "bench.gossip.peers.member:setup"
 START_TIMEOUT_S = 120.0
 SETTLE_TIMEOUT_S = 90.0
-POLL_S = 0.01
 ENDED_POLL_S = 0.5
 GONE = frozenset({"unreachable", "down", "removed"})
 """The events that count as a verdict that a member has failed."""
@@ -76,65 +72,34 @@ class Seen:
     unreachable: set[tuple[str, str]] = field(default_factory=set)
 
 
-@dataclass(eq=False)
-class Started:
-    """A process of the cluster. `address` is the member's, `log` what it printed."""
+class Cluster(ProcessGroup):
+    """`count` members of one implementation. Each process is named by its address."""
 
-    address: str
-    process: subprocess.Popen[bytes]
-    log: Path
-    told_to_end: bool = False
-
-    @property
-    def running(self) -> bool:
-        """True until it ended."""
-        return self.process.poll() is None
-
-    def signal(self, number: signal.Signals) -> float:
-        """Send a signal; the instant just before it."""
-        self.told_to_end |= number in (signal.SIGKILL, signal.SIGTERM)
-        at_s = boottime_s()
-        self.process.send_signal(number)
-        return at_s
-
-
-class Cluster:
-    """`count` members of a side in `directory`; all are ended on the way out, by pid."""
+    poll_s = 0.01
 
     def __init__(self, side: Side, directory: Path, count: int, *, block_s: float = 3.0) -> None:
+        super().__init__(directory)
         self.side = side
-        self.directory = directory
-        self.members: dict[str, Started] = {}
+        self.members: dict[str, Process] = {}
         self.ports = sorted(free_ports(count))
         self.facts: list[Fact] = []
         self.seen: dict[str, Seen] = {}
-        self._facts_path = directory / "facts"
-        self._facts_path.touch()
-        self._read_bytes = 0
-        self._processes: list[Started] = []
+        self._tail = Tail(directory / "facts")
+        self._checked_s = boottime_s()
         fifo = directory / "go"
         os.mkfifo(fifo)
         # Opening for reading too avoids waiting for a reader.
         self._held: int | None = os.open(fifo, os.O_RDWR | os.O_CLOEXEC)
         self.block_s = block_s
         self._environment = {
-            FACTS: str(self._facts_path),
+            FACTS: str(directory / "facts"),
             GO: str(fifo),
             BLOCK_S: f"{block_s:g}",
             BULK_TO: self.bulk_target,
         }
 
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *exception: object) -> None:
-        self.close()
-
-    # processes
-
     @property
     def seed(self) -> str:
-        """The address that all are given; the lowest of them."""
         return f"127.0.0.1:{self.ports[0]}"
 
     @property
@@ -143,7 +108,7 @@ class Cluster:
         return f"127.0.0.1:{self.ports[-1]}"
 
     @property
-    def running(self) -> list[Started]:
+    def running(self) -> list[Process]:
         return [member for member in self.members.values() if member.running]
 
     def start(self) -> None:
@@ -152,16 +117,12 @@ class Cluster:
             self.start_one(f"127.0.0.1:{port}")
         self.wait_ready(self.members)
 
-    def start_one(self, address: str) -> Started:
-        """Start the process of an address, a new one if there was one before."""
-        port = int(address.rpartition(":")[2])
-        log = self.directory / f"{port}.log"
-        command = self.side.member_command(port, self.ports[0])
+    def start_one(self, address: str) -> Process:
+        """Start a process at an address, replacing an earlier one."""
+        command = self.side.member_command(int(address.rpartition(":")[2]), self.ports[0])
         self.seen.pop(address, None)
-        process = spawn(command, log, **self._environment)
-        member = self.members[address] = Started(address, process, log)
-        self._processes.append(member)
-        return member
+        self.members[address] = self.spawn(address, command, **self._environment)
+        return self.members[address]
 
     def wait_ready(self, addresses: Iterable[str], after_s: float = 0.0) -> None:
         """Wait until these members have reported readiness after `after_s`."""
@@ -189,22 +150,19 @@ class Cluster:
         if self._held is not None:
             os.close(self._held)
             self._held = None
-        for member in self._processes:
-            if member.running:
-                member.process.kill()
-        for member in self._processes:
-            member.process.wait()
+        super().close()
 
-    # facts
+    def poll(self) -> None:
+        """Read new events. Raises `NotSeenError` if a member has exited unexpectedly."""
+        self.read()
+        if boottime_s() - self._checked_s > ENDED_POLL_S:
+            self._checked_s = boottime_s()
+            exited = [one.name for one in self.processes if not (one.was_stopped or one.running)]
+            if exited:
+                raise NotSeenError(f"{', '.join(exited)} exited unexpectedly\n{self.logs()}")
 
     def read(self) -> None:
-        """Take in what was written since the last time."""
-        with self._facts_path.open("rb") as file:
-            file.seek(self._read_bytes)
-            data = file.read()
-        whole = data[: data.rfind(b"\n") + 1]
-        self._read_bytes += len(whole)
-        for line in whole.decode().splitlines():
+        for line in self._tail.read():
             at_s, observer, event, process, detail = line.split(" ")
             who, _, run = process.partition("#")
             fact = Fact(float(at_s), observer, event, who, run, detail)
@@ -256,25 +214,6 @@ class Cluster:
                 first.setdefault(fact.observer, fact.at_s)
         return first
 
-    # waiting
-
-    def wait(self, what: str, fact: Callable[[], Any], timeout_s: float) -> Any:
-        """The first true value of `fact()`, asked after each reading. Raises `NotSeenError`."""
-        begun_s = looked_s = time.monotonic()
-        while True:
-            self.read()
-            if value := fact():
-                return value
-            now_s = time.monotonic()
-            if now_s - looked_s > ENDED_POLL_S:
-                looked_s = now_s
-                ended = [one.address for one in self._processes if _ended_by_itself(one)]
-                if ended:
-                    raise NotSeenError(f"{', '.join(ended)} ended by itself\n{self.logs()}")
-            if now_s - begun_s > timeout_s:
-                raise NotSeenError(f"not seen within {timeout_s:g} s: {what}\n{self.logs()}")
-            time.sleep(POLL_S)
-
     def wait_all(
         self,
         mark: int,
@@ -298,8 +237,8 @@ class Cluster:
         self.wait("the cluster settles", self._is_settled, timeout_s)
 
     def _is_settled(self) -> bool:
-        # Who ended by itself counts too, so that `wait` gives up.
-        running = {one.address for one in self.members.values() if not one.told_to_end}
+        # Members that exited unexpectedly still count, so that `wait` fails.
+        running = {one.name for one in self.members.values() if not one.was_stopped}
         return all(
             (seen := self.seen.get(address)) is not None
             and seen.size == len(running)
@@ -310,18 +249,4 @@ class Cluster:
         )
 
     def others(self, *but: str) -> list[str]:
-        return [member.address for member in self.running if member.address not in but]
-
-    def logs(self) -> str:
-        """Who ended, and the last lines of what was printed, for a failure's text."""
-        lines = []
-        for member in self._processes:
-            text = member.log.read_text(errors="replace").splitlines()[-5:]
-            if text or not member.running:
-                lines.append(f"--- {member.address} (exit code {member.process.poll()})")
-                lines += text
-        return "\n".join(lines[-60:])
-
-
-def _ended_by_itself(member: Started) -> bool:
-    return not member.told_to_end and not member.running
+        return [member.name for member in self.running if member.name not in but]

@@ -11,14 +11,14 @@ import os
 import sys
 import time
 from collections.abc import Sequence
-from pathlib import Path
 
 from bench.gossip import experiments_blocking as blocking
 from bench.gossip import experiments_crash as crash
 from bench.gossip import experiments_faults as faults
 from bench.gossip import experiments_life as life
 from bench.gossip.experiments import Experiment, Results, Scale, run_all
-from bench.gossip.results import write_section
+from bench.gossip.results import TITLES, add_experiment_flag, write_section
+from bench.harness import flags
 from bench.reporting import report
 from bench.reporting.report import Row
 
@@ -41,58 +41,14 @@ EXTRA_SEEDS_S = 420.0  # By default, optional seeds start only this long, to fin
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """Its flags."""
-    parser.add_argument(
-        "--experiment",
-        type=_names,
-        required=True,
-        metavar="NAME,…",
-        help=f"which: {', '.join(EXPERIMENTS)}, or all",
-    )
-    parser.add_argument(
-        "--members", type=_sizes, metavar="N,…", help="so many members (each has its own sizes)"
-    )
-    parser.add_argument("--seeds", type=_count, metavar="K", help="so many seeds for each cell")
+    add_experiment_flag(parser, EXPERIMENTS)
+    parser.add_argument("--members", type=flags.sizes(4), metavar="N,…", help="cluster sizes")
+    parser.add_argument("--seeds", type=flags.above(0), metavar="K", help="seeds per configuration")
     size = parser.add_mutually_exclusive_group()
-    size.add_argument("--full", action="store_true", help="the whole grid: takes hours")
-    size.add_argument("--quick", action="store_true", help="a smoke run, not to be quoted")
-    parser.add_argument(
-        "--jobs", type=_count, metavar="J", help="processes at once (one for each core)"
-    )
-    parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
-    parser.add_argument(
-        "--results",
-        type=Path,
-        metavar="DIR",
-        help="write the page and its plots here; the published ones are in bench/results",
-    )
-
-
-def _names(text: str) -> tuple[str, ...]:
-    if text == "all":
-        return tuple(EXPERIMENTS)
-    names = tuple(dict.fromkeys(name.strip() for name in text.split(",") if name.strip()))
-    unknown = [name for name in names if name not in EXPERIMENTS]
-    if unknown or not names:
-        raise argparse.ArgumentTypeError(
-            f"{', '.join(unknown) or 'nothing'} is not known: name some of "
-            f"{', '.join(EXPERIMENTS)}, or all"
-        )
-    return names
-
-
-def _sizes(text: str) -> tuple[int, ...]:
-    sizes = tuple(int(part) for part in text.split(","))
-    if min(sizes) < 4:
-        raise argparse.ArgumentTypeError(f"{min(sizes)} members are too few: give 4 or more")
-    return sizes
-
-
-def _count(text: str) -> int:
-    number = int(text)
-    if number < 1:
-        raise argparse.ArgumentTypeError(f"{number} is too few: give 1 or more")
-    return number
+    size.add_argument("--full", action="store_true", help="all configurations; takes hours")
+    flags.add_quick(size)
+    parser.add_argument("--jobs", type=flags.above(0), metavar="J", help="processes (one per core)")
+    flags.add_outputs(parser, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
@@ -103,7 +59,6 @@ def run(arguments: argparse.Namespace) -> int:
         is_quick=arguments.quick,
     )
     jobs = arguments.jobs or os.cpu_count() or 1
-    directory = arguments.results
     rows: list[Row] = []
     settings: dict[str, object] = {"scale": _scale_name(scale), "jobs": jobs}
     for name in arguments.experiment:
@@ -112,49 +67,29 @@ def run(arguments: argparse.Namespace) -> int:
         found = experiment.rows(results)
         cells = _cells(results)
         settings[name] = cells
-        report.draw(f"gossip simulate {name}: {cells['words']}", found)
+        report.draw(f"gossip simulate, {TITLES[name]}: {cells['words']}", found)
         for failure in results.failures:
             print(failure, file=sys.stderr)
         rows += found
-        if directory is not None:
-            notes = [f"Run: {cells['words']}.", *experiment.notes(results)]
-            for path in write_section(
-                directory, name, _command(name, arguments), found, experiment.plot(results), notes
-            ):
-                print(f"written to {path}")
-    if arguments.json is not None:
-        report.write(arguments.json, report.report("gossip simulate", settings, rows))
-        print(f"written to {arguments.json}")
-    return 1 if any(row.error for row in rows) else 0
+        if arguments.results is not None:
+            notes = [f"Run: {cells['words']}.", *filter(None, [experiment.note])]
+            command, plot = _command(name, arguments), experiment.plot(results)
+            write_section(arguments.results, name, command, found, plot, notes)
+    return report.publish(arguments.json, "gossip simulate", settings, rows)
 
 
 def _simulate(name: str, experiment: Experiment, scale: Scale, jobs: int) -> Results:
-    """All runs of one experiment, with a bar on a terminal."""
-    from rich.console import Console
-    from rich.progress import (
-        BarColumn,
-        MofNCompleteColumn,
-        Progress,
-        TextColumn,
-        TimeRemainingColumn,
-    )
-
     runs = experiment.plan(scale)
     is_bounded = not (scale.is_full or scale.seeds)
     extra_until = time.monotonic() + EXTRA_SEEDS_S if is_bounded else math.inf
     results = Results(planned=len(runs))
-    console = Console(stderr=True)
-    with Progress(
-        TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn(),
-        console=console, transient=True, disable=not console.is_terminal,
-    ) as progress:  # fmt: skip
-        task = progress.add_task(name, total=len(runs))
+    with report.progress(TITLES[name], len(runs)) as advance:
         for one, outcome in run_all(runs, experiment.simulate, jobs, extra_until=extra_until):
             if isinstance(outcome, str):
                 results.failures.append(outcome)
             else:
                 results.outcomes.append((one, outcome))
-            progress.advance(task)
+            advance()
     return results
 
 

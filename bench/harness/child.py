@@ -1,8 +1,4 @@
-"""A process of a side, seen from the bench: orders in, answers out, ended for certain.
-
-Decides how long an answer is waited for and what is said when none comes. The form of the talk is
-that of `session`. Called by `rounds`.
-"""
+"""A child process controlled over its pipes. `bench.harness.session` defines the protocol."""
 
 from __future__ import annotations
 
@@ -17,32 +13,25 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Self
 
-from bench.harness.processes import ROOT, clean_environment
+from bench.harness.processes import ROOT, Process, clean_environment
 
-READY_TIMEOUT_S = 60.0
-ANSWER_TIMEOUT_S = 60.0
+REPLY_TIMEOUT_S = 60.0
 END_TIMEOUT_S = 5.0
 LOG_LINES = 3
 READ_BYTES = 65536
 
 
 class NotMeasuredError(Exception):
-    """A row has no figures; the text says whether they were refused, or what failed."""
+    """A measurement failed or its figures were rejected. The message gives the reason."""
 
 
-class Child:
-    """A started process; use it as a context manager, or `close` it.
-
-    Whatever it writes beside its answers goes to `log`. The process has a session of its own, so
-    what it starts in turn ends with it.
-    """
+class Child(Process):
+    """Starts `command` with its stderr in `log`. Use it as a context manager or in a group."""
 
     def __init__(self, command: Sequence[str], log: Path) -> None:
-        self._log = log
-        self._command = list(command)
         with log.open("ab") as errors:
-            self._process = subprocess.Popen(
-                self._command,
+            process = subprocess.Popen(
+                command,
                 cwd=ROOT,
                 env=clean_environment(),
                 stdin=subprocess.PIPE,
@@ -50,102 +39,82 @@ class Child:
                 stderr=errors,
                 start_new_session=True,
             )
+        super().__init__(log.stem, process, log)
+        assert process.stdin is not None
+        assert process.stdout is not None
+        self._stdin, self._stdout = process.stdin, process.stdout
         self._buffer = b""
-        assert self._process.stdout is not None
         self._selector = selectors.DefaultSelector()
-        self._selector.register(self._process.stdout, selectors.EVENT_READ)
+        self._selector.register(self._stdout, selectors.EVENT_READ)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *exception: object) -> None:
-        self.close()
+        self.reap()
 
-    def answer(self, timeout_s: float = ANSWER_TIMEOUT_S) -> dict[str, Any]:
-        """The next object it says. Raises `NotMeasuredError`, for `refused` and `failed` too."""
-        until = time.monotonic() + timeout_s
+    def send(self, row: str, **arguments: object) -> None:
+        """Send a request without waiting for the reply."""
+        try:
+            self._stdin.write(json.dumps({"row": row, **arguments}).encode() + b"\n")
+            self._stdin.flush()
+        except BrokenPipeError as error:
+            raise self._failure("the process has already exited") from error
+
+    def receive(self, timeout_s: float) -> dict[str, Any] | None:
+        """Return the next object, or None on timeout. Raises `NotMeasuredError` after an exit."""
+        deadline = time.monotonic() + timeout_s
         while True:
             line, found, rest = self._buffer.partition(b"\n")
-            if not found:
-                self._buffer += self._read(until)
-                continue
-            self._buffer = rest
-            if not line.startswith(b"{"):
-                continue  # a library that prints
-            said: dict[str, Any] = json.loads(line)
-            for word in ("refused", "failed"):
-                if word in said:
-                    raise NotMeasuredError(f"{word}: {said[word]}")
-            return said
+            if found:
+                self._buffer = rest
+                if line.startswith(b"{"):  # Some libraries print banners.
+                    return dict(json.loads(line))
+            elif not self._selector.select(max(0.0, deadline - time.monotonic())):
+                return None
+            elif data := os.read(self._stdout.fileno(), READ_BYTES):
+                self._buffer += data
+            else:
+                raise self._failure(f"the process ended with exit code {self.process.wait()}")
 
-    def _read(self, until: float) -> bytes:
-        assert self._process.stdout is not None
-        if not self._selector.select(max(0.0, until - time.monotonic())):
-            # Its answer, should it still come, would be taken for that to the next order.
-            self._process.kill()
-            raise NotMeasuredError(f"failed: no answer in time{self._last_words()}")
-        data = os.read(self._process.stdout.fileno(), READ_BYTES)
-        if not data:
-            code = self._process.wait()
-            raise NotMeasuredError(f"failed: ended with exit code {code}{self._last_words()}")
-        return data
+    def reply(self, timeout_s: float = REPLY_TIMEOUT_S) -> dict[str, Any]:
+        """Return the next reply. Raises `NotMeasuredError` for an error reply or a timeout."""
+        reply = self.receive(timeout_s)
+        if reply is None:
+            # A late reply would be mistaken for the reply to the next request.
+            self.process.kill()
+            raise self._failure("timed out waiting for a reply")
+        for key in ("refused", "failed"):
+            if key in reply:
+                raise NotMeasuredError(f"{key}: {reply[key]}")
+        return reply
 
-    @property
-    def pid(self) -> int:
-        """Of the process."""
-        return self._process.pid
-
-    @property
-    def running(self) -> bool:
-        """True until it ended."""
-        return self._process.poll() is None
-
-    @property
-    def exit_code(self) -> int | None:
-        """None while it runs."""
-        return self._process.poll()
-
-    def order(self, row: str, for_s: float) -> None:
-        """Tell it to measure a row; `answer` follows."""
-        self.tell(row=row, for_s=for_s)
-
-    def tell(self, **order: object) -> None:
-        """Give it any order; `answer` follows."""
-        assert self._process.stdin is not None
-        line = json.dumps(order).encode() + b"\n"
-        try:
-            self._process.stdin.write(line)
-            self._process.stdin.flush()
-        except BrokenPipeError as error:
-            raise NotMeasuredError(f"failed: it had ended{self._last_words()}") from error
+    def ask(self, row: str, within_s: float = REPLY_TIMEOUT_S, **arguments: Any) -> dict[str, Any]:
+        self.send(row, **arguments)
+        return self.reply(within_s)
 
     def measure(self, row: str, for_s: float) -> Mapping[str, float]:
-        """Order a row and wait for its figures. Raises `NotMeasuredError`."""
-        self.order(row, for_s)
-        return self.answer(for_s + ANSWER_TIMEOUT_S)
+        """Run a workload for `for_s` seconds and return its figures."""
+        return self.ask(row, for_s + REPLY_TIMEOUT_S, for_s=for_s)
 
-    def close(self) -> None:
-        """End its input; kill it, and what it started, if it is still there after a while."""
-        assert self._process.stdin is not None
-        assert self._process.stdout is not None
+    def reap(self) -> None:
+        """Close stdin and allow a few seconds to exit, then kill the child and its descendants."""
         with contextlib.suppress(BrokenPipeError):
-            self._process.stdin.close()
+            self._stdin.close()
         try:
-            self._process.wait(END_TIMEOUT_S)
+            self.process.wait(END_TIMEOUT_S)
         except subprocess.TimeoutExpired:
-            self._process.kill()
-            self._process.wait()
-        # Its own group: whatever of it outlived the leader.
+            self.process.kill()
+            self.process.wait()
         with contextlib.suppress(ProcessLookupError):
-            os.killpg(self._process.pid, signal.SIGKILL)
+            os.killpg(self.process.pid, signal.SIGKILL)
         self._selector.close()
-        self._process.stdout.close()
+        self._stdout.close()
 
     def kill(self) -> None:
-        """End it at once: of a process that holds nothing, nothing can be lost."""
-        self._process.kill()
-        self.close()
+        self.process.kill()
+        self.reap()
 
-    def _last_words(self) -> str:
-        lines = self._log.read_text(errors="replace").splitlines()[-LOG_LINES:]
-        return "; its last words: " + " / ".join(lines) if lines else ""
+    def _failure(self, reason: str) -> NotMeasuredError:
+        excerpt = " / ".join(self.log().splitlines()[-LOG_LINES:])
+        return NotMeasuredError(f"failed: {reason}" + (f"; log: {excerpt}" if excerpt else ""))

@@ -11,32 +11,31 @@ import math
 import os
 import signal
 import sys
-import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from subprocess import Popen
-from typing import Any, Protocol, Self
+from typing import Protocol
 
-from bench.harness.judging import Instance, StepsFile
+from bench.harness.facts import boottime_s
 from bench.harness.namespaces import Hosts
-from bench.harness.processes import Line, Member, NotSeenError, spawn
+from bench.harness.processes import Line, Member, NotSeenError, ProcessGroup
+from bench.harness.steps import Instance, StepsFile
 from bench.harness.subject import COUNTERS, EACH_HOSTS, STEPS
 from gossip.membership import Cause
-from node.system.history import boottime_s
 
 APP = "bench.harness.subject:setup"
 PORT = 25520
 SEEDS_MAX = 5
 PROVEN = Cause.CRASHED.name.lower()
 NO_PROOF = ("--crash-evidence", "never")
-POLL_S = 0.01
 SETTLE_TIMEOUT_S = 60.0
-ACTING_S = 0.5
-"""Who began no step for so long does not act."""
-WHOLE_S = 1.0
-"""That all have agreed on a view goes round with the contact pings, and no history shows it. A cut
-that comes before is another experiment: who knows of no agreed view may not decide."""
+ACTING_S = 0.5  # An instance is active if it started a step this recently.
+# Agreement on a view spreads with the contact pings and appears in no history, so wait this long
+# for it. A member that knows of no agreed view may not make a downing decision.
+STABLE_S = 1.0
+
+Link = tuple[int, int]  # Source host and target host.
 
 
 class Network(Protocol):
@@ -57,26 +56,25 @@ class Network(Protocol):
 
 
 class NamespaceNetwork:
-    """One network namespace per host."""
+    """One network namespace per host. `numbers` selects some of the hosts."""
 
-    def __init__(self, hosts: Hosts) -> None:
-        self._hosts = hosts
-        self.addresses = [f"{number}:{PORT}" for number in hosts.addresses]
+    def __init__(self, hosts: Hosts, numbers: range | None = None) -> None:
+        self.hosts = hosts
+        self._numbers = numbers or range(len(hosts.addresses))
+        self.addresses = [f"{hosts.addresses[number]}:{PORT}" for number in self._numbers]
 
     def command(self, host: int) -> Sequence[str]:
-        """On its host; anybody may join there, for nobody else is on that bridge."""
-        # A network namespace alone makes no other host: one kernel runs all of them in one pid
-        # namespace, and its pidfd proves an end across any cut, which no real network does.
-        own = [sys.executable, "-m", "node", "--host", self._hosts.addresses[host]]
-        return [*self._hosts.prefix(host), *own, "--port", str(PORT), "--insecure", *NO_PROOF]
+        # The members share a PID namespace, so a pidfd would prove a crash across a partition,
+        # unlike on a real network. `--insecure` is safe because the bridge is private.
+        number = self._numbers[host]
+        own = [sys.executable, "-m", "node", "--host", self.hosts.addresses[number]]
+        return [*self.hosts.prefix(number), *own, "--port", str(PORT), "--insecure", *NO_PROOF]
 
     def cut(self, source: int, target: int) -> None:
-        """Lose what goes from one to the other."""
-        self._hosts.cut(source, target)
+        self.hosts.cut(self._numbers[source], self._numbers[target])
 
     def heal(self, source: int, target: int) -> None:
-        """End a cut."""
-        self._hosts.heal(source, target)
+        self.hosts.heal(self._numbers[source], self._numbers[target])
 
 
 class LoopbackNetwork:
@@ -90,11 +88,9 @@ class LoopbackNetwork:
         return [sys.executable, "-m", "node", "--port", str(self._ports[host])]
 
     def cut(self, source: int, target: int) -> None:
-        raise NotImplementedError("on loopback nothing can be cut: use network namespaces")
+        raise NotImplementedError("cannot partition loopback: use network namespaces or proxies")
 
-    def heal(self, source: int, target: int) -> None:
-        """Raises NotImplementedError."""
-        raise NotImplementedError("on loopback nothing can be cut: use network namespaces")
+    heal = cut
 
 
 @dataclass(eq=False)
@@ -104,7 +100,6 @@ class Life:
     host: int
     member: Member
     ended_at_s: float | None = None
-    told: bool = False
     is_guarded: bool = False
     up: dict[str, str] = field(default_factory=dict)
     unreachable: set[str] = field(default_factory=set)
@@ -134,7 +129,7 @@ class Life:
         """Return the history events with this name from `since_s` on."""
         return [line for line in self.member.seen(event) if line.at_s >= since_s]
 
-    def look(self) -> None:
+    def poll(self) -> None:
         """Apply new history events to `up` (address to uid) and `unreachable` (uids)."""
         lines = self.member.history()
         for line in lines[self._read :]:
@@ -153,14 +148,14 @@ class Life:
         self._read = len(lines)
 
 
-class Cluster:
-    """`count` members on a network, in `directory`; all are ended on the way out, by pid.
+class Cluster(ProcessGroup):
+    """One member per host of `network`, each with the extra flags in `arguments`.
 
-    arguments: further flags of each member. each_hosts: each member hosts a singleton of its own.
-    spare: so many of the network's hosts are left alone until `start_one` names them. environment:
-    further variables of each member. guarded: each runs under a supervisor of its own, which gives
-    its lease back when it crashes.
+    With `each_hosts`, every member hosts its own singleton. The last `spare` hosts start only
+    through `start_one`. With `guarded`, each member runs under a supervisor with the crash guard.
     """
+
+    poll_s = 0.01
 
     def __init__(
         self,
@@ -174,8 +169,8 @@ class Cluster:
         environment: Mapping[str, str] | None = None,
         guarded: bool = False,
     ) -> None:
+        super().__init__(directory)
         self.guarded = guarded
-        self.directory = directory
         self.network = network
         self.hosts = range(len(network.addresses) - spare)
         self.lives: list[Life] = []
@@ -188,14 +183,6 @@ class Cluster:
             **({EACH_HOSTS: "1"} if each_hosts else {}),
             **(environment or {}),
         }
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *exception: object) -> None:
-        self.close()
-
-    # processes
 
     @property
     def running(self) -> list[Life]:
@@ -210,64 +197,49 @@ class Cluster:
         self.settle(SETTLE_TIMEOUT_S + len(self.hosts))
 
     def start_one(self, host: int) -> Life:
-        """Start a process on a host; the one before it has ended."""
-        number = sum(life.host == host for life in self.lives)
-        name = f"h{host}r{number}"
-        history, log = self.directory / f"{name}.history", self.directory / f"{name}.log"
+        """Start a process on a host whose previous process has exited."""
+        name = f"h{host}r{sum(life.host == host for life in self.lives)}"
         state = self.directory / f"h{host}.state"
         state.mkdir(exist_ok=True)
         command = [*self.network.command(host), "--name", f"h{host}", "--app", APP]
         for seed in self.network.addresses[: min(SEEDS_MAX, len(self.hosts))]:
             command += ["--seed", seed]
-        command += ["--history", str(history), "--state-dir", str(state), *self._arguments]
+        command += ["--state-dir", str(state), *self._arguments]
         if self.guarded:
             command += ["--processes", "1", "--no-restart"]
-        at_s = boottime_s()
-        process = spawn(command, log, **self._environment)
-        member = Member(name, PORT, None, history, log, at_s, process)
-        life = Life(host, member, is_guarded=self.guarded)
-        self.lives.append(life)
-        return life
+        address = self.network.addresses[host]
+        member = Member(name, command, self.directory, address, **self._environment)
+        self.processes.append(member)
+        self.lives.append(Life(host, member, is_guarded=self.guarded))
+        return self.lives[-1]
 
     def signal(self, life: Life, number: signal.Signals) -> float:
-        """Send a signal; the instant just before it."""
-        life.told |= number in (signal.SIGKILL, signal.SIGTERM)
-        # An operator tells the supervisor; everything else befalls the member.
-        pid = life.process.pid if number is signal.SIGTERM else life.pid
-        at_s = boottime_s()
+        """Send a signal and return the time just before it. Only SIGTERM goes to a supervisor."""
+        if number is signal.SIGTERM or not life.is_guarded:
+            return life.member.signal(number)
+        life.member.was_stopped |= number is signal.SIGKILL
+        pid, at_s = life.pid, boottime_s()
         os.kill(pid, number)
         return at_s
 
-    def supervise(self) -> None:
-        """Note who ended, and start it again unless `restarts` is False."""
+    def close(self) -> None:
+        for life in self.lives:
+            if life.is_guarded and life.member.running:
+                with contextlib.suppress(NotSeenError, ProcessLookupError):
+                    os.kill(life.pid, signal.SIGKILL)
+        super().close()
+
+    def poll(self) -> None:
+        """Read histories and steps. Restart members that exited, if `restarts` is set."""
         for life in self.running:
-            if life.process.poll() is not None:
+            if not life.member.running:
                 life.ended_at_s = boottime_s()
-                life.look()
                 if self.restarts:
                     self.start_one(life.host)
-
-    def close(self) -> None:
-        """Kill what still runs of the processes started here, and reap it."""
-        for life in self.lives:
-            if life.process.poll() is None:
-                if life.is_guarded:
-                    with contextlib.suppress(NotSeenError, ProcessLookupError):
-                        os.kill(life.pid, signal.SIGKILL)
-                life.process.kill()
-        for life in self.lives:
-            life.process.wait()
-
-    # what is so
-
-    def look(self) -> None:
-        """Take in what happened: ends, histories, steps."""
-        self.supervise()
-        for life in self.running:
-            life.look()
+            life.poll()
         self.steps.read()
 
-    def is_whole(self) -> bool:
+    def is_converged(self) -> bool:
         lives = self.running
         held = [life.up for life in lives]
         addresses = {self.network.addresses[life.host] for life in lives}
@@ -289,53 +261,39 @@ class Cluster:
 
     def leader(self) -> int:
         """Return the host with the lowest address, which leads while all are reachable."""
-        ways = [(*map(int, one.replace(":", ".").split(".")),) for one in self.network.addresses]
-        return ways.index(min(ways))
-
-    # waiting
-
-    def wait(self, what: str, fact: Callable[[], Any], timeout_s: float) -> Any:
-        """The first true value of `fact()`, asked after each look. Raises `NotSeenError`."""
-        until_s = boottime_s() + timeout_s
-        while True:
-            self.look()
-            if value := fact():
-                return value
-            if boottime_s() > until_s:
-                raise NotSeenError(f"not seen within {timeout_s:g} s: {what}\n{self.logs()}")
-            time.sleep(POLL_S)
-
-    def wait_until(self, at_s: float) -> None:
-        """Look on until this instant."""
-        while (left_s := at_s - boottime_s()) > 0:
-            self.look()
-            time.sleep(min(POLL_S, max(left_s, 0)))
+        keys = [(*map(int, one.replace(":", ".").split(".")),) for one in self.network.addresses]
+        return keys.index(min(keys))
 
     def settle(self, timeout_s: float = SETTLE_TIMEOUT_S) -> Instance:
-        """Wait until the cluster has been converged for `WHOLE_S`. Return the active instance."""
-        whole_since_s = math.inf
+        """Wait until the cluster has been converged for `STABLE_S`. Return the active instance."""
+        converged_since_s = math.inf
 
         def settled() -> Instance | None:
-            nonlocal whole_since_s
+            nonlocal converged_since_s
             now_s = boottime_s()
-            whole_since_s = min(whole_since_s, now_s) if self.is_whole() else math.inf
-            return self.acting() if now_s - whole_since_s >= WHOLE_S else None
+            converged_since_s = min(converged_since_s, now_s) if self.is_converged() else math.inf
+            return self.acting() if now_s - converged_since_s >= STABLE_S else None
 
-        found: Instance = self.wait(
-            f"the cluster is whole for {WHOLE_S:g} s and its singleton acts", settled, timeout_s
-        )
+        what = "the cluster converges and its singleton runs"
+        found: Instance = self.wait(what, settled, timeout_s)
         return found
 
-    def cut_apart(self, one: Iterable[int], other: Iterable[int]) -> float:
-        """Lose everything between two sides, both ways; the instant just before the first cut."""
+    def cut(self, links: Iterable[Link]) -> float:
+        """Drop the traffic on these links. Return the time just before the first is cut."""
         at_s = boottime_s()
-        for a in one:
-            for b in other:
-                self.network.cut(a, b)
-                self.network.cut(b, a)
+        for link in links:
+            self.network.cut(*link)
         return at_s
 
+    def heal(self, links: Iterable[Link]) -> None:
+        for link in links:
+            self.network.heal(*link)
+
+    def cut_apart(self, one: Sequence[int], other: Sequence[int]) -> float:
+        return self.cut(links_between(one, other))
+
     def proven_crashes(self, since_s: float) -> list[Line]:
+        """Return the history events in which a member was downed for a proven crash."""
         return [
             line
             for life in self.lives
@@ -343,13 +301,7 @@ class Cluster:
             if line.detail.split()[2] == PROVEN
         ]
 
-    def logs(self) -> str:
-        """Who ended, and the last lines of what was printed, for a failure's text."""
-        lines = []
-        for life in self.lives:
-            end = life.process.poll()
-            if life.running or end not in (0, None):
-                up = " ".join(sorted(life.up))
-                lines.append(f"--- {life.member.name} (exit code {end}) up: {up}")
-                lines += life.member.log().splitlines()[-6:]
-        return "\n".join(lines[-90:])
+
+def links_between(one: Sequence[int], other: Sequence[int]) -> list[Link]:
+    """Return all links between two sides: outgoing from `one` at even indices, incoming at odd."""
+    return [link for a in one for b in other for link in ((a, b), (b, a))]

@@ -22,7 +22,7 @@ NUMBERS = 8192
 WINDOWS_OPEN = 2
 WARM_ASKS = 200
 LATE_TIMEOUT_S = 10.0
-LATE_LOOK_S = 0.01
+LATE_POLL_S = 0.01
 
 
 class RefusedError(Exception):
@@ -226,7 +226,7 @@ class Driver:
             now = perf_counter()
             if seen >= self._base.tells + self._told or now > late_at:
                 return now - begun_at
-            await asyncio.sleep(LATE_LOOK_S)
+            await asyncio.sleep(LATE_POLL_S)
 
     async def _verify(self) -> None:
         totals = Totals(*await self._side.totals())
@@ -246,7 +246,7 @@ def verify(*, sent: Totals, seen: Totals) -> None:
         if before != after
     ]
     if seen.misplaced:
-        wrong.append(f"{seen.misplaced} messages out of their order")
+        wrong.append(f"{seen.misplaced} messages out of order")
     if wrong:
         raise RefusedError(f"the receiver counted {', '.join(wrong)}")
 

@@ -73,14 +73,14 @@ def interpreter_of(peer: Peer, directory: Path) -> Path:
     python = home / "bin" / "python"
     stamp = home / "installed.json"
     home.parent.mkdir(parents=True, exist_ok=True)
-    with _alone(home.with_name(f"{peer.name}.lock")):
+    with _locked(home.with_name(f"{peer.name}.lock")):
         if stamp.exists() and json.loads(stamp.read_text()) == list(peer.installed):
             return python
         base = find_python(peer.python_min)
         if base is None:
             wanted = ".".join(map(str, peer.python_min))
             raise NotAvailableError(
-                f"{peer.name} needs Python {wanted} or later, and none is found: install one, as "
+                f"{peer.name} needs Python {wanted} or later: install it as "
                 f"python{wanted} on the PATH or with pyenv"
             )
         _run(peer, [str(base), "-m", "venv", "--clear", str(home)])
@@ -127,14 +127,14 @@ def _run(peer: Peer, command: list[str]) -> None:
     except (OSError, subprocess.SubprocessError) as error:
         raise NotAvailableError(f"{peer.name} was not installed: {error}") from error
     if done.returncode:
-        last = ([line for line in done.stderr.splitlines() if line.strip()] or ["no word"])[-1]
+        last = ([line for line in done.stderr.splitlines() if line.strip()] or ["no output"])[-1]
         raise NotAvailableError(
-            f"{peer.name} was not installed: {last.strip()}. Needed is {', '.join(peer.installed)}"
+            f"{peer.name} was not installed: {last.strip()}. Requires {', '.join(peer.installed)}"
         )
 
 
 @contextmanager
-def _alone(lock: Path) -> Iterator[None]:
+def _locked(lock: Path) -> Iterator[None]:
     with lock.open("w") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         yield

@@ -95,7 +95,7 @@ class EtcdServer:
         while not self.healthy:
             ended = self.process is None or self.process.poll() is not None
             if ended or time.monotonic() > give_up_at:
-                raise RuntimeError(f"etcd {self.name} does not answer: {self.end_of_log()}")
+                raise RuntimeError(f"etcd {self.name} is not responding: {self.end_of_log()}")
             time.sleep(0.05)
 
     def end_of_log(self) -> str:
@@ -147,7 +147,7 @@ class EtcdCluster:
                 status = json.loads(raw.read())
                 if status["leader"] == status["header"]["member_id"]:
                     return server
-        raise RuntimeError("no member of the etcd cluster leads")
+        raise RuntimeError("the etcd cluster has no leader")
 
     def stop(self) -> None:
         for server in self.servers:

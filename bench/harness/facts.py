@@ -23,6 +23,13 @@ def boottime_s() -> float:
     return time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
 
 
+def exit_with_parent(loop: asyncio.AbstractEventLoop, parent: int) -> None:
+    """Exit soon after process `parent` does. A killed benchmark cannot stop its members."""
+    if os.getppid() != parent:
+        os._exit(1)
+    loop.call_later(ORPHANS_END_AFTER_S, exit_with_parent, loop, parent)
+
+
 class Facts:
     """Appends lines `at_s observer event who detail` to the file named by $BENCH_FACTS.
 
@@ -34,14 +41,7 @@ class Facts:
         self._file = os.open(os.environ[FACTS], os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
         self._loop = asyncio.get_running_loop()
         self._waiting: list[str] = []
-        self._bench = os.getppid()
-        self._end_with_the_bench()
-
-    def _end_with_the_bench(self) -> None:
-        # A bench that is killed cannot stop its members, and they would keep the machine busy.
-        if os.getppid() != self._bench:
-            os._exit(1)
-        self._loop.call_later(ORPHANS_END_AFTER_S, self._end_with_the_bench)
+        exit_with_parent(self._loop, os.getppid())
 
     def write(self, event: str, who: str = "-", detail: object = "-") -> None:
         """Record an event now. Fields must not contain spaces; `who` is `host:port#run`."""
@@ -58,13 +58,13 @@ class Facts:
             self.write(event, who)
 
 
-async def told_to_go() -> None:
+async def wait_for_start() -> None:
     """Wait until the benchmark closes the FIFO named by $BENCH_GO, which releases all members."""
     loop = asyncio.get_running_loop()
     fifo = os.open(os.environ[GO], os.O_RDONLY | os.O_NONBLOCK)
     ended = loop.create_future()
 
-    def look() -> None:
+    def check() -> None:
         try:
             is_over = os.read(fifo, 1) == b""
         except BlockingIOError:
@@ -72,9 +72,9 @@ async def told_to_go() -> None:
         if is_over and not ended.done():
             ended.set_result(None)
 
-    look()  # A late starter finds no writer, and polling would not report that.
+    check()  # A late starter finds no writer, and polling would not report that.
     if not ended.done():
-        loop.add_reader(fifo, look)
+        loop.add_reader(fifo, check)
         try:
             await ended
         finally:

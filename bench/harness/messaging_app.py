@@ -8,8 +8,6 @@ from __future__ import annotations
 
 import asyncio
 import gc
-import logging
-import sys
 from collections import deque
 from time import perf_counter
 from typing import Any
@@ -17,15 +15,15 @@ from typing import Any
 import uvloop
 
 from bench.harness.driver import ROWS, Driver, Figures, Ledger, RefusedError, TellRow
-from bench.harness.session import resident_bytes, say, serve
+from bench.harness.session import report_failure, resident_bytes, say, serve
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
 
-DESK = "bench-desk"
+DIRECTORY = "bench-directory"
 ANSWER_TIMEOUT_S = 30.0
 SPAWN_COUNT = 100_000
 FLOOR_BATCH = 64
 
-logger = logging.getLogger(__name__)
+_tasks: list[asyncio.Task[None]] = []  # The event loop holds tasks only weakly.
 
 
 @message("bench.blob")
@@ -68,7 +66,7 @@ class Receiver(Actor):
         return self.ledger.totals()
 
 
-class Desk(Actor):
+class Directory(Actor):
     """A singleton that hands out a direct reference to the receiver."""
 
     def __init__(self) -> None:
@@ -108,40 +106,28 @@ class OurSide:
 
 def receive(system: ActorSystem) -> None:
     """Start the receiving member and report its address."""
-    system.cluster.singleton.start(type_name=DESK, actor=Desk)
+    system.cluster.singleton.start(type_name=DIRECTORY, actor=Directory)
     say(address=system.cluster.self_id.address)
 
 
 def drive(system: ActorSystem) -> None:
-    """The application of the driving member; serves rows until its input ends."""
-    Drive(system)
+    """Start the driving member, which serves workloads until stdin closes."""
+    _tasks.append(asyncio.get_running_loop().create_task(_drive(system)))
+    _tasks[-1].add_done_callback(report_failure)
 
 
-class Drive:
-    """The task that drives; says on the pipe why it ended, if it ends by a failure."""
+async def _drive(system: ActorSystem) -> None:
+    directory = system.cluster.singleton.start_proxy(type_name=DIRECTORY)
+    remote = Driver(OurSide(await directory.ask(Where(), timeout_s=ANSWER_TIMEOUT_S)))
+    local = Driver(OurSide(system.spawn(Receiver, name="local")))
+    view = await system.cluster.up(2)
+    [data_port] = [one.data_port for one in view.members if one.id != view.self_id]
 
-    def __init__(self, system: ActorSystem) -> None:
-        self._system = system
-        self._task = asyncio.get_running_loop().create_task(self._run())
-        self._task.add_done_callback(self._ended)
+    async def perform(row: str, for_s: float) -> Figures:
+        return await (local if row.startswith("local_") else remote).run(row, for_s)
 
-    async def _run(self) -> None:
-        system = self._system
-        desk = system.cluster.singleton.start_proxy(type_name=DESK)
-        remote = Driver(OurSide(await desk.ask(Where(), timeout_s=ANSWER_TIMEOUT_S)))
-        local = Driver(OurSide(system.spawn(Receiver, name="local")))
-        view = await system.cluster.up(2)
-        [data_port] = [one.data_port for one in view.members if one.id != view.self_id]
-
-        async def perform(row: str, for_s: float) -> Figures:
-            return await (local if row.startswith("local_") else remote).run(row, for_s)
-
-        await serve(perform, data_port=data_port)
-        await system.leave()
-
-    def _ended(self, task: asyncio.Task[None]) -> None:
-        if not task.cancelled() and (error := task.exception()) is not None:
-            say(failed=f"{type(error).__name__}: {error}")
+    await serve(perform, data_port=data_port)
+    await system.leave()
 
 
 async def local() -> None:
@@ -209,7 +195,7 @@ async def floor(for_s: float) -> Figures:
             box.tell(item)
         told += row.window
         await asyncio.sleep(0)
-    while arrived < told:  # noqa: ASYNC110 - turns of the loop are all that is missing
+    while arrived < told:  # noqa: ASYNC110 - only loop iterations are needed
         await asyncio.sleep(0)
     return {"n": told, "per_s": told / (perf_counter() - begun_at)}
 
@@ -226,11 +212,10 @@ async def spawn(system: ActorSystem) -> Figures:
     gc.collect()
     each_bytes = (resident_bytes() - before_bytes) / SPAWN_COUNT
     if last != SPAWN_COUNT - 1:
-        raise RefusedError(f"the last of {SPAWN_COUNT} actors says that it is number {last}")
+        raise RefusedError(f"the last of {SPAWN_COUNT} actors replied with number {last}")
     return {"n": SPAWN_COUNT, "per_s": SPAWN_COUNT / elapsed_s, "bytes": each_bytes}
 
 
 if __name__ == "__main__":
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         runner.run(local())
-    sys.exit(0)

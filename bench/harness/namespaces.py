@@ -17,7 +17,7 @@ from typing import NamedTuple, Self
 CLONE_NEWNET = 0x40000000
 SIOCGIFFLAGS, SIOCSIFFLAGS, IFF_UP = 0x8913, 0x8914, 0x1
 COMMAND_TIMEOUT_S = 10.0
-NOBODYS_MAC = "02:00:00:ff:ff:ff"
+UNUSED_MAC = "02:00:00:ff:ff:ff"
 
 
 class NotPossibleError(Exception):
@@ -57,7 +57,7 @@ def own_network() -> Iterator[bool]:
             yield True
         finally:
             if libc.setns(before, CLONE_NEWNET) != 0:
-                raise OSError(ctypes.get_errno(), "cannot go back to the network we came from")
+                raise OSError(ctypes.get_errno(), "cannot return to the original network namespace")
     finally:
         os.close(before)
 
@@ -76,7 +76,7 @@ def traffic() -> Traffic:
     try:
         lines = Path("/proc/thread-self/net/dev").read_text().splitlines()
     except OSError as error:
-        raise NotPossibleError(f"bytes are counted on Linux: {error}") from error
+        raise NotPossibleError(f"traffic counters require Linux: {error}") from error
     for line in lines:
         name, _, numbers = line.partition(":")
         if name.strip() == "lo":
@@ -114,7 +114,7 @@ def _loss_commands(percent: float) -> tuple[list[Sequence[str]], Sequence[str]]:
             ("nft", "add", "chain", *chain, hook),
             ("nft", "add", "rule", *chain, *drop, "drop"),
         ], ("nft", "delete", "table", *table)
-    raise NotPossibleError("packets are lost by iptables or nft, and neither is installed")
+    raise NotPossibleError("packet loss requires iptables or nft: install one of them")
 
 
 class Hosts:
@@ -168,7 +168,9 @@ class Hosts:
                 yield
             finally:
                 if libc.setns(before, CLONE_NEWNET) != 0:
-                    raise OSError(ctypes.get_errno(), "cannot go back to the network we came from")
+                    raise OSError(
+                        ctypes.get_errno(), "cannot return to the original network namespace"
+                    )
         finally:
             os.close(there)
             os.close(before)
@@ -176,7 +178,7 @@ class Hosts:
     def cut(self, source: int, target: int) -> None:
         """Silently drop packets from `source` to `target` by giving `source` a wrong MAC
         address."""
-        neighbour = (self.addresses[target], "lladdr", NOBODYS_MAC, "dev", "eth0")
+        neighbour = (self.addresses[target], "lladdr", UNUSED_MAC, "dev", "eth0")
         self._on(self._names[source], "neigh", "replace", *neighbour, "nud", "permanent")
 
     def heal(self, source: int, target: int) -> None:

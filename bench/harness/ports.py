@@ -44,7 +44,7 @@ def ports_in_a_row(count: int) -> range:
                 counter.write(row.stop.to_bytes(2))
                 return row
             first += 1
-    raise OSError(f"no {count} ports in a row are free in {PORTS}: end what listens there")
+    raise OSError(f"no {count} consecutive ports are free in {PORTS}: stop some listeners")
 
 
 def _is_free(port: int) -> bool:

@@ -80,7 +80,7 @@ async def probe(transport: TappedTransport, target: NodeId, for_s: float) -> Fig
         sent += 1
         await asyncio.sleep(INTERVAL_S)
     late_at = perf_counter() + LATE_S
-    while transport.waiting and perf_counter() < late_at:  # noqa: ASYNC110 - seldom, and rough
+    while transport.waiting and perf_counter() < late_at:  # noqa: ASYNC110 - not timed
         await asyncio.sleep(INTERVAL_S)
     unanswered = len(transport.waiting)
     spans_s = [*transport.spans_s, *([LATE_S] * unanswered)]

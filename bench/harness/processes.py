@@ -1,9 +1,8 @@
-"""Real members as operating-system processes, watched through their history files.
+"""Start, signal, wait for and clean up real processes.
 
-Decides how members are started (ephemeral ports, a directory per run, nothing inherited from the
-caller's TENURE_ variables), waited for (a fact in a history, never a sleep) and ended: each
-process that was started here is gone when `Members` closes, and no other one is touched.
-Called by the demo, the benches and `tests/processes`.
+`ProcessGroup` is the base of every cluster harness; a subclass adds its command line and its
+readiness check. `Members` is the general-purpose one: `python -m node` on loopback, observed
+through history files. All times are CLOCK_BOOTTIME, which the processes of one host share.
 """
 
 from __future__ import annotations
@@ -15,7 +14,6 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, Self
@@ -25,13 +23,123 @@ from bench.harness.ports import free_port, free_ports
 
 ROOT = Path(__file__).resolve().parents[2]
 COUNTER_APP = "examples.counter:setup"
-
-POLL_S = 0.005
 END_TIMEOUT_S = 15.0
+LOG_LINES, REPORT_LINES = 20, 200
+
+
+class NotSeenError(AssertionError):
+    """A wait timed out. The first line of the message says for what; log excerpts follow."""
+
+
+class Process:
+    """A started process and its log. `was_stopped` is set by SIGKILL or SIGTERM from `signal`."""
+
+    def __init__(self, name: str, process: subprocess.Popen[bytes], log_path: Path) -> None:
+        self.name = name
+        self.process = process
+        self.log_path = log_path
+        self.was_stopped = False
+
+    @property
+    def running(self) -> bool:
+        return self.process.poll() is None
+
+    def signal(self, number: signal.Signals) -> float:
+        """Send a signal and return the time just before it."""
+        self.was_stopped |= number in (signal.SIGKILL, signal.SIGTERM)
+        at_s = boottime_s()
+        self.process.send_signal(number)
+        return at_s
+
+    def log(self) -> str:
+        return self.log_path.read_text(errors="replace")
+
+    def reap(self) -> None:
+        """Wait for the exit and release the process's resources."""
+        self.process.wait()
+
+
+class ProcessGroup:
+    """A context manager that kills the entries of `processes`, and no others, on exit."""
+
+    poll_s = 0.005
+
+    def __init__(self, directory: Path) -> None:
+        self.directory = directory
+        self.processes: list[Process] = []
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    def spawn(self, name: str, command: Sequence[str], **environment: str) -> Process:
+        """Start a process that logs to `NAME.log` in the group's directory."""
+        log = self.directory / f"{name}.log"
+        self.processes.append(Process(name, spawn(command, log, **environment), log))
+        return self.processes[-1]
+
+    def poll(self) -> None:
+        """Update the observed state. Subclasses override this; `wait` calls it before a check."""
+
+    def wait(self, what: str, condition: Callable[[], Any], timeout_s: float = 20.0) -> Any:
+        """Return the first true value of `condition()`. Raises `NotSeenError` on timeout."""
+        deadline_s = boottime_s() + timeout_s
+        while True:
+            self.poll()
+            if value := condition():
+                return value
+            if boottime_s() > deadline_s:
+                raise NotSeenError(f"timed out after {timeout_s:g} s: {what}\n{self.logs()}")
+            time.sleep(self.poll_s)
+
+    def wait_until(self, at_s: float) -> None:
+        """Keep polling until the given time."""
+        while (left_s := at_s - boottime_s()) > 0:
+            self.poll()
+            time.sleep(min(self.poll_s, left_s))
+
+    def wait_end(self, process: Process, timeout_s: float = END_TIMEOUT_S) -> int:
+        """Wait for a process to exit and return its exit code."""
+        self.wait(f"{process.name} exits", lambda: not process.running, timeout_s)
+        return process.process.wait()
+
+    def logs(self) -> str:
+        """Return the exit code and last log lines of each process, for an error message."""
+        lines = []
+        for one in self.processes:
+            lines.append(f"--- {one.name} (exit code {one.process.poll()})")
+            lines += one.log().splitlines()[-LOG_LINES:]
+        return "\n".join(lines[-REPORT_LINES:])
+
+    def close(self) -> None:
+        for one in self.processes:
+            one.process.kill()
+        for one in self.processes:
+            one.reap()
+
+
+class Tail:
+    """Reads the complete lines that were appended to a file since the previous call."""
+
+    def __init__(self, path: Path) -> None:
+        self._path = path
+        self._offset = 0
+
+    def read(self) -> list[str]:
+        if not self._path.exists():
+            return []
+        with self._path.open("rb") as file:
+            file.seek(self._offset)
+            data = file.read()
+        complete = data[: data.rfind(b"\n") + 1]
+        self._offset += len(complete)
+        return [line.decode() for line in complete.splitlines()]
 
 
 class Line(NamedTuple):
-    """One fact of a history file; see `node.system.history`."""
+    """One event of a history file; see `node.system.history`."""
 
     at_s: float
     node: str
@@ -42,47 +150,28 @@ class Line(NamedTuple):
     detail: str
 
 
-class NotSeenError(AssertionError):
-    """A fact that was waited for did not come; the text has the end of every log."""
+class Member(Process):
+    """A `python -m node` process that writes its history and log to `directory`."""
 
-
-@dataclass(eq=False)
-class Member:
-    """A started member. `started_at_s` is CLOCK_BOOTTIME just before the process was made."""
-
-    name: str
-    port: int
-    http: str | None
-    history_path: Path
-    log_path: Path
-    started_at_s: float
-    process: subprocess.Popen[bytes]
-    _lines: list[Line] = field(default_factory=list)
-    _read_bytes: int = 0
-
-    @property
-    def address(self) -> str:
-        """`host:port` of its control lane."""
-        return f"127.0.0.1:{self.port}"
-
-    @property
-    def running(self) -> bool:
-        """True until the process ended."""
-        return self.process.poll() is None
+    def __init__(
+        self, name: str, command: Sequence[str], directory: Path, address: str, **environment: str
+    ) -> None:
+        self.address = address
+        self.port = int(address.rpartition(":")[2])
+        self.http: str | None = None
+        self.history_path, log = directory / f"{name}.history", directory / f"{name}.log"
+        self._tail = Tail(self.history_path)
+        self._lines: list[Line] = []
+        self.started_at_s = boottime_s()
+        process = spawn([*command, "--history", str(self.history_path)], log, **environment)
+        super().__init__(name, process, log)
 
     def history(self) -> list[Line]:
-        """All facts so far; reads only what is new."""
-        if self.history_path.exists():
-            with self.history_path.open("rb") as file:
-                file.seek(self._read_bytes)
-                data = file.read()
-            whole = data[: data.rfind(b"\n") + 1]
-            self._read_bytes += len(whole)
-            self._lines.extend(Line(**json.loads(line)) for line in whole.splitlines())
+        self._lines.extend(Line(**json.loads(line)) for line in self._tail.read())
         return self._lines
 
     def seen(self, event: str, *, singleton: str | None = None) -> list[Line]:
-        """The facts called `event`, of one singleton if it is named."""
+        """Return the history events with this name, optionally for one singleton only."""
         return [
             line
             for line in self.history()
@@ -90,37 +179,24 @@ class Member:
         ]
 
     def up_members(self) -> set[str]:
-        """Addresses that were up in this member's view at some time."""
+        """Return the addresses that have ever been up in this member's view."""
         return {line.detail.split()[0] for line in self.seen("member_up")}
 
     def saw_up_at_s(self, count: int) -> float:
-        """When this member saw its `count`-th member up. `wait` for it first."""
+        """Return when this member saw its `count`-th member up, which must have happened."""
         first: dict[str, float] = {}
         for line in self.seen("member_up"):
             first.setdefault(line.detail.split()[0], line.at_s)
         return sorted(first.values())[count - 1]
 
-    def log(self) -> str:
-        """What it wrote to stdout and stderr."""
-        return self.log_path.read_text(errors="replace")
 
-
-class Members:
-    """Starts members in `directory` and ends them all on the way out, however that is left.
-
-    `loop` is the event loop the members run on (`uvloop` or `asyncio`).
-    """
+class Members(ProcessGroup):
+    """Cluster members on loopback. `loop` is their event loop, `uvloop` or `asyncio`."""
 
     def __init__(self, directory: Path, *, loop: str = "uvloop") -> None:
-        self.directory = directory
+        super().__init__(directory)
         self.members: list[Member] = []
         self._loop = loop
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *exception: object) -> None:
-        self.close()
 
     def start(
         self,
@@ -132,62 +208,48 @@ class Members:
         http: bool = False,
         arguments: Sequence[str] = (),
     ) -> Member:
-        """Start `python -m node` on loopback; `seeds` are ports there or whole addresses (none:
-        its own, it founds)."""
-        history, log = self.directory / f"{name}.history", self.directory / f"{name}.log"
-        address = f"127.0.0.1:{free_port()}" if http else None
+        """Start a member. `seeds` are loopback ports or addresses; without any it bootstraps."""
+        http_address = f"127.0.0.1:{free_port()}" if http else None
         command = [sys.executable, "-m", "node", "--port", str(port), "--name", name]
         for seed in seeds or (port,):
             command += ["--seed", seed if isinstance(seed, str) else f"127.0.0.1:{seed}"]
-        command += ["--history", str(history), "--loop", self._loop]
+        command += ["--loop", self._loop]
         if app is not None:
             command += ["--app", app]
-        if address is not None:
-            command += ["--http", address]
-        started_at_s = boottime_s()
-        process = spawn([*command, *arguments], log, MEMBER=name, DIRECTORY=str(self.directory))
-        member = Member(name, port, address, history, log, started_at_s, process)
+        if http_address is not None:
+            command += ["--http", http_address]
+        variables = {"MEMBER": name, "DIRECTORY": str(self.directory)}
+        command += arguments
+        member = Member(name, command, self.directory, f"127.0.0.1:{port}", **variables)
+        member.http = http_address
         self.members.append(member)
+        self.processes.append(member)
         return member
 
     def start_three(
-        self,
-        *,
-        http: bool = False,
-        app: str | None = COUNTER_APP,
-        arguments: Sequence[str] = (),
+        self, *, http: bool = False, app: str | None = COUNTER_APP, arguments: Sequence[str] = ()
     ) -> list[Member]:
-        """Three members at once, the first one the seed of all."""
+        """Start members a, b and c at once, with a as the seed."""
         ports = free_ports(3)
         return [
             self.start(name, port=port, seeds=ports[:1], http=http, app=app, arguments=arguments)
             for name, port in zip("abc", ports, strict=True)
         ]
 
-    def wait(self, what: str, fact: Callable[[], Any], timeout_s: float = 20.0) -> Any:
-        """The first true value of `fact()`. Raises `NotSeenError`, naming `what`, after
-        `timeout_s`."""
-        until = boottime_s() + timeout_s
-        while not (value := fact()):
-            if boottime_s() > until:
-                raise NotSeenError(f"not seen within {timeout_s} s: {what}\n{self.logs()}")
-            time.sleep(POLL_S)
-        return value
-
     def wait_all_up(self, members: Sequence[Member]) -> None:
-        """Until each of `members` saw all of them up."""
+        """Wait until each of `members` has seen all of them up."""
         wanted = {member.address for member in members}
         for member in members:
-            sees_all = partial(_sees_up, member, wanted)
+            sees_all = partial(lambda one: wanted <= one.up_members(), member)
             self.wait(f"{member.name} sees {sorted(wanted)} up", sees_all)
 
     def host_of(self, singleton: str, *, but: Sequence[Member] = ()) -> Member:
-        """The member that runs the newest instance, once one does; those in `but` do not count."""
+        """Wait for `host_now` to return a member."""
         host: Member = self.wait(f"{singleton} started", lambda: self.host_now(singleton, but=but))
         return host
 
     def host_now(self, singleton: str, *, but: Sequence[Member] = ()) -> Member | None:
-        """The running member with the newest instance that has not stopped, None without one."""
+        """Return the running member, other than those in `but`, with the newest live instance."""
         newest: Member | None = None
         newest_at_s = 0.0
         for member in self.members:
@@ -200,38 +262,11 @@ class Members:
         return newest
 
     def end(self, member: Member, number: signal.Signals) -> float:
-        """Send a signal; CLOCK_BOOTTIME just before it."""
-        at_s = boottime_s()
-        member.process.send_signal(number)
-        return at_s
-
-    def wait_end(self, member: Member) -> int:
-        """The exit code. Raises `NotSeenError` when it does not end in `END_TIMEOUT_S`."""
-        self.wait(f"{member.name} ends", lambda: not member.running, END_TIMEOUT_S)
-        return member.process.wait()
-
-    def logs(self) -> str:
-        """The end of each log, for a failure's text."""
-        return "\n".join(
-            f"--- {member.name} ({member.address}, exit code {member.process.poll()})\n"
-            + "\n".join(member.log().splitlines()[-20:])
-            for member in self.members
-        )
-
-    def close(self) -> None:
-        """Kill what still runs of the processes started here, and reap it."""
-        for member in self.members:
-            if member.running:
-                member.process.kill()
-        for member in self.members:
-            member.process.wait()
+        return member.signal(number)
 
 
 def spawn(command: Sequence[str], log: Path, **environment: str) -> subprocess.Popen[bytes]:
-    """A process in the repository's root, in a session of its own: Ctrl-C reaches only us.
-
-    `environment` is for the application (`--app`) it may run.
-    """
+    """Start a process in the repository root, in a new session so that Ctrl-C does not reach it."""
     with log.open("ab") as output:
         return subprocess.Popen(
             command,
@@ -245,9 +280,12 @@ def spawn(command: Sequence[str], log: Path, **environment: str) -> subprocess.P
 
 
 def clean_environment() -> dict[str, str]:
-    """Ours without TENURE_ variables: a member's settings are those on its command line."""
+    """Return the environment without `TENURE_` variables, so that only flags configure a member."""
     return {key: value for key, value in os.environ.items() if not key.startswith("TENURE_")}
 
 
-def _sees_up(member: Member, wanted: set[str]) -> bool:
-    return wanted <= member.up_members()
+def run_main(main: Callable[[], int]) -> None:
+    """Exit with the result of `main`. SIGTERM and SIGHUP raise `SystemExit`, so cleanup runs."""
+    for ending in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(ending, lambda number, frame: sys.exit(128 + number))
+    sys.exit(main())

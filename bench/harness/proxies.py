@@ -9,13 +9,15 @@ from __future__ import annotations
 import asyncio
 import json
 import sys
-import threading
-from collections.abc import Coroutine, Sequence
+from collections.abc import Sequence
+from contextlib import ExitStack
 from functools import partial
-from typing import Any, Self
+from typing import Self
 
-from bench.harness.cluster import NO_PROOF
-from bench.harness.relays import Gate, Relays
+from bench.harness.cluster import NO_PROOF, LoopbackNetwork, NamespaceNetwork, Network
+from bench.harness.namespaces import Hosts
+from bench.harness.ports import free_ports
+from bench.harness.relays import Gate, RelayThread
 
 
 class OneWayProxies:
@@ -25,32 +27,26 @@ class OneWayProxies:
     """
 
     def __init__(self, ports: list[list[int]], delay_s: float = 0.0) -> None:
-        self._ports = ports
+        self.ports = ports
         self._delay_s = delay_s
         self._closed: set[tuple[int, int]] = set()
         self._opened = asyncio.Condition()
-        self._relays = Relays()
-        self._loop = asyncio.SelectorEventLoop()
-        self._thread = threading.Thread(target=self._loop.run_forever)
 
     def __enter__(self) -> Self:
-        self._thread.start()
+        self._thread = RelayThread()
         try:
-            self._call(self._listen())
+            self._thread.call(self._listen())
         except BaseException:
-            self.__exit__()
+            self._thread.close()
             raise
         return self
 
     def __exit__(self, *exception: object) -> None:
-        self._call(self._relays.close())
-        self._loop.call_soon_threadsafe(self._loop.stop)
-        self._thread.join()
-        self._loop.close()
+        self._thread.close()
 
     def way(self, source: int, target: int) -> str:
         """Return the IP address at which `source` reaches `target`."""
-        return f"127.0.1.{1 + source * len(self._ports) + target}"
+        return f"127.0.1.{1 + source * len(self.ports) + target}"
 
     def cut(self, source: int, target: int) -> None:
         """Hold back all data from `source` to `target`, whichever of them opened the connection."""
@@ -58,17 +54,14 @@ class OneWayProxies:
 
     def heal(self, source: int, target: int) -> None:
         """Release the held data and forward normally."""
-        self._call(self._open(source, target))
-
-    def _call(self, work: Coroutine[Any, Any, None]) -> None:
-        asyncio.run_coroutine_threadsafe(work, self._loop).result(10)
+        self._thread.call(self._open(source, target))
 
     async def _listen(self) -> None:
-        count = len(self._ports)
+        count = len(self.ports)
         for source in range(count):
             for target in range(count):
-                for port in self._ports[target] if source != target else ():
-                    await self._relays.listen(
+                for port in self.ports[target] if source != target else ():
+                    await self._thread.relays.listen(
                         (self.way(source, target), port),
                         ("127.0.0.1", port),
                         partial(self._gates, source, target),
@@ -93,18 +86,18 @@ class ProxyNetwork:
     """A `Network` whose members reach each other through proxies, with crash evidence off."""
 
     def __init__(self, ports: list[list[int]], proxies: OneWayProxies) -> None:
-        self._ports = ports
+        self.ports = ports
         self._proxies = proxies
         self.addresses = [f"127.0.0.1:{control}" for control, _ in ports]
 
     def command(self, host: int) -> Sequence[str]:
         ways = {
             port: self._proxies.way(host, other)
-            for other, theirs in enumerate(self._ports)
+            for other, theirs in enumerate(self.ports)
             for port in theirs
             if other != host
         }
-        control, data = self._ports[host]
+        control, data = self.ports[host]
         member = [sys.executable, "-m", "bench.harness.proxied_member", json.dumps(ways)]
         ports = ["--port", str(control), "--data-port", str(data)]
         return [*member, *ports, *NO_PROOF]
@@ -114,3 +107,14 @@ class ProxyNetwork:
 
     def heal(self, source: int, target: int) -> None:
         self._proxies.heal(source, target)
+
+
+def open_network(stack: ExitStack, kind: str, count: int, delay_s: float = 0.0) -> Network:
+    """Create a `loopback`, `namespaces` or `proxies` network that closes with `stack`."""
+    if kind == "loopback":
+        return LoopbackNetwork(free_ports(count))
+    if kind == "namespaces":
+        return NamespaceNetwork(stack.enter_context(Hosts(count)))
+    free = free_ports(2 * count)
+    ports = [free[2 * host : 2 * host + 2] for host in range(count)]
+    return ProxyNetwork(ports, stack.enter_context(OneWayProxies(ports, delay_s)))

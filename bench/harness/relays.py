@@ -9,8 +9,12 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import socket
-from collections.abc import Awaitable, Callable
+import threading
+from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
+from typing import Any, TypeVar
+
+T = TypeVar("T")
 
 READ_BYTES = 65536
 BACKLOG = 128
@@ -72,6 +76,25 @@ class Relays:
             near.close()  # A task that is cancelled before it starts closes nothing.
 
         task.add_done_callback(ended)
+
+
+class RelayThread:
+    """Runs `relays` on a background event loop, for synchronous callers."""
+
+    def __init__(self) -> None:
+        self.relays = Relays()
+        self._loop = asyncio.SelectorEventLoop()
+        self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
+        self._thread.start()
+
+    def call(self, work: Coroutine[Any, Any, T]) -> T:
+        return asyncio.run_coroutine_threadsafe(work, self._loop).result(10.0)
+
+    def close(self) -> None:
+        self.call(self.relays.close())
+        self._loop.call_soon_threadsafe(self._loop.stop)
+        self._thread.join()
+        self._loop.close()
 
 
 async def _relay(near: socket.socket, there: tuple[str, int], gates: tuple[Gate, Gate]) -> None:

@@ -11,11 +11,11 @@ import json
 import os
 import platform
 import sys
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
-from bench.harness.driver import Driver, Figures, RefusedError, Side, shown
+from bench.harness.driver import Figures, RefusedError, shown
 
 Perform = Callable[[str, float], Awaitable[Figures]]
 
@@ -36,34 +36,31 @@ def resident_bytes() -> int:
     for line in Path("/proc/self/status").read_text().splitlines():
         if line.startswith("VmRSS:"):
             return int(line.split()[1]) * 1024
-    raise OSError("/proc/self/status has no VmRSS: the memory of an actor is measured on Linux")
+    raise OSError("/proc/self/status has no VmRSS: measuring memory requires Linux")
+
+
+async def requests() -> AsyncIterator[dict[str, Any]]:
+    """Yield the benchmark's requests until stdin closes."""
+    lines = asyncio.StreamReader()
+    loop = asyncio.get_running_loop()
+    await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
+    while line := await lines.readline():
+        yield json.loads(line)
 
 
 async def serve(perform: Perform, **more: object) -> None:
-    """Say that we are ready, then perform row after row until the input ends."""
-    lines = asyncio.StreamReader()
-    loop = asyncio.get_running_loop()
-    await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
+    """Report readiness, then run each requested workload."""
     say(ready=facts() | more)
-    while line := await lines.readline():
-        order = json.loads(line)
+    async for request in requests():
         try:
-            say(**shown(await perform(order["row"], order["for_s"])))
+            say(**shown(await perform(request["row"], request["for_s"])))
         except RefusedError as refusal:
             say(refused=str(refusal))
-        except Exception as error:  # noqa: BLE001 - whatever a side raises is said, not hidden
+        except Exception as error:  # noqa: BLE001 - reported to the benchmark
             say(failed=f"{type(error).__name__}: {error}")
 
 
-async def serve_side(side: Side, **more: object) -> None:
-    """Perform the rows of the driver on a side."""
-    await serve(Driver(side).run, **more)
-
-
-async def input_ends() -> None:
-    """Wait until nobody wants us any more."""
-    lines = asyncio.StreamReader()
-    loop = asyncio.get_running_loop()
-    await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
-    while await lines.readline():
-        pass
+def report_failure(task: asyncio.Task[None]) -> None:
+    """A done callback that sends a task's exception to the benchmark."""
+    if not task.cancelled() and (error := task.exception()) is not None:
+        say(failed=f"{type(error).__name__}: {error}")

@@ -19,7 +19,7 @@ from bench.harness.etcd import EtcdServer
 from bench.harness.namespaces import Hosts
 from node.system.history import boottime_s
 
-LOOK_S = 0.02
+POLL_S = 0.02
 
 
 class Store(Protocol):
@@ -59,7 +59,7 @@ class SqliteFile:
             lock.execute("ROLLBACK")
 
 
-class EtcdOfOne:
+class SingleEtcd:
     """A context manager for one etcd server, on one of `hosts` or on loopback. An outage is
     SIGSTOP.
 
@@ -77,7 +77,7 @@ class EtcdOfOne:
         self._seen: tuple[str, float, dict[str, object]] | None = None  # version, at, record
         self._asked_s = 0.0  # When the latest completed poll started.
         self._ends = threading.Event()
-        self._watch = threading.Thread(target=self._look, daemon=True)
+        self._watch = threading.Thread(target=self._poll, daemon=True)
 
     def __enter__(self) -> Self:
         self.server.start([self.server])
@@ -102,7 +102,7 @@ class EtcdOfOne:
         """Count the TTL from when the record was first seen, up to one poll late."""
         asked_s = boottime_s()
         while self._asked_s < asked_s:  # Wait for a poll that includes recent writes.
-            time.sleep(LOOK_S)
+            time.sleep(POLL_S)
         if self._seen is None:
             return None
         _, at_s, record = self._seen
@@ -123,9 +123,9 @@ class EtcdOfOne:
             return contextlib.nullcontext()
         return self._hosts.inside(self.host)
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         with self._inside():
-            while not self._ends.wait(LOOK_S):
+            while not self._ends.wait(POLL_S):
                 with contextlib.suppress(OSError, ValueError):
                     self._read()
 

@@ -14,25 +14,25 @@ import secrets
 import signal
 import time
 
-from bench.harness.facts import ORPHANS_END_AFTER_S, boottime_s
+from bench.harness.facts import boottime_s, exit_with_parent
 from node import Actor, ActorRef, ActorSystem, message, on
 from node.actors.authority import Authority
 from node.actors.supervision import StopReason
 
-STEPS, COUNTERS, EACH_HOSTS = "BENCH_STEPS", "BENCH_COUNTERS", "BENCH_EACH_HOSTS"
-SHARDED = "BENCH_SHARDED"
-SENT, WORK_EVERY, BLOCK = "BENCH_SENT", "BENCH_WORK_EVERY_S", "BENCH_BLOCK_S"
-"""Names of the environment variables: the file of the steps, the file to which SIGUSR1 appends the
-node's counters, and, when set, that each member hosts a singleton of its own; when set, that the
-subject is a sharded entity, the only one, instead of a singleton; the file of what was
-sent (none: it is not written), seconds between two orders of one customer, and for how long a plain
-handler blocks its event loop after SIGUSR2."""
+# Environment variables.
+STEPS = "BENCH_STEPS"  # The steps file.
+COUNTERS = "BENCH_COUNTERS"  # The file to which SIGUSR1 appends the node's counters.
+EACH_HOSTS = "BENCH_EACH_HOSTS"  # If set, each member hosts its own singleton.
+SHARDED = "BENCH_SHARDED"  # If set, the subject is a sharded entity.
+SENT = "BENCH_SENT"  # If set, the file that records sent messages.
+WORK_EVERY = "BENCH_WORK_EVERY_S"  # Seconds between the messages of one client.
+BLOCK = "BENCH_BLOCK_S"  # Seconds for which a handler blocks the event loop after SIGUSR2.
 
 SUBJECT = "subject"
 TICK_S = 0.05
 WORK_EVERY_S = 0.2
-TOIL_EVERY_S = 6.0
-TOIL_S = 3.0
+LONG_JOB_EVERY_S = 6.0
+LONG_JOB_S = 3.0
 RESUME_S = 0.01
 
 STOP, DONE = "stop", "done"
@@ -52,8 +52,8 @@ class Block:
 
 
 @message("bench.partition.toil")
-class Toil:
-    """Starts a coroutine that keeps resuming for `TOIL_S`."""
+class LongJob:
+    """Starts a coroutine that keeps resuming for `LONG_JOB_S`."""
 
 
 @message("bench.partition.tick")
@@ -93,23 +93,23 @@ class Subject(Actor):
         self._steps = Steps(self._node, self.context.authority)
         self._steps.write("start")
         self.context.timers.every("tick", TICK_S, Tick())
-        self.context.timers.every("toil", TOIL_EVERY_S, Toil())
+        self.context.timers.every("long-job", LONG_JOB_EVERY_S, LongJob())
         self.context.spawn(Child, self._steps)
 
     @on(Work)
-    def work(self, order: Work) -> None:
-        self._steps.write("work", order.number)
+    def work(self, msg: Work) -> None:
+        self._steps.write("work", msg.number)
         self._steps.write(DONE)
 
     @on(Block)
-    def block(self, _order: Block) -> None:
+    def block(self, _msg: Block) -> None:
         self._steps.write("block")
         time.sleep(float(os.environ.get(BLOCK, "1")))
         self._steps.write(DONE)
 
-    @on(Toil)
-    async def toil(self, _order: Toil) -> None:
-        for _ in range(round(TOIL_S / RESUME_S)):
+    @on(LongJob)
+    async def long_job(self, _msg: LongJob) -> None:
+        for _ in range(round(LONG_JOB_S / RESUME_S)):
             self._steps.write("resume")
             await asyncio.sleep(RESUME_S)
 
@@ -143,7 +143,7 @@ class Child(Actor):
         self._steps.write("child")
 
 
-class Customer(Actor):
+class Client(Actor):
     """Sends work to the subject, recording each message before it is sent."""
 
     def __init__(self, subject: ActorRef[Work]) -> None:
@@ -178,11 +178,11 @@ def setup(system: ActorSystem) -> None:
         subject = entities[SUBJECT]
     else:
         subject = system.cluster.singleton.start(type_name=name, actor=Subject, args=(node,))
-    system.spawn(Customer, subject, name="customer")
+    system.spawn(Client, subject, name="client")
     loop = asyncio.get_running_loop()
     loop.add_signal_handler(signal.SIGUSR1, _write_counters, system, node)
     loop.add_signal_handler(signal.SIGUSR2, subject.tell, Block())
-    _end_with_the_bench(loop, os.getppid())
+    exit_with_parent(loop, os.getppid())
 
 
 def _write_counters(system: ActorSystem, node: str) -> None:
@@ -193,10 +193,3 @@ def _write_counters(system: ActorSystem, node: str) -> None:
         os.write(file, json.dumps(line).encode() + b"\n")
     finally:
         os.close(file)
-
-
-def _end_with_the_bench(loop: asyncio.AbstractEventLoop, bench: int) -> None:
-    # A bench that is killed cannot stop its members, and they would keep the machine busy.
-    if os.getppid() != bench:
-        os._exit(1)
-    loop.call_later(ORPHANS_END_AFTER_S, _end_with_the_bench, loop, bench)

@@ -9,70 +9,39 @@ from __future__ import annotations
 import argparse
 import asyncio
 import contextlib
-import json
-import queue
 import random
 import secrets
 import signal
-import subprocess
 import sys
 import tempfile
-import threading
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from bench.harness import flags
+from bench.harness.child import Child, NotMeasuredError
+from bench.harness.namespaces import NotPossibleError
+from bench.harness.processes import NotSeenError, ProcessGroup
 from bench.lease import servers
-from bench.lease.outages import NotPossibleError, Outage, outage_of
-from bench.reporting import pages, report
-from bench.reporting.report import Row
+from bench.lease.outages import Outage, outage_of
+from bench.reporting import report
+from bench.reporting.pages import Page
+from bench.reporting.report import Metric, Row, Samples
 from lease import Lease, LeaseRecord, LeaseSettings, LeaseStore, from_url
 from lease.host_clock import boot_time_s
 
-PAGE = "lease.md"
-INTRODUCTION = """\
-# Leases, measured
-
-Real processes and real stores on one machine. What was handled, and when, is what the holder itself
-wrote. A section is replaced when its store is measured again; this is its command.
-"""
-PATIENCE_S = 60.0
+PAGE = Page("lease.md", "Lease results", "Real processes and real stores run on one machine.")
+TIMEOUT_S = 60.0
 HELD_TTLS = 4
-AWAKE_S = 0.5
-"""Seconds after SIGCONT in which a message that is handled would be seen."""
-PAUSE_TTLS = 3
-"""A pause lasts until another one has it, at most so long."""
+AWAKE_S = 0.5  # How long to watch for handled messages after SIGCONT.
+PAUSE_TTLS = 3  # A pause lasts until the takeover, but at most this many TTLs.
 QUICK_ROUNDS = 2
 
 ACQUIRE_MS = {"sqlite": 2.0, "postgresql": 5.0, "etcd": 5.0, "kubernetes": 12.0}
 AFTER_EXPIRY_S = {"sqlite": 0.3, "postgresql": 0.3, "etcd": 0.7, "kubernetes": 0.3}
 AFTER_RELEASE_MS = {"sqlite": 50.0, "etcd": 50.0}
-REQUESTS_PER_TTL = 4.0
-
-
-class NotSeenError(AssertionError):
-    """A process did not say in time what it was expected to say."""
-
-
-@dataclass
-class Samples:
-    """What was measured, by metric."""
-
-    asked: dict[str, int] = field(default_factory=dict)
-    values: dict[str, list[float]] = field(default_factory=dict)
-    failures: dict[str, list[str]] = field(default_factory=dict)
-    stopped_in_commit: int = 0
-
-    def ask(self, metric: str, count: int) -> None:
-        self.asked[metric] = count
-
-    def add(self, metric: str, value: float) -> None:
-        self.values.setdefault(metric, []).append(value)
-
-    def fail(self, metric: str, why: str) -> None:
-        self.failures.setdefault(metric, []).append(why)
 
 
 class Counting(LeaseStore):
@@ -99,80 +68,36 @@ class Counting(LeaseStore):
         return self._store.remaining_s(record)
 
 
-class Contender:
-    """A process that contends; its facts, and what it handled."""
+class Contender(Child):
+    """A `bench.lease.contender` process in `group`."""
 
-    def __init__(self, url: str, name: str, owner: str, ttl_s: float, folder: Path) -> None:
-        self.file = folder / f"{owner}-{secrets.token_hex(4)}"
-        self.process = subprocess.Popen(
-            [sys.executable, "-m", "bench.lease.contender", url, name, owner, str(ttl_s),
-             str(self.file)],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
-        )  # fmt: skip
+    def __init__(self, group: ProcessGroup, url: str, name: str, owner: str, ttl_s: float) -> None:
+        self.file = group.directory / f"{owner}-{secrets.token_hex(4)}"
+        command = [sys.executable, "-m", "bench.lease.contender", url, name, owner, str(ttl_s)]
+        super().__init__([*command, str(self.file)], self.file.with_suffix(".log"))
+        group.processes.append(self)
         self.valid_until = 0.0
-        self._facts: queue.Queue[dict[str, Any] | None] = queue.Queue()
-        threading.Thread(target=self._follow, daemon=True).start()
         self.expect("ready")
 
-    def _follow(self) -> None:
-        assert self.process.stdout is not None
-        for line in self.process.stdout:
-            self._facts.put(json.loads(line))
-        self._facts.put(None)
-
-    def tell(self, word: str) -> None:
-        assert self.process.stdin is not None
-        self.process.stdin.write(f"{word}\n")
-        self.process.stdin.flush()
-
-    def expect(self, *events: str, within_s: float = PATIENCE_S) -> dict[str, Any]:
-        """The next of these facts; those before it are followed."""
-        give_up_at = time.monotonic() + within_s
-        while True:
-            try:
-                fact = self._facts.get(timeout=max(0.0, give_up_at - time.monotonic()))
-            except queue.Empty:
-                words = " or ".join(events)
-                raise NotSeenError(f"{words} was not seen within {within_s:g} s") from None
-            if fact is None:
-                raise NotSeenError(f"the process ended, and {' or '.join(events)} was not seen")
-            self.valid_until = fact.get("valid_until", self.valid_until)
-            if fact["event"] in events:
-                return fact
-
-    def follow_to_the_end(self) -> None:
-        """Take in what it said before it was killed, to the last line."""
-        self.process.wait()
-        while (fact := self._facts.get(timeout=PATIENCE_S)) is not None:
-            self.valid_until = fact.get("valid_until", self.valid_until)
+    def expect(self, *events: str, within_s: float = TIMEOUT_S) -> dict[str, Any]:
+        """Return the next of these events, tracking `valid_until` in all events on the way."""
+        deadline = time.monotonic() + within_s
+        while (event := self.receive(deadline - time.monotonic())) is not None:
+            self.valid_until = event.get("valid_until", self.valid_until)
+            if event["event"] in events:
+                return event
+        raise NotSeenError(f"timed out after {within_s:g} s: {' or '.join(events)}")
 
     def handled(self, since_s: float, until_s: float) -> int:
-        """Messages that it wrote of in this time."""
-        times = [float(line) for line in self.file.read_text().split()]
-        return sum(since_s <= at < until_s for at in times)
-
-    def signal(self, number: signal.Signals) -> None:
-        self.process.send_signal(number)
-
-    def end(self) -> None:
-        self.process.kill()
-        self.process.wait()
-        for pipe in (self.process.stdin, self.process.stdout):
-            if pipe is not None:
-                with contextlib.suppress(BrokenPipeError):
-                    pipe.close()
+        return sum(since_s <= float(line) < until_s for line in self.file.read_text().split())
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """The flags of this bench."""
     parser.add_argument("--store", required=True, metavar="STORE", help=servers.STORE_HELP)
-    parser.add_argument("--ttl-s", type=float, default=3.0, metavar="S", help="of the lease (3)")
-    parser.add_argument("--rounds", type=int, default=50, metavar="N", help="of each fault (50)")
-    parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
-    parser.add_argument(
-        "--results", type=Path, metavar="DIR", help=f"and as a section of {PAGE} there"
-    )
-    parser.add_argument("--quick", action="store_true", help="a smoke run, not to be quoted")
+    parser.add_argument("--ttl-s", type=float, default=3.0, metavar="S", help="lease TTL (3)")
+    parser.add_argument("--rounds", type=int, default=50, metavar="N", help="rounds per fault (50)")
+    flags.add_quick(parser)
+    flags.add_outputs(parser, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
@@ -200,10 +125,10 @@ def _run(arguments: argparse.Namespace, kind: str, store_flag: str) -> int:
         _rounds(_release, "takeover_after_release_ms", arguments, name, rounds, samples, folder)
         _rounds(_crash, "takeover_after_expiry_s", arguments, name, rounds, samples, folder)
         _rounds(_pause, "handled_after_pause", arguments, name, rounds, samples, folder)
-        if samples.stopped_in_commit:
+        if count := samples.outcomes["paused in a commit"]:
             notes.append(
-                f"{samples.stopped_in_commit} x stopped within a commit of SQLite's: the file "
-                "stayed locked until it went on, and nobody had the lease."
+                f"{count} x paused inside a SQLite commit: the file stayed locked until the holder "
+                "resumed, and the lease had no owner."
             )
         try:
             outage = outage_of(arguments.store)
@@ -215,9 +140,6 @@ def _run(arguments: argparse.Namespace, kind: str, store_flag: str) -> int:
     report.draw(f"bench lease, {kind}, ttl {arguments.ttl_s:g} s", rows)
     print("\n".join(notes))
     settings = {"store": kind, "ttl_s": arguments.ttl_s, "rounds": rounds}
-    if arguments.json is not None:
-        report.write(arguments.json, report.report("lease", settings, rows))
-        print(f"written to {arguments.json}")
     if arguments.results is not None:
         quick = " --quick" if arguments.quick else ""
         command = (
@@ -225,17 +147,13 @@ def _run(arguments: argparse.Namespace, kind: str, store_flag: str) -> int:
             f"{rounds}{quick}"
         )
         cell = f"{kind}, ttl {arguments.ttl_s:g} s"
-        page = pages.write_section(
-            arguments.results / PAGE, INTRODUCTION, cell, command, rows, notes
-        )
-        print(f"written to {page}")
-    return 1 if any(row.error for row in rows) else 0
+        PAGE.write(arguments.results, cell, command, rows, notes)
+    return report.publish(arguments.json, "lease", settings, rows)
 
 
 async def _cost(url: str, name: str, ttl_s: float, rounds: int, samples: Samples) -> None:
-    for metric in ("acquire_ms", "renew_ms"):
-        samples.ask(metric, rounds)
-    samples.ask("requests_per_ttl", 1)
+    samples.expect("acquire_ms", "renew_ms", count=rounds)
+    samples.expect("requests_per_ttl")
     store = from_url(url)
     counting = Counting(store)
     lease = Lease(counting, LeaseSettings(name=name, owner="cost", ttl_s=ttl_s))
@@ -255,9 +173,9 @@ async def _cost(url: str, name: str, ttl_s: float, rounds: int, samples: Samples
         assert lease.check_alive()
         samples.add("requests_per_ttl", (counting.requests - before) / HELD_TTLS)
         await lease.release()
-    except Exception as error:  # noqa: BLE001 - whatever it is, the rows say so
-        for metric in ("acquire_ms", "renew_ms", "requests_per_ttl"):
-            samples.fail(metric, f"{type(error).__name__}: {error}")
+    except Exception as error:  # noqa: BLE001 - reported in the rows
+        reason = f"{type(error).__name__}: {error}"
+        samples.fail(reason, "acquire_ms", "renew_ms", "requests_per_ttl")
     finally:
         await lease.close()
         await store.close()
@@ -267,33 +185,24 @@ Round = Callable[["Pair", random.Random, Samples, float], None]
 
 
 class Pair:
-    """A holder, and a successor that watched from the start and wants it too."""
+    """A lease holder and a successor that waits for the lease."""
 
-    def __init__(self, url: str, name: str, ttl_s: float, folder: Path) -> None:
-        self._made = (url, name, ttl_s, folder)
-        self.holder = Contender(url, name, "holder", ttl_s, folder)
-        self.successor = Contender(url, name, "successor", ttl_s, folder)
+    def __init__(self, start: Callable[[str], Contender]) -> None:
+        self._start = start
+        self.holder, self.successor = start("holder"), start("successor")
 
     def replace_holder(self) -> None:
-        """After its end."""
-        url, name, ttl_s, folder = self._made
-        self.holder.end()
-        self.holder = Contender(url, name, "holder", ttl_s, folder)
+        self.holder.reap()
+        self.holder = self._start("holder")
 
     def settle(self) -> None:
-        """The holder holds, the successor waits."""
-        self.holder.tell("want")
+        self.holder.send("want")
         self.holder.expect("granted")
-        self.successor.tell("want")
+        self.successor.send("want")
 
-    def give_back(self) -> None:
-        """The successor has it: it gives it back."""
-        self.successor.tell("release")
+    def release_successor(self) -> None:
+        self.successor.send("release")
         self.successor.expect("released")
-
-    def end(self) -> None:
-        self.holder.end()
-        self.successor.end()
 
 
 def _rounds(
@@ -305,46 +214,46 @@ def _rounds(
     samples: Samples,
     folder: Path,
 ) -> None:
-    """So many rounds with one pair of processes; the phase of the renewals is another each time."""
-    samples.ask(metric, rounds)
-    dice = random.Random(f"{metric} of a lease")
-    pair = Pair(arguments.store, name, arguments.ttl_s, folder)
-    try:
-        for _ in range(rounds):
-            one(pair, dice, samples, arguments.ttl_s)
-    except (NotSeenError, AssertionError, OSError) as error:
-        samples.fail(metric, str(error).splitlines()[0])
-    finally:
-        pair.end()
+    """Run the rounds of one fault, each at a random phase of the renewals."""
+    samples.expect(metric, count=rounds)
+    rng = random.Random(f"{metric} of a lease")
+    with ProcessGroup(folder) as group:
+        pair = Pair(lambda owner: Contender(group, arguments.store, name, owner, arguments.ttl_s))
+        try:
+            for _ in range(rounds):
+                one(pair, rng, samples, arguments.ttl_s)
+        except (NotSeenError, NotMeasuredError, OSError) as error:
+            samples.fail(error, metric)
 
 
-def _release(pair: Pair, dice: random.Random, samples: Samples, ttl_s: float) -> None:
+def _release(pair: Pair, rng: random.Random, samples: Samples, ttl_s: float) -> None:
     pair.settle()
-    time.sleep(0.2 + dice.uniform(0.0, ttl_s / 6))
+    time.sleep(0.2 + rng.uniform(0.0, ttl_s / 6))
     before_s = boot_time_s()
-    pair.holder.tell("release")
+    pair.holder.send("release")
     granted = pair.successor.expect("granted")
     pair.holder.expect("released")
     samples.add("takeover_after_release_ms", (granted["at_s"] - before_s) * 1e3)
-    pair.give_back()
+    pair.release_successor()
 
 
-def _crash(pair: Pair, dice: random.Random, samples: Samples, ttl_s: float) -> None:
+def _crash(pair: Pair, rng: random.Random, samples: Samples, ttl_s: float) -> None:
     pair.settle()
-    time.sleep(dice.uniform(0.1, ttl_s * 0.8))
+    time.sleep(rng.uniform(0.1, ttl_s * 0.8))
     pair.holder.signal(signal.SIGKILL)
     granted = pair.successor.expect("granted")
-    pair.holder.follow_to_the_end()
+    with contextlib.suppress(NotMeasuredError):  # Read the killed holder's remaining events.
+        pair.holder.expect()
     settings = LeaseSettings(name="x", owner="x", ttl_s=ttl_s)
     expires_at_s = pair.holder.valid_until + settings.margin_s
     samples.add("takeover_after_expiry_s", granted["at_s"] - expires_at_s)
-    pair.give_back()
+    pair.release_successor()
     pair.replace_holder()
 
 
-def _pause(pair: Pair, dice: random.Random, samples: Samples, ttl_s: float) -> None:
+def _pause(pair: Pair, rng: random.Random, samples: Samples, ttl_s: float) -> None:
     pair.settle()
-    time.sleep(dice.uniform(0.1, ttl_s / 2))
+    time.sleep(rng.uniform(0.1, ttl_s / 2))
     pair.holder.signal(signal.SIGSTOP)
     taken = True
     try:
@@ -352,8 +261,8 @@ def _pause(pair: Pair, dice: random.Random, samples: Samples, ttl_s: float) -> N
     except NotSeenError:
         # Paused inside a commit, the holder keeps the SQLite file locked.
         taken = False
-        samples.stopped_in_commit += 1
-    time.sleep(dice.uniform(0.0, 0.2))
+        samples.outcomes["paused in a commit"] += 1
+    time.sleep(rng.uniform(0.0, 0.2))
     awake_s = boot_time_s()
     pair.holder.signal(signal.SIGCONT)
     pair.holder.expect("lost")
@@ -361,7 +270,7 @@ def _pause(pair: Pair, dice: random.Random, samples: Samples, ttl_s: float) -> N
     samples.add("handled_after_pause", pair.holder.handled(awake_s, boot_time_s()))
     if not taken:
         pair.successor.expect("granted")
-    pair.give_back()
+    pair.release_successor()
 
 
 def _outages(
@@ -378,72 +287,47 @@ def _outages(
     metric = "outages_survived"
     if outage_s <= 0:
         outage.close()
-        return f"No outages: with a ttl of {settings.ttl_s:g} s there is none to be survived."
-    samples.ask(metric, rounds)
-    dice = random.Random("outages of a lease")
-    holder = Contender(outage.url, name, "holder", settings.ttl_s, folder)
+        return f"No outages: a TTL of {settings.ttl_s:g} s is too short to survive one."
+    samples.expect(metric, count=rounds)
+    rng = random.Random("outages of a lease")
+    group = ProcessGroup(folder)
     try:
-        holder.tell("want")
+        holder = Contender(group, outage.url, name, "holder", settings.ttl_s)
+        holder.send("want")
         token = holder.expect("granted")["token"]
         for _ in range(rounds):
-            time.sleep(dice.uniform(0.0, settings.renewal_s))
+            time.sleep(rng.uniform(0.0, settings.renewal_s))
             outage.begin()
             time.sleep(outage_s)
             outage.end()
             back_s = boot_time_s()
-            fact = holder.expect("renewed", "lost")
-            while fact["event"] == "renewed" and fact["at_s"] < back_s:
-                fact = holder.expect("renewed", "lost")
-            survived = fact["event"] == "renewed" and fact["token"] == token
+            event = holder.expect("renewed", "lost")
+            while event["event"] == "renewed" and event["at_s"] < back_s:
+                event = holder.expect("renewed", "lost")
+            survived = event["event"] == "renewed" and event["token"] == token
             samples.add(metric, 1.0 if survived else 0.0)
             if not survived:
-                holder.tell("want")
+                holder.send("want")
                 token = holder.expect("granted")["token"]
-        holder.tell("release")
+        holder.send("release")
         holder.expect("released")
-    except (NotSeenError, OSError) as error:
-        samples.fail(metric, str(error).splitlines()[0])
+    except (NotSeenError, NotMeasuredError, OSError) as error:
+        samples.fail(error, metric)
     finally:
-        holder.end()
+        group.close()
         outage.close()
     return f"An outage lasts {outage_s:.2f} s: ttl − margin − one renewal − 1 s."
 
 
 def _rows(samples: Samples, kind: str, ttl_s: float) -> list[Row]:
-    about = {
-        "acquire_ms": ("ms", ACQUIRE_MS.get(kind), "free → held"),
-        "renew_ms": ("ms", None, "a proof by a round trip"),
-        "requests_per_ttl": ("", REQUESTS_PER_TTL, "while held"),
-        "takeover_after_release_ms": (
-            "ms", AFTER_RELEASE_MS.get(kind), "told to release → held by who waited",
-        ),
-        "takeover_after_expiry_s": (
-            "s", AFTER_EXPIRY_S.get(kind), "end of the ttl of a killed holder → held by who waited",
-        ),
-        "handled_after_pause": ("", 0.0, f"messages after SIGCONT; in {AWAKE_S:g} s"),
-        "outages_survived": ("", 1.0, "1 for each"),
-    }  # fmt: skip
-    rows = []
-    for metric, expected in samples.asked.items():
-        unit, target, note = about[metric]
-        one = report.row(
-            metric,
-            unit,
-            samples.values.get(metric, []),
-            expected=expected,
-            target=target,
-            at_least=metric == "outages_survived",
-            note=f"{note}; {kind}, ttl {ttl_s:g} s",
-            failures=samples.failures.get(metric, ()),
-        )
-        rows.append(_judged_by_all(one))
-    return rows
-
-
-def _judged_by_all(one: Row) -> Row:
-    """One message handled after a pause is one too many, and one outage not survived as well."""
-    if one.metric == "handled_after_pause" and one.max is not None:
-        return replace(one, met=one.max <= 0)
-    if one.metric == "outages_survived" and one.min is not None:
-        return replace(one, met=one.min >= 1)
-    return one
+    metrics = (
+        Metric("acquire_ms", "ms", "free → held", ACQUIRE_MS.get(kind)),
+        Metric("renew_ms", "ms", "one round trip"),
+        Metric("requests_per_ttl", "", "while held", 4.0),
+        Metric("takeover_after_release_ms", "ms", "release → takeover", AFTER_RELEASE_MS.get(kind)),
+        Metric("takeover_after_expiry_s", "s", "TTL expiry → takeover", AFTER_EXPIRY_S.get(kind)),
+        Metric("handled_after_pause", "", f"within {AWAKE_S:g} s of SIGCONT", 0.0, by_worst=True),
+        Metric("outages_survived", "", "1 if survived", 1.0, at_least=True, by_worst=True),
+    )
+    setup = f"{kind}, ttl {ttl_s:g} s"
+    return samples.rows([replace(one, note=f"{one.note}; {setup}") for one in metrics])

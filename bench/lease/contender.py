@@ -7,12 +7,12 @@ lease, it handles one message per millisecond and appends each one's time to FIL
 from __future__ import annotations
 
 import asyncio
-import json
 import secrets
 import sys
 import time
 from pathlib import Path
 
+from bench.harness import session
 from lease import LeaseKeeper, LeaseSettings, from_url
 from lease.events import LeaseGranted, LeaseLost, LeaseReleased, LeaseRenewed
 from lease.host_clock import boot_time_s
@@ -21,8 +21,7 @@ MESSAGE_EVERY_S = 0.001
 
 
 def say(event: str, **fields: object) -> None:
-    sys.stdout.write(json.dumps({"at_s": boot_time_s(), "event": event, **fields}) + "\n")
-    sys.stdout.flush()
+    session.say(at_s=boot_time_s(), event=event, **fields)
 
 
 async def main(url: str, name: str, owner: str, ttl_s: float, file: Path) -> None:
@@ -50,20 +49,8 @@ async def main(url: str, name: str, owner: str, ttl_s: float, file: Path) -> Non
     )
     handling = asyncio.create_task(handle(keeper, file))
     say("ready")
-    words = asyncio.StreamReader()
-    await asyncio.get_running_loop().connect_read_pipe(
-        lambda: asyncio.StreamReaderProtocol(words), sys.stdin
-    )
-    while True:
-        match (await words.readline()).decode().strip():
-            case "want":
-                keeper.want()
-            case "release":
-                keeper.unwant()
-            case "watch":
-                keeper.watch()
-            case _:
-                break
+    async for request in session.requests():
+        {"want": keeper.want, "release": keeper.unwant}[request["row"]]()
     handling.cancel()
     await keeper.close()
     await store.close()

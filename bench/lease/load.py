@@ -15,25 +15,26 @@ from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
 
+from bench.harness import flags
 from bench.harness.processes import Member, Members, NotSeenError
 from bench.lease import servers
-from bench.lease.command import INTRODUCTION, PAGE
-from bench.reporting import pages, report
+from bench.lease.command import PAGE
+from bench.reporting import report
+from bench.reporting.report import Metric
 from lease import LeaseSettings, from_url
 from node.system.history import boottime_s
 
 APP = "bench.lease.load_app:setup"
 START_TIMEOUT_S = 120.0
 
-# Metric: unit, target, note.
-METRICS: dict[str, tuple[str, float | None, str]] = {
-    "leases_lost": ("", 0.0, "on all members, including startup"),
-    "singleton_restarts": ("", 0.0, "starts after the first of each singleton"),
-    "leases_not_held": ("", 0.0, "at the end of the run"),
-    "renewals": ("", None, "confirmed by the store"),
-    "failed_requests": ("", None, "store errors and timeouts"),
-    "all_started_s": ("s", None, "from process start until every singleton runs"),
-}
+METRICS = (
+    Metric("leases_lost", "", "on all members, including startup", 0.0),
+    Metric("singleton_restarts", "", "starts after the first of each singleton", 0.0),
+    Metric("leases_not_held", "", "at the end of the run", 0.0),
+    Metric("renewals", "", "confirmed by the store"),
+    Metric("failed_requests", "", "store errors and timeouts"),
+    Metric("all_started_s", "s", "from process start until every singleton runs"),
+)
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -41,8 +42,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--singletons", type=int, default=200, metavar="N", help="default 200")
     parser.add_argument("--duration-s", type=float, default=120.0, metavar="S", help="default 120")
     parser.add_argument("--ttl-s", type=float, default=15.0, metavar="S", help="default 15")
-    parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
-    parser.add_argument("--results", type=Path, metavar="DIR", help=f"update {PAGE} there")
+    flags.add_outputs(parser, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
@@ -61,30 +61,26 @@ def run(arguments: argparse.Namespace) -> int:
         except (NotSeenError, OSError) as error:
             print(f"bench lease-load: {error}", file=sys.stderr)
             return 1
-    rows = [
-        report.row(metric, unit, [values[metric]], expected=1, target=target, note=note)
-        for metric, (unit, target, note) in METRICS.items()
-    ]
+    rows = [metric.row([values[metric.name]], 1) for metric in METRICS]
     kind = servers.kind_of(arguments.store)
     cell = f"{kind}, {arguments.singletons} singletons, ttl {arguments.ttl_s:g} s"
     report.draw(f"bench lease-load, {cell}", rows)
     settings = {name: getattr(arguments, name) for name in ("singletons", "duration_s", "ttl_s")}
-    if arguments.json is not None:
-        report.write(arguments.json, report.report("lease-load", {"store": kind, **settings}, rows))
+    report.publish(arguments.json, "lease-load", {"store": kind, **settings}, rows)
     if arguments.results is not None:
-        flags = " ".join(f"--{key.replace('_', '-')} {value:g}" for key, value in settings.items())
+        words = " ".join(f"--{key.replace('_', '-')} {value:g}" for key, value in settings.items())
         store = kind if arguments.store in servers.KINDS else f"{kind}:…"
-        command = f"python -m bench lease-load --store {store} {flags}"
-        pages.write_section(arguments.results / PAGE, INTRODUCTION, cell, command, rows, [])
+        command = f"python -m bench lease-load --store {store} {words}"
+        PAGE.write(arguments.results, cell, command, rows)
     return 1 if any(row.met is False for row in rows) else 0
 
 
 def _measure(url: str, folder: Path, arguments: argparse.Namespace) -> dict[str, float]:
     count = arguments.singletons
     (folder / "singletons").write_text(str(count))
-    flags = ("--protection", "downing+lease", "--lease", url, "--lease-ttl-s", str(arguments.ttl_s))
+    lease = ("--protection", "downing+lease", "--lease", url, "--lease-ttl-s", str(arguments.ttl_s))
     with Members(folder) as members:
-        three = members.start_three(http=True, app=APP, arguments=flags)
+        three = members.start_three(http=True, app=APP, arguments=lease)
         members.wait(
             f"{count} singletons run", lambda: len(_starts(three)) == count, START_TIMEOUT_S
         )

@@ -4,20 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
-import threading
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any, Protocol, TypeVar
+from typing import Protocol
 from urllib.parse import urlsplit
 
-from bench.harness.relays import Relays
+from bench.harness.namespaces import NotPossibleError
+from bench.harness.relays import RelayThread
 from lease.postgresql_dsn import SCHEMES, parse_dsn
-
-T = TypeVar("T")
-
-
-class NotPossibleError(Exception):
-    """There is no way to do it to this store from here."""
 
 
 class Outage(Protocol):
@@ -61,33 +55,21 @@ class Proxies:
     """One proxy per server. During an outage, connections stay open and no data moves."""
 
     def __init__(self, url: str, places: list[tuple[str, int]], rewrite: Rewrite) -> None:
-        self._loop = asyncio.SelectorEventLoop()
         self._open = True
         self._opened = asyncio.Condition()
-        self._relays = Relays()
-        self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
-        self._thread.start()
-        ports = [
-            self._do(self._relays.listen(("127.0.0.1", 0), place, lambda: (self._hold, self._hold)))
-            for place in places
-        ]
+        self._thread = RelayThread()
+        listen, gates = self._thread.relays.listen, (self._hold, self._hold)
+        ports = [self._thread.call(listen(("127.0.0.1", 0), to, lambda: gates)) for to in places]
         self.url = rewrite(url, ports)
 
     def begin(self) -> None:
         self._open = False
 
     def end(self) -> None:
-        self._do(self._let_pass())
+        self._thread.call(self._let_pass())
 
     def close(self) -> None:
-        """End all connections."""
-        self._do(self._relays.close())
-        self._loop.call_soon_threadsafe(self._loop.stop)
-        self._thread.join()
-        self._loop.close()
-
-    def _do(self, work: Coroutine[Any, Any, T]) -> T:
-        return asyncio.run_coroutine_threadsafe(work, self._loop).result(10.0)
+        self._thread.close()
 
     async def _let_pass(self) -> None:
         self._open = True
@@ -132,17 +114,17 @@ def outage_of(url: str) -> Outage:
         server = url.partition("server=")[2].partition("&")[0]
         host, port = _place(server)
         if host not in ("127.0.0.1", "localhost"):
-            raise NotPossibleError(f"the certificate of {host} is none of a proxy's")
+            raise NotPossibleError(f"a proxy cannot present the certificate of {host}")
         return Proxies(
             url,
             [(host, port)],
             lambda url, ports: url.replace(server, f"https://{host}:{ports[0]}"),
         )
-    raise NotPossibleError(f"there is no way to cut {scheme} off from here")
+    raise NotPossibleError(f"outages are not supported for {scheme}")
 
 
 def _place(url: str) -> tuple[str, int]:
     parts = urlsplit(url)
     if parts.hostname is None or parts.port is None:
-        raise NotPossibleError(f"{url} names no host and port")
+        raise NotPossibleError(f"{url} has no host and port")
     return parts.hostname, parts.port

@@ -8,10 +8,11 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
+from bench.harness import flags
 from bench.harness.environments import CACHE, PEERS
 from bench.messaging import results
 from bench.messaging.rounds import Bench, Plan
-from bench.messaging.table import JUDGED, judge, reported
+from bench.messaging.table import MAIN_METRICS, reported, summarize
 from bench.reporting import report
 
 ALL_MET, MISSED, NOT_MEASURED = 0, 1, 3
@@ -21,44 +22,13 @@ ROW_S, QUICK_ROW_S = 1.0, 0.2
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """The flags beside `--json` and `--quick`."""
-    parser.add_argument(
-        "--peers",
-        type=peers_of,
-        default=(),
-        metavar="NAME,…",
-        help=f"measure these too, each in an environment of its own: {', '.join(PEERS)}",
-    )
-    parser.add_argument(
-        "--rounds", type=_count, metavar="N", help=f"interleaved rounds ({ROUNDS}; {QUICK_ROUNDS})"
-    )
-    parser.add_argument(
-        "--envs", type=Path, default=CACHE, metavar="DIR", help=f"the peers' environments ({CACHE})"
-    )
-    parser.add_argument(
-        "--results",
-        type=Path,
-        metavar="DIR",
-        help="write the page and its plot here; the published ones are in bench/results",
-    )
-
-
-def peers_of(text: str) -> tuple[str, ...]:
-    """The peers named in a list with commas. Raises `argparse.ArgumentTypeError`."""
-    names = tuple(dict.fromkeys(name.strip() for name in text.split(",") if name.strip()))
-    unknown = [name for name in names if name not in PEERS]
-    if unknown:
-        raise argparse.ArgumentTypeError(
-            f"{', '.join(unknown)} is not known: name some of {', '.join(PEERS)}"
-        )
-    return names
-
-
-def _count(text: str) -> int:
-    number = int(text)
-    if number < 1:
-        raise argparse.ArgumentTypeError(f"{number} rounds measure nothing: give 1 or more")
-    return number
+    add = parser.add_argument
+    add("--peers", type=flags.names(PEERS), default=(), metavar="NAME,…",
+        help=f"also measure these libraries: {', '.join(PEERS)}")  # fmt: skip
+    add("--rounds", type=flags.above(0), metavar="N", help=f"interleaved rounds ({ROUNDS})")
+    add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
+    flags.add_quick(parser)
+    flags.add_outputs(parser, results=True)
 
 
 def plan_of(arguments: argparse.Namespace) -> Plan:
@@ -76,22 +46,19 @@ def run(arguments: argparse.Namespace) -> int:
     load_before = round(os.getloadavg()[0], 2)
     rounds = bench.run()
     figures = [one.figures for one in rounds]
-    judged = [judge(metric, figures, plan.peers) for metric in JUDGED]
-    others = [judge(metric, figures, plan.peers) for metric in reported(plan.peers)]
-    report.draw("bench messaging: against the targets", judged, with_p95=False)
-    report.draw("bench messaging: as measured", others, with_p95=False)
-    written = results.content(plan, judged, others, rounds, bench.facts, load_before)
+    main_rows = [summarize(metric, figures, plan.peers) for metric in MAIN_METRICS]
+    others = [summarize(metric, figures, plan.peers) for metric in reported(plan.peers)]
+    report.draw("bench messaging: main metrics", main_rows, with_p95=False)
+    report.draw("bench messaging: absolute figures", others, with_p95=False)
+    written = results.content(plan, [*main_rows, *others], rounds, bench.facts, load_before)
     if arguments.json is not None:
         report.write(arguments.json, written)
         print(f"written to {arguments.json}")
-    directory = arguments.results
-    if directory is not None:
-        command = "python -m bench messaging" + (
-            f" --peers {','.join(plan.peers)}" if plan.peers else ""
-        )
-        for path in results.write_page(directory, command, written, judged, others):
-            print(f"written to {path}")
-    return exit_code([*judged, *others])
+    if arguments.results is not None:
+        peers = f" --peers {','.join(plan.peers)}" if plan.peers else ""
+        command = f"python -m bench messaging{peers}{' --quick' * arguments.quick}"
+        results.write_page(arguments.results, command, written, main_rows, others)
+    return exit_code([*main_rows, *others])
 
 
 def exit_code(rows: Sequence[report.Row]) -> int:

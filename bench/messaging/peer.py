@@ -13,7 +13,7 @@ from types import ModuleType
 import uvloop
 
 from bench.harness.driver import Driver, Figures
-from bench.harness.session import facts, input_ends, resident_bytes, say, serve, serve_side
+from bench.harness.session import facts, requests, resident_bytes, say, serve
 
 SPAWN_FOR_COUNT = 2000
 
@@ -21,12 +21,13 @@ SPAWN_FOR_COUNT = 2000
 async def receive(peer: ModuleType, port: int) -> None:
     async with peer.receive(port):
         say(ready=facts())
-        await input_ends()
+        async for _ in requests():
+            pass
 
 
 async def drive(peer: ModuleType, port: int) -> None:
     async with peer.drive(port) as side:
-        await serve_side(side)
+        await serve(Driver(side).run)
 
 
 async def local(peer: ModuleType) -> None:

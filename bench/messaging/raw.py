@@ -132,7 +132,7 @@ async def ask(port: int, outstanding: int, for_s: float, *, tuned: bool) -> Figu
         now = perf_counter()
         spans_s.append(now - begun.popleft())
         if answer != [message]:
-            done.set_exception(RefusedError("an echo is not what was sent"))
+            done.set_exception(RefusedError("an echo differs from the request"))
         elif now < end_at or (not end_at and len(spans_s) < WARM_ASKS):
             send()
         elif not begun:

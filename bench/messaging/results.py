@@ -1,65 +1,53 @@
-"""What is left of a run: the object that is written, the page with its table, and the plot.
-
-Decides their form. Decides no figure and no target. Called by `command`.
-"""
+"""The JSON object, results page and plot of the messaging benchmark."""
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
-from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from typing import Any
 
 from bench.harness.environments import PEERS
-from bench.messaging import plot
-from bench.messaging.rounds import Plan
-from bench.messaging.rounds import Round as RoundTaken
-from bench.reporting import report
-from bench.reporting.report import Row, shown, target_of
+from bench.messaging.rounds import Plan, Round
+from bench.messaging.table import CURVE, OURS, RAW
+from bench.reporting import plots, report
+from bench.reporting.pages import Page
+from bench.reporting.report import Row, shown
 
-PACKAGES = ("pyzmq", "msgpack", "uvloop")
-PAGE = "messaging.md"
-PLOT = "messaging.svg"
-INTRODUCTION = """\
-# Messages, measured
-
-One driver, one kind of event loop (uvloop) and one run for all sides, two processes on loopback.
-Within a round each row is taken on one side after the other; ratios are made within a round, and
-the median of the rounds counts. Every receiver counts what it gets and checks the order; a row
-whose counts differ has no figure. Absolute figures move with the machine, ratios much less.
-
-    {command}
-
-{machine}. Made {date}.
-"""
-
-
-def settings_of(plan: Plan, load_before: float) -> dict[str, object]:
-    """The settings of a run, as they are written; `load_before` tells whether we were alone."""
-    return {
-        "load_before": load_before,
-        "rounds": plan.rounds,
-        "row_s": plan.for_s,
-        "peers": list(plan.peers),
-        "loop": "uvloop",
-        "rows": sorted(plan.only) or "all",
-    }
+PAGE = Page(
+    "messaging.md",
+    "Messaging results",
+    "All implementations run the same workloads on uvloop, remote ones between two processes on\n"
+    "loopback. They take turns within each round, and ratios are computed per round. Receivers\n"
+    "check the count and order of messages; a workload that fails the check gets no figure.",
+    order=("Main metrics", "Absolute figures"),
+)
+PANELS = {
+    "ask_p50_us": "ask latency, median, µs (lower is better)",
+    "asks64_per_s": "asks per second, 64 outstanding",
+    "asks1024_per_s": "asks per second, 1,024 outstanding",
+    "tell_per_s": "tells of 100 B per second",
+    "bulk_64k_mb_per_s": "tells of 64 KiB, MB/s",
+    "bulk_1m_mb_per_s": "tells of 1 MiB, MB/s",
+}
+PREFIXES = {OURS: "remote", CURVE: "curve", **{name: name for name in PEERS}, RAW: "raw"}
+COLOURS = {OURS: "#1f6f5c", CURVE: "#7db8a6", RAW: "#9a9a9a"}
 
 
 def content(
     plan: Plan,
-    judged: Sequence[Row],
-    reported: Sequence[Row],
-    rounds: Sequence[RoundTaken],
+    rows: Sequence[Row],
+    rounds: Sequence[Round],
     facts: Mapping[str, Any],
     load_before: float,
-) -> dict[str, object]:
-    """The common form of all benches, and beside it `metrics` (name → median, null without one),
-    `sides` (what runs there), `rounds` (every figure, or the reason that there is none)."""
-    return report.report("messaging", settings_of(plan, load_before), [*judged, *reported]) | {
-        "metrics": {one.metric: one.median for one in [*judged, *reported]},
-        "packages": packages(),
+) -> dict[str, Any]:
+    """Build the common JSON object, plus medians by name, versions and every round's figures."""
+    settings = {
+        "load_before": load_before, "rounds": plan.rounds, "row_s": plan.for_s,
+        "peers": list(plan.peers), "loop": "uvloop", "rows": sorted(plan.only) or "all",
+    }  # fmt: skip
+    return report.report("messaging", settings, rows) | {
+        "metrics": {one.metric: one.median for one in rows},
+        "packages": {name: report.version_of(name) for name in ("pyzmq", "msgpack", "uvloop")},
         "sides": dict(facts),
         "rounds": [
             {f"{side}/{row}": figures for (side, row), figures in one.figures.items()}
@@ -68,74 +56,39 @@ def content(
     }
 
 
-def packages() -> dict[str, str]:
-    """The versions of what our side is made of."""
-    found: dict[str, str] = {}
-    for name in PACKAGES:
-        try:
-            found[name] = version(name)
-        except PackageNotFoundError:
-            found[name] = "unknown"
-    return found
-
-
 def write_page(
     directory: Path,
     command: str,
     written: Mapping[str, Any],
-    judged: Sequence[Row],
-    reported: Sequence[Row],
-) -> list[Path]:
-    """The page and the plot; the paths written."""
-    directory.mkdir(parents=True, exist_ok=True)
-    picture, page = directory / PLOT, directory / PAGE
-    picture.write_text(plot.svg([*judged, *reported]))
-    date = time.strftime("%Y-%m-%d")
-    lines = [
-        INTRODUCTION.format(command=command, machine=_machine(written), date=date),
-        f"![the sides as bars, with the range of the rounds]({PLOT})\n",
-    ]
-    lines += ["## Against the targets\n", *_table(judged), ""]
-    lines += ["## As measured\n", *_table(reported), ""]
-    page.write_text("\n".join(lines))
-    return [page, picture]
+    main_rows: Sequence[Row],
+    others: Sequence[Row],
+) -> Path:
+    versions = [f"{name} {number}" for name, number in written["packages"].items()]
+    for name, side in written["sides"].items():
+        versions += [
+            f"{line.replace('==', ' ')} on Python {side.get('python', '?')}"
+            for line in side.get("packages", ())
+            if line.lower().startswith(f"{name}==")
+        ]
+    lead = [f"Load before the run: {written['settings']['load_before']}. {', '.join(versions)}."]
+    plot = {"messaging.svg": _plot([*main_rows, *others])}
+    PAGE.write(directory, PAGE.order[0], command, main_rows, lead=lead, plots=plot)
+    return PAGE.write(directory, PAGE.order[1], command, others)
 
 
-def _machine(written: Mapping[str, Any]) -> str:
-    machine, sides = written["machine"], written["sides"]
-    peers = [
-        f"{name} {_package(sides[name], name)} on Python {sides[name].get('python', '?')}"
-        for name in PEERS
-        if name in sides
-    ]
-    ours = ", ".join(f"{name} {number}" for name, number in written["packages"].items())
-    return (
-        f"{machine['cores']} cores, load {written['settings']['load_before']} before; "
-        f"tenure {written['version']} on Python {machine['python']} with {ours}"
-        + "".join(f"; {peer}" for peer in peers)
-    )
-
-
-def _package(side: Mapping[str, Any], name: str) -> str:
-    found = (line.split("==") for line in side.get("packages", ()) if "==" in line)
-    return next((number for package, number in found if package.lower() == name), "not installed")
-
-
-def _table(rows: Sequence[Row]) -> list[str]:
-    lines = [
-        "| metric | median | range | n | target | | |",
-        "| --- | ---: | ---: | ---: | ---: | --- | --- |",
-    ]
-    for one in rows:
-        verdict = {True: "met", False: "**missed**", None: ""}[one.met]
-        if one.error:
-            verdict = "**incomplete**"
-        span = "" if one.n == 0 else f"{_number(one.min)} … {_number(one.max)}"
-        median = f"{_number(one.median)} {one.unit}"
-        cells = (f"`{one.metric}`", median, span, one.n, target_of(one), verdict)
-        lines.append(f"| {' | '.join(map(str, cells))} | {one.error or one.note} |")
-    return lines
-
-
-def _number(value: float | None) -> str:
-    return "–" if value is None else shown(value)
+def _plot(rows: Sequence[Row]) -> str:
+    """Draw a panel per workload, with the median and range of each implementation."""
+    by_name = {row.metric: row for row in rows}
+    figure = plots.new_figure(10.5, 6.5)
+    for axes, (suffix, title) in zip(figure.subplots(3, 2).flat, PANELS.items(), strict=True):
+        for side, prefix in PREFIXES.items():
+            row = by_name.get(f"{prefix}_{suffix}")
+            if row is None or row.median is None or row.min is None or row.max is None:
+                continue
+            spread = [[row.median - row.min], [row.max - row.median]]
+            bar = axes.barh(side, row.median, xerr=spread, color=COLOURS.get(side, "#c8894b"))
+            axes.bar_label(bar, [shown(row.median)], padding=4)
+        axes.set(title=title, xticks=[], xmargin=0.2)
+        axes.invert_yaxis()
+        axes.spines[["top", "right", "bottom"]].set_visible(False)
+    return plots.svg(figure)

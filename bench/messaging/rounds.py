@@ -36,7 +36,7 @@ COST_ROWS = ("local_tell", "tell_100")
 COST_TURNS = 4
 SCRAPE_INTERVAL_S = 1.0
 HTTP_TIMEOUT_S = 10.0
-HTTP_LOOK_S = 0.02
+HTTP_POLL_S = 0.02
 PROBE_FOR = 3  # The probe runs this many times longer, to get enough samples for its p99.
 KEYGEN_TIMEOUT_S = 30.0
 GREETING_TIMEOUT_S = 5.0
@@ -161,16 +161,16 @@ class Bench:
     def _raw(self, row: str) -> Figures:
         command = [sys.executable, "-m", "bench.messaging.raw", row, str(self.plan.for_s)]
         with Child(command, self._log("raw")) as child:
-            return child.answer()
+            return child.reply()
 
     def _pair(
         self, stack: ExitStack, *, port: int = 0, each: Sequence[Sequence[str]] = ((), ())
     ) -> _Pair:
         """Start two members. `each` holds the extra flags of the receiver and the driver."""
         receiver = self._member(stack, "receive", ["--port", str(port), "--found", *each[0]])
-        address = receiver.answer()["address"]
+        address = receiver.reply()["address"]
         driver = self._member(stack, "drive", ["--port", "0", "--seed", address, *each[1]])
-        return _Pair(driver, driver.answer()["ready"], address)
+        return _Pair(driver, driver.reply()["ready"], address)
 
     def _member(self, stack: ExitStack, part: str, flags: Sequence[str]) -> Child:
         command = [sys.executable, "-m", "node", "--app", f"bench.harness.messaging_app:{part}"]
@@ -185,7 +185,7 @@ class Bench:
         pair = self._pair(stack, port=port, each=[["--keys", str(home)] for home in homes])
         for lane, lane_port in (("control", port), ("data", int(str(pair.facts["data_port"])))):
             if (found := mechanism_at(lane_port)) != "CURVE":
-                raise NotMeasuredError(f"failed: its {lane} lane speaks {found}, not CURVE")
+                raise NotMeasuredError(f"failed: the {lane} lane uses {found}, not CURVE")
         return pair
 
     def _peer_pair(self, peer: Peer, stack: ExitStack) -> _Pair:
@@ -193,9 +193,9 @@ class Bench:
         port = free_port()
         if "receive" in peer.parts:
             receiver = stack.enter_context(self._peer(peer, "receive", port))
-            receiver.answer()
+            receiver.reply()
         driver = stack.enter_context(self._peer(peer, "drive", port))
-        return _Pair(driver, driver.answer()["ready"], f"{ADDRESS}:{port}")
+        return _Pair(driver, driver.reply()["ready"], f"{ADDRESS}:{port}")
 
     def _peer(self, peer: Peer, part: str, port: int = 0) -> Child:
         python = self._interpreters[peer.name]
@@ -227,11 +227,11 @@ class Bench:
         with Child(command, self._log("probe")) as prober:
 
             def measure() -> Figures:
-                prober.answer()
-                ours.driver.order("tell_1m", for_s)
-                prober.order("probe", for_s)
-                one.take(OURS, "probe_bulk", lambda: ours.driver.answer(for_s + 60))
-                figures = prober.answer(for_s + 60)
+                prober.reply()
+                ours.driver.send("tell_1m", for_s=for_s)
+                prober.send("probe", for_s=for_s)
+                one.take(OURS, "probe_bulk", lambda: ours.driver.reply(for_s + 60))
+                figures = prober.reply(for_s + 60)
                 if isinstance(bulk := one.figures[OURS, "probe_bulk"], str):
                     raise NotMeasuredError(f"without the load: {bulk}")
                 return {**figures, "p99_ms": figures["p99_us"] / 1000}
@@ -297,7 +297,7 @@ class Bench:
         return Child([sys.executable, "-m", "bench.harness.messaging_app"], self._log("local"))
 
     def _first(self, child: Child, row: str) -> Figures:
-        child.answer()
+        child.reply()
         return child.measure(row, self.plan.for_s)
 
     def _open_local(
@@ -310,7 +310,7 @@ class Bench:
     ) -> None:
         try:
             child = stack.enter_context(start())
-            self._note(side, child.answer()["ready"])
+            self._note(side, child.reply()["ready"])
         except NotMeasuredError as reason:
             one.give_up(side, (*LOCAL_ROWS, "spawn"), str(reason))
         else:
@@ -348,8 +348,8 @@ def make_keys(directory: Path, receiver_address: str) -> tuple[Path, Path]:
             check=False,
         )
         if done.returncode:
-            last = (done.stderr.strip().splitlines() or ["no word"])[-1]
-            raise NotMeasuredError(f"not available: no keys could be made: {last}")
+            last = (done.stderr.strip().splitlines() or ["no output"])[-1]
+            raise NotMeasuredError(f"not available: key generation failed: {last}")
     lines = "".join((home / "public").read_text() for home in homes)
     for home in homes:
         (home / "trusted").write_text(lines)
@@ -388,7 +388,7 @@ def scraping(addresses: Sequence[str]) -> Iterator[None]:
         while not _scrape(address):
             if time.monotonic() > until:
                 raise NotMeasuredError(f"failed: {address} did not serve its metrics in time")
-            time.sleep(HTTP_LOOK_S)
+            time.sleep(HTTP_POLL_S)
     thread = threading.Thread(target=scrape_on, name="scraping", daemon=True)
     thread.start()
     try:

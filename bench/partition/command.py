@@ -14,28 +14,27 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from itertools import pairwise
 from pathlib import Path
 
-from bench.harness.cluster import Cluster, LoopbackNetwork, NamespaceNetwork
-from bench.harness.namespaces import Hosts, NotPossibleError, can_make_networks
-from bench.harness.ports import free_ports
+from bench.harness import flags
+from bench.harness.cluster import Cluster
+from bench.harness.facts import boottime_s
+from bench.harness.namespaces import NotPossibleError, can_make_networks
 from bench.harness.processes import NotSeenError
-from bench.harness.proxies import OneWayProxies, ProxyNetwork
-from bench.partition import results
-from bench.partition.rounds import FAULTS, Rounds, Samples, Timings
+from bench.harness.proxies import open_network
+from bench.harness.rounds import run_rounds
+from bench.partition.results import PAGE, rows_of
+from bench.partition.rounds import EVERY_ROUND, FAULTS, PartitionRounds
 from bench.partition.virtual import frames_per_s
 from bench.reporting import report
-from bench.reporting.report import Row
-from node.system.history import boottime_s
+from bench.reporting.report import Row, Samples
 
 SWEPT = ("lone-host", "one-way", "side")
 CLUSTERS_MAX = 4
-"""So many clusters one cell may use up: after that its rounds are given up."""
 FRAMES_S = 10.0
-FRAMES_REAL_MAX = 50
-"""More that all act are too many for a few cores."""
+FRAMES_REAL_MAX = 50  # Larger clusters are simulated.
 STALL_EVERY_S = 15.0
 STALL_S = 1.0
 JOIN_EVERY_S = 15.0
@@ -45,75 +44,30 @@ LITTLE_LOSS = 1.0
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    """Its flags."""
-    parser.add_argument(
-        "--experiment",
-        choices=("faults", "flap", "frames"),
-        default="faults",
-        help="faults: rounds of faults (default); flap: a healthy host for --minutes; frames: what "
-        "contact costs when every member hosts",
-    )
-    parser.add_argument("--downing", default="keep-majority", metavar="STRATEGY")
-    parser.add_argument("--nodes", type=_sizes, default=(5,), metavar="N,…", help="members (5)")
-    parser.add_argument("--rounds", type=_count, metavar="K", help="rounds of each fault (20)")
-    parser.add_argument("--preset", choices=("lan", "wan"), default="lan")
-    parser.add_argument(
-        "--faults", type=_faults, default=FAULTS, metavar="NAME,…", help=", ".join(FAULTS)
-    )
-    parser.add_argument(
-        "--heal-sweep",
-        action="store_true",
-        help="as many rounds again of each cut, healed within 0.3 s of when a decision is expected",
-    )
-    parser.add_argument("--minutes", type=float, default=30.0, help="flap: for so long (30)")
-    parser.add_argument("--loss", type=float, default=0.0, metavar="PERCENT", help="flap: packets")
-    parser.add_argument("--stall", action="store_true", help="flap: another member stalls for 1 s")
-    parser.add_argument(
-        "--joins",
-        action="store_true",
-        help="flap: five join at once, and leave, all the time",
-    )
-    parser.add_argument(
-        "--delay-ms", type=float, default=0.0, metavar="MS", help="flap: each way, by proxies"
-    )
-    parser.add_argument("--seed", type=int, default=1, help="of instants and sides (1)")
-    parser.add_argument("--quick", action="store_true", help="one round, not to be quoted")
-    parser.add_argument("--json", type=Path, metavar="FILE", help="write the results here")
-    parser.add_argument(
-        "--results",
-        type=Path,
-        metavar="DIR",
-        help="write the page here; the published one is in bench/results",
-    )
-
-
-def _sizes(text: str) -> tuple[int, ...]:
-    sizes = tuple(int(part) for part in text.split(","))
-    if min(sizes) < 3:
-        raise argparse.ArgumentTypeError(f"{min(sizes)} members are too few: give 3 or more")
-    return sizes
-
-
-def _count(text: str) -> int:
-    number = int(text)
-    if number < 1:
-        raise argparse.ArgumentTypeError(f"{number} rounds measure nothing: give 1 or more")
-    return number
-
-
-def _faults(text: str) -> tuple[str, ...]:
-    names = tuple(dict.fromkeys(name.strip() for name in text.split(",") if name.strip()))
-    unknown = [name for name in names if name not in FAULTS]
-    if unknown or not names:
-        raise argparse.ArgumentTypeError(
-            f"{', '.join(unknown) or 'nothing'} is not known: name some of {', '.join(FAULTS)}"
-        )
-    return names
+    add = parser.add_argument
+    add("--experiment", choices=("faults", "flap", "frames"), default="faults",
+        help="faults: rounds of faults (default); flap: how often a healthy host loses contact; "
+        "frames: control traffic when every member hosts a singleton")  # fmt: skip
+    add("--downing", default="keep-majority", metavar="STRATEGY", help="default keep-majority")
+    add("--nodes", type=flags.sizes(3), default=(5,), metavar="N,…", help="cluster sizes (5)")
+    add("--rounds", type=flags.above(0), metavar="K", help="rounds per fault (20)")
+    add("--preset", choices=("lan", "wan"), default="lan", help="timing preset (lan)")
+    add("--faults", type=flags.names(FAULTS), default=FAULTS, metavar="NAME,…",
+        help=", ".join(FAULTS))  # fmt: skip
+    add("--heal-sweep", action="store_true",
+        help="repeat each partition, healing it within 0.3 s of the decision")  # fmt: skip
+    add("--minutes", type=float, default=30.0, help="flap: duration (30)")
+    add("--loss", type=float, default=0.0, metavar="PERCENT", help="flap: packet loss")
+    add("--stall", action="store_true", help="flap: repeatedly pause another member for 1 s")
+    add("--joins", action="store_true", help="flap: five members keep joining and leaving")
+    add("--delay-ms", type=float, default=0.0, metavar="MS", help="flap: one-way delay")
+    add("--seed", type=int, default=1, help="random seed for fault times and sides (1)")
+    flags.add_quick(parser)
+    flags.add_outputs(parser, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
     rounds = 1 if arguments.quick else arguments.rounds or 20
-    directory = arguments.results
     settings: dict[str, object] = {
         "experiment": arguments.experiment,
         "downing": arguments.downing,
@@ -131,13 +85,11 @@ def run(arguments: argparse.Namespace) -> int:
             print(note)
         rows += found
         if arguments.json is not None:
-            # A long run that is stopped leaves what it has.
+            # Save after each cell, so that an interrupted run keeps its results.
             report.write(arguments.json, report.report("partition", settings, rows))
-        if directory is not None:
-            results.write_section(directory, cell, _command(arguments, rounds), found, notes)
-    if arguments.json is not None:
-        print(f"written to {arguments.json}")
-    return 1 if any(row.error for row in rows) else 0
+        if arguments.results is not None:
+            PAGE.write(arguments.results, cell, _command(arguments, rounds), found, notes)
+    return report.publish(arguments.json, "partition", settings, rows)
 
 
 Cell = tuple[str, list[Row], list[str]]
@@ -158,15 +110,15 @@ def _cells(arguments: argparse.Namespace, rounds: int) -> Iterator[Cell]:
             yield f"frames, N={members}, {about}", *_frames(arguments, members)
             continue
         for fault in arguments.faults:
-            decided_s: list[float] = []
+            takeovers_s: list[float] = []
             yield (
                 f"{fault}, N={members}, {about}",
-                *_rounds(arguments, fault, members, rounds, decided_s, sweep=False),
+                *_rounds(arguments, fault, members, rounds, takeovers_s, sweep=False),
             )
-            if arguments.heal_sweep and fault in SWEPT and decided_s:
+            if arguments.heal_sweep and fault in SWEPT and takeovers_s:
                 yield (
                     f"{fault} healed at the decision, N={members}, {about}",
-                    *_rounds(arguments, fault, members, rounds, decided_s, sweep=True),
+                    *_rounds(arguments, fault, members, rounds, takeovers_s, sweep=True),
                 )
 
 
@@ -175,52 +127,41 @@ def _rounds(
     fault: str,
     members: int,
     rounds: int,
-    decided_s: list[float],
+    takeovers_s: list[float],
     *,
     sweep: bool,
 ) -> tuple[list[Row], list[str]]:
-    """All rounds of a cell; a cluster that is of no more use is followed by a new one."""
     samples = Samples()
+    samples.expect(*EVERY_ROUND, count=rounds)
     rng = random.Random(f"{arguments.seed}/{fault}/{members}/{sweep}")
-    one_host = fault == "crash"
-    done = clusters = 0
     name = f"{fault} healed" if sweep else fault
-    where = "a network namespace each, crash_evidence=never"
-    if not can_make_networks():
-        where = "behind proxies, crash_evidence=never"
-    if one_host:
-        where = "one host, crashes proven"
-    while done < rounds and clusters < CLUSTERS_MAX:
-        clusters += 1
-        try:
-            with _cluster(arguments, members, one_host=one_host) as cluster:
-                cluster.start()
-                timings = Timings.of(arguments.preset)
-                one = Rounds(cluster, fault, timings, rng, samples, decided_s)
-                while done < rounds:
-                    done += 1
-                    one.run(sweep=sweep)
-                    print(f"{name}, N={members}: {done} of {rounds}", file=sys.stderr, flush=True)
-        except NotSeenError as error:
-            print(error, file=sys.stderr)
-            samples.failures.append(str(error).splitlines()[0])
-        except NotPossibleError as error:
-            samples.failures.append(str(error))
-            break
-    # Rounds that were never begun are missing too.
-    for _ in range(rounds - done):
-        samples.ask("survivor_sides", "acting_overlap_s", "overrun_s")
-    if not samples.asked:
-        samples.ask("survivor_sides")
+
+    @contextmanager
+    def open_rounds() -> Iterator[PartitionRounds]:
+        with _cluster(arguments, members, one_host=fault == "crash") as cluster:
+            yield PartitionRounds(
+                cluster, rng, samples, fault, arguments.preset, takeovers_s, sweep
+            )
+
+    def advance(done: int) -> None:
+        print(f"{name}, N={members}: {done} of {rounds}", file=sys.stderr, flush=True)
+
+    try:
+        run_rounds(rounds, CLUSTERS_MAX, open_rounds, advance)
+    except NotPossibleError as error:
+        samples.fail(error)
+    for reason in samples.failures:  # A failure is an error even if no sample is missing.
+        samples.fail(reason, "survivor_sides")
+    network = "network namespaces" if can_make_networks() else "proxies"
+    setup = "one host, crashes proven" if fault == "crash" else f"{network}, crash_evidence=never"
     notes = [f"Outcomes: {', '.join(f'{n} x {what}' for what, n in samples.outcomes.items())}."]
-    found = results.rows_of(samples, name, arguments.preset, members, where, one_host)
-    return found, notes
+    return rows_of(samples, name, arguments.preset, members, setup), notes
 
 
 def _flap(arguments: argparse.Namespace, members: int) -> tuple[list[Row], list[str]]:
     """Count how often a healthy host loses contact."""
     samples = Samples()
-    samples.ask("contact_losses_per_hour")
+    samples.expect("contact_losses_per_hour")
     minutes = 0.2 if arguments.quick else arguments.minutes
     notes = [f"{minutes:g} minutes."]
     spare = JOINERS if arguments.joins else 0
@@ -245,16 +186,20 @@ def _flap(arguments: argparse.Namespace, members: int) -> tuple[list[Row], list[
                 for life in [life for life in cluster.running if life.host >= members]:
                     cluster.signal(life, signal.SIGTERM)
                 if spare:
-                    _wait_until_left(cluster, members)
+                    cluster.wait(
+                        "the extra members leave",
+                        lambda: all(life.host < members for life in cluster.running),
+                        LEAVE_TIMEOUT_S,
+                    )
                 if arguments.stall and other.running:
                     cluster.signal(other, signal.SIGSTOP)
                     cluster.wait_until(boottime_s() + STALL_S)
                     cluster.signal(other, signal.SIGCONT)
             lost = sum(len(life.lines("authority_lost", begun_s)) for life in cluster.lives)
             samples.add("contact_losses_per_hour", lost / (minutes / 60.0))
-            ended = [life.member.name for life in cluster.lives if not (life.running or life.told)]
+            ended = [one.name for one in cluster.processes if not (one.running or one.was_stopped)]
             if ended:
-                samples.failures.append(f"{', '.join(ended)} exited without a cause")
+                samples.fail(f"{', '.join(ended)} exited unexpectedly")
             steps = cluster.steps
             gaps = [
                 later - earlier
@@ -269,19 +214,9 @@ def _flap(arguments: argparse.Namespace, members: int) -> tuple[list[Row], list[
             if joined:
                 notes.append(f"{joined} joined and left.")
     except (NotSeenError, NotPossibleError) as error:
-        samples.failures.append(str(error).splitlines()[0])
+        samples.fail(error)
     trouble = "joins" if arguments.joins else "loss" if arguments.loss > LITTLE_LOSS else "calm"
-    about = f"flap, {trouble}"
-    rows = results.rows_of(samples, about, arguments.preset, members, notes[0], one_host=False)
-    return rows, notes
-
-
-def _wait_until_left(cluster: Cluster, members: int) -> None:
-    cluster.wait(
-        "all newcomers leave",
-        lambda: all(life.host < members for life in cluster.running),
-        LEAVE_TIMEOUT_S,
-    )
+    return rows_of(samples, f"flap, {trouble}", arguments.preset, members, notes[0]), notes
 
 
 def _lose_packets(cluster: Cluster, percent: float) -> None:
@@ -292,41 +227,36 @@ def _lose_packets(cluster: Cluster, percent: float) -> None:
         command = [*place, "iptables", "-A", "INPUT", "-i", "eth0", *match, "-j", "DROP"]
         done = subprocess.run(command, capture_output=True, text=True, timeout=10, check=False)
         if done.returncode:
-            raise NotPossibleError(f"packets are lost by iptables: {done.stderr.strip()}")
+            raise NotPossibleError(f"iptables failed: {done.stderr.strip()}")
 
 
 def _frames(arguments: argparse.Namespace, members: int) -> tuple[list[Row], list[str]]:
-    """Control frames that each member sends per second while each hosts a singleton."""
+    """Count the control frames per member and second while each member hosts a singleton."""
     samples = Samples()
+    note = "each member hosts its own singleton"
     if members > FRAMES_REAL_MAX:
-        samples.ask("frames_per_s")
+        samples.expect("frames_per_s")
         samples.add("frames_per_s", frames_per_s(members, arguments.downing, arguments.preset))
-        note = "each member hosts a singleton of its own; in virtual time"
-        return results.rows_of(
-            samples, "frames", arguments.preset, members, note, one_host=True
-        ), []
-    one_host = not can_make_networks()
-    for _ in range(members):
-        samples.ask("frames_per_s")
+        return rows_of(samples, "frames", arguments.preset, members, f"{note}; in virtual time"), []
+    samples.expect("frames_per_s", count=members)
     try:
+        one_host = not can_make_networks()
         with _cluster(arguments, members, one_host=one_host, each_hosts=True) as cluster:
             cluster.start()
-            cluster.wait("all act", lambda: _acting_count(cluster) == members, 60.0 + members)
+            cluster.wait(
+                "all singletons run",
+                lambda: len(cluster.steps.acting(boottime_s() - 0.5)) == members,
+                60.0 + members,
+            )
             cluster.wait_until(boottime_s() + 3.0)
             before = _frames_sent(cluster, 1)
             cluster.wait_until(boottime_s() + (2.0 if arguments.quick else FRAMES_S))
-            after = _frames_sent(cluster, 2)
-            for node, (at_s, frames) in after.items():
+            for node, (at_s, frames) in _frames_sent(cluster, 2).items():
                 begun_s, had = before[node]
                 samples.add("frames_per_s", (frames - had) / (at_s - begun_s))
     except (NotSeenError, NotPossibleError) as error:
-        samples.failures.append(str(error).splitlines()[0])
-    note = "each member hosts a singleton of its own"
-    return results.rows_of(samples, "frames", arguments.preset, members, note, one_host), []
-
-
-def _acting_count(cluster: Cluster) -> int:
-    return len(cluster.steps.acting(boottime_s() - 0.5))
+        samples.fail(error)
+    return rows_of(samples, "frames", arguments.preset, members, note), []
 
 
 def _frames_sent(cluster: Cluster, times: int) -> dict[str, tuple[float, int]]:
@@ -339,8 +269,8 @@ def _frames_sent(cluster: Cluster, times: int) -> dict[str, tuple[float, int]]:
         found = path.read_text().splitlines() if path.exists() else []
         return found if len(found) == times * len(cluster.hosts) else None
 
-    told = [json.loads(one) for one in cluster.wait("all tell what they counted", lines, 10.0)]
-    newest = sorted(told, key=lambda one: float(one["at_s"]))
+    reports = [json.loads(one) for one in cluster.wait("all report their counters", lines, 10.0)]
+    newest = sorted(reports, key=lambda one: float(one["at_s"]))
     return {
         one["node"]: (one["at_s"], one["counters"].get("control_frames_sent", 0)) for one in newest
     }
@@ -355,29 +285,15 @@ def _cluster(
     each_hosts: bool = False,
     spare: int = 0,
 ) -> Iterator[Cluster]:
-    """A cluster that is not started yet, and its network; both are gone afterwards. one_host: the
-    kernel proves a crash there."""
-    flags = ["--downing", arguments.downing, "--preset", arguments.preset]
-    with tempfile.TemporaryDirectory(prefix="tenure-bench-") as name:
-        directory = Path(name)
-        count = members + spare
-        if one_host:
-            network = LoopbackNetwork(free_ports(count))
-            with Cluster(directory, network, flags, each_hosts=each_hosts) as cluster:
-                yield cluster
-            return
-        if arguments.delay_ms or not can_make_networks():
-            free = free_ports(2 * count)
-            ports = [free[2 * number : 2 * number + 2] for number in range(count)]
-            with OneWayProxies(ports, arguments.delay_ms / 1000.0) as proxies:
-                ways = ProxyNetwork(ports, proxies)
-                with Cluster(directory, ways, flags, each_hosts=each_hosts, spare=spare) as cluster:
-                    yield cluster
-            return
-        with Hosts(count) as hosts:
-            spaces = NamespaceNetwork(hosts)
-            with Cluster(directory, spaces, flags, each_hosts=each_hosts, spare=spare) as cluster:
-                yield cluster
+    """Yield an unstarted cluster. With `one_host` it runs on loopback, where crashes are proven."""
+    kind = "proxies" if arguments.delay_ms or not can_make_networks() else "namespaces"
+    options = ["--downing", arguments.downing, "--preset", arguments.preset]
+    with tempfile.TemporaryDirectory(prefix="tenure-bench-") as name, ExitStack() as stack:
+        delay_s = arguments.delay_ms / 1000.0
+        network = open_network(stack, "loopback" if one_host else kind, members + spare, delay_s)
+        yield stack.enter_context(
+            Cluster(Path(name), network, options, each_hosts=each_hosts, spare=spare)
+        )
 
 
 def _command(arguments: argparse.Namespace, rounds: int) -> str:

@@ -1,63 +1,39 @@
-"""The rows of the partition bench, and its page.
-
-Decides the targets, the notes and the form of the page: a section per cell (a fault, at a preset
-and a size), which running that cell again replaces. Called by `bench.partition.command`.
-"""
+"""The metrics, targets and results page of the partition benchmark."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
-from pathlib import Path
 
-from bench.partition.rounds import Samples
-from bench.reporting import pages, report
-from bench.reporting.report import Row
+from bench.reporting.pages import Page
+from bench.reporting.report import Metric, Row, Samples
 
-PAGE = "partition.md"
-INTRODUCTION = """\
-# Partitions, measured
-
-Real processes on one machine, cut apart, paused and killed. What acted, and when, is what the
-subject actor itself wrote. A section is replaced when its cell is run again; this is its command.
-"""
-
-SIDE_OF_THREE = (7, 8)
-"""So many members have a losing side of three."""
-
+PAGE = Page(
+    "partition.md",
+    "Partition results",
+    "Real processes on one machine are partitioned, paused and killed. The singleton records each\n"
+    "of its *steps*: a handler call or a coroutine resumption.",
+)
+SIDE_OF_THREE = (7, 8)  # Cluster sizes whose losing side has three members.
 CONTACT_LOSSES_MAX = {"flap, calm": 0.0, "flap, loss": 3.0, "flap, joins": 10.0}
-
-UNITS = {
-    "survivor_sides": "",
-    "steps_after_pause": "",
-    "contact_losses_per_hour": "/h",
-    "frames_per_s": "/s",
-}
-NOTES = {
-    "survivor_sides": "sides that live",
-    "acting_overlap_s": "steps begun by two instances",
-    "overrun_s": "a step begun before that ran on while the new instance acted",
-    "new_instance_s": "fault → first step of the new instance",
-    "loser_exit_s": "fault → exit of the last loser",
-    "loser_exit_from_detection_s": "the last unreachable it saw itself → its exit",
-    "steps_after_pause": "steps between SIGCONT and the exit",
-    "exit_after_pause_s": "SIGCONT → exit",
-    "link_silence_s": "longest time without a step while one link is cut",
-    "contact_losses_per_hour": "authority lost on a host that is well",
-    "frames_per_s": "control frames sent per node",
-}
+METRICS = (
+    Metric("survivor_sides", "", "surviving sides", 1.0, by_worst=True),
+    Metric("acting_overlap_s", "s", "two instances starting steps", 0.0, by_worst=True),
+    Metric("overrun_s", "s", "an old step still running after the new instance started"),
+    Metric("new_instance_s", "s", "fault → first step of the new instance"),
+    Metric("loser_exit_s", "s", "fault → exit of the last downed member"),
+    Metric("loser_exit_from_detection_s", "s", "a member's last unreachable event → its exit"),
+    Metric("steps_after_pause", "", "steps between SIGCONT and the exit", 0.0, by_worst=True),
+    Metric("exit_after_pause_s", "s", "SIGCONT → exit"),
+    Metric("link_silence_s", "s", "longest time without a step while one link is down"),
+    Metric("contact_losses_per_hour", "/h", "authority lost on a healthy host"),
+    Metric("frames_per_s", "/s", "control frames sent per node"),
+)
 
 
-def target(metric: str, fault: str, preset: str, members: int, one_host: bool) -> float | None:
-    """What a figure should be at most; None where nothing is asked of it."""
-    down_after_s = 10.0 if preset == "wan" else 5.0
-    match metric:
-        case "survivor_sides":
-            return 1.0
-        case "acting_overlap_s" | "steps_after_pause":
-            return 0.0
+def _target(metric: Metric, fault: str, preset: str, members: int) -> float | None:
+    match metric.name:
         case "new_instance_s" if fault == "crash":
-            return 0.6 if one_host else None
+            return 0.6
         case "new_instance_s" if preset == "wan":
             return 35.0
         case "new_instance_s" if fault == "side":
@@ -67,45 +43,21 @@ def target(metric: str, fault: str, preset: str, members: int, one_host: bool) -
         case "contact_losses_per_hour":
             return CONTACT_LOSSES_MAX.get(fault)
         case "loser_exit_from_detection_s":
-            return down_after_s + 1.0
-    return None
+            return (10.0 if preset == "wan" else 5.0) + 1.0  # `down_after_s` plus one second
+    return metric.target
 
 
-def rows_of(
-    samples: Samples, fault: str, preset: str, members: int, where: str, one_host: bool
-) -> list[Row]:
-    """A row per metric that was asked for; what two instances did is judged by the worst."""
-    found = []
-    for metric, expected in samples.asked.items():
-        limit = target(metric, fault, preset, members, one_host)
-        values = samples.values.get(metric, [])
-        text = f"{fault}, N={members}, {preset}; {NOTES[metric]}; {where}"
-        lacking = len(values) != expected
-        one = report.row(
+def rows_of(samples: Samples, fault: str, preset: str, members: int, setup: str) -> list[Row]:
+    metrics = [
+        replace(
             metric,
-            UNITS.get(metric, "s"),
-            values,
-            expected=expected,
-            target=limit,
-            note=text,
-            failures=samples.failures if lacking or metric == "survivor_sides" else (),
+            target=_target(metric, fault, preset, members),
+            note=f"{fault}, N={members}, {preset}; {metric.note}; {setup}",
         )
-        found.append(_judged_by_all(one, metric))
-    return found
-
-
-def _judged_by_all(one: Row, metric: str) -> Row:
-    """One round in which two acted is one too many, whatever the median; no side is a miss too."""
-    if metric not in ("survivor_sides", "acting_overlap_s", "steps_after_pause"):
-        return one
-    if one.max is None or one.target is None:
-        return one
-    exact = metric != "survivor_sides" or one.min == one.target
-    return replace(one, met=one.max <= one.target and exact)
-
-
-def write_section(
-    directory: Path, cell: str, command: str, rows: Sequence[Row], notes: Sequence[str]
-) -> Path:
-    """Replace the section of one cell; the path written."""
-    return pages.write_section(directory / PAGE, INTRODUCTION, cell, command, rows, notes)
+        for metric in METRICS
+    ]
+    # A round in which no side survives also misses the target.
+    return [
+        replace(row, met=False) if row.metric == "survivor_sides" and row.min == 0 else row
+        for row in samples.rows(metrics)
+    ]

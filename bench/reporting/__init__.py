@@ -1,1 +1,1 @@
-"""Result rows, Markdown pages and plots shared by the benchmarks."""
+"""Benchmark output: metrics, samples and JSON in `report`, Markdown in `pages`, SVG in `plots`."""

@@ -1,44 +1,103 @@
-"""Pages of results that are written section by section: a cell that runs again replaces its own.
-
-Decides the form of such a page. Called by the benches that have one.
-"""
+"""Write results as Markdown pages. Rerunning a measurement replaces only its own section."""
 
 from __future__ import annotations
 
+import fcntl
+import os
+import platform
 import re
-from collections.abc import Sequence
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
-from bench.gossip import results as gossip
-from bench.reporting.report import Row
+from bench.reporting.report import Row, shown, target_of, version_of, write
 
-HEADING = re.compile(r"^## (.+)$", re.MULTILINE)
+SUMMARY = "All targets"
+TABLE_HEAD = (
+    "| Metric | Median | Range | Samples | Target | Result | Note |\n"
+    "| --- | ---: | ---: | ---: | ---: | --- | --- |"
+)
 
 
-def write_section(
-    page: Path,
-    introduction: str,
-    cell: str,
-    command: str,
-    rows: Sequence[Row],
-    notes: Sequence[str],
-) -> Path:
-    """Replace the section `cell` of `page`, or add it; all are sorted. Returns the page."""
-    page.parent.mkdir(parents=True, exist_ok=True)
-    text = page.read_text() if page.exists() else ""
-    heads = list(HEADING.finditer(text))
-    ends = [head.start() for head in heads[1:]] + [len(text)] * bool(heads)
-    sections = {
-        head[1]: text[head.start() : end].rstrip() for head, end in zip(heads, ends, strict=True)
-    }
-    lines = [f"## {cell}\n", f"    {command}\n", f"{gossip.machine()}\n"]
-    if "--quick" in command:
-        lines.append("**One round: not to be quoted.**\n")
-    lines += [*gossip.TABLE_HEAD, *map(gossip.line, rows), ""]
-    lines += [f"{note}\n" for note in notes]
-    sections[cell] = "\n".join(lines).rstrip()
-    ordered = [introduction.rstrip(), *(sections[name] for name in sorted(sections))]
-    half = page.with_name(page.name + ".part")
-    half.write_text("\n\n".join(ordered) + "\n")
-    half.replace(page)
-    return page
+@dataclass(frozen=True)
+class Page:
+    """A results page. Sections follow `order`, and otherwise the alphabet.
+
+    With `summary`, the page starts with every row that has a target.
+    """
+
+    file: str
+    title: str
+    introduction: str
+    order: Sequence[str] = ()
+    summary: bool = False
+
+    def write(
+        self,
+        directory: Path,
+        section: str,
+        command: str,
+        rows: Sequence[Row],
+        notes: Sequence[str] = (),
+        *,
+        lead: Sequence[str] = (),
+        plots: Mapping[str, str] | None = None,
+    ) -> Path:
+        """Add or replace one section and return the page's path.
+
+        `lead` and `notes` are paragraphs above and below the table. `plots` maps file names to SVG
+        text. Concurrent writers wait for each other.
+        """
+        directory.mkdir(parents=True, exist_ok=True)
+        parts = [f"## {section}", f"    {command}", machine()]
+        if "--quick" in command:
+            parts.append("**Smoke test: these figures are unreliable.**")
+        parts += lead
+        for name, svg in (plots or {}).items():
+            write(directory / name, svg)
+            parts.append(f"![Plot: {section}]({name})")
+        parts += ["\n".join([TABLE_HEAD, *map(_table_line, rows)]), *notes]
+        path = directory / self.file
+        lock = os.open(directory, os.O_RDONLY | os.O_DIRECTORY)
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            old = path.read_text() if path.exists() else ""
+            write(path, self._merge(old, "\n\n".join(parts)))
+        finally:
+            os.close(lock)
+        print(f"written to {path}")
+        return path
+
+    def _merge(self, page: str, section: str) -> str:
+        texts = [*re.split(r"^(?=## )", page, flags=re.MULTILINE)[1:], section]
+        sections = {text[3:].partition("\n")[0]: text.rstrip() for text in texts}
+        sections.pop(SUMMARY, None)
+        titles = dict.fromkeys([*self.order, *sorted(sections)])
+        body = "\n\n".join(sections[title] for title in titles if title in sections)
+        parts = [f"# {self.title}", self.introduction]
+        if self.summary and (targets := re.findall(r"^\| `.*\| [≤≥] .*", body, re.MULTILINE)):
+            parts += [f"## {SUMMARY}", "\n".join([TABLE_HEAD, *targets])]
+        return "\n\n".join([*parts, body]) + "\n"
+
+
+def machine() -> str:
+    """Describe the machine, the versions and the date in one line."""
+    return (
+        f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}; tenure {version_of('tenure')} on "
+        f"Python {platform.python_version()}. Measured on {time.strftime('%Y-%m-%d')}."
+    )
+
+
+def _table_line(row: Row) -> str:
+    note = f"**{row.error}**" if row.error else row.note
+    cells = (
+        f"`{row.metric}`",
+        shown(row.median, row.unit),
+        f"{shown(row.min)} … {shown(row.max)}" if row.n else "-",
+        f"{row.n}" if row.n == row.expected else f"{row.n} of {row.expected}",
+        target_of(row),
+        {True: "met", False: "**missed**", None: ""}[row.met],
+        note.replace("|", "\\|").replace("\n", " "),
+    )
+    return "| " + " | ".join(cells) + " |"

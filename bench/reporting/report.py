@@ -1,8 +1,7 @@
-"""What every bench writes: one JSON object of one form, and a table of it for people.
+"""Collect samples, summarize them as rows, and print or save the rows.
 
-Decides the form (`{"bench", "version", "settings", "machine", "rows"}`), the statistics of a row
-and when a row is an error: a count that does not add up. Judges nothing else: a missed target is
-a fact in the row, not a failure. Called by every bench.
+A benchmark declares each `Metric`, adds its measurements to `Samples` and passes the resulting
+rows to `publish`. Missing or invalid samples make a row an error. A missed target does not.
 """
 
 from __future__ import annotations
@@ -12,16 +11,18 @@ import math
 import os
 import platform
 import statistics
-from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import KW_ONLY, asdict, dataclass, field, replace
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
+from typing import Any
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row:
-    """One metric. `target` is the most it should be, or with `at_least` the least (None: there is
-    none); `n` counts samples, `expected` those that were asked for: fewer make `error` say so."""
+    """The statistics of one metric: `n` samples were taken out of `expected`."""
 
     metric: str
     unit: str
@@ -39,58 +40,93 @@ class Row:
     error: str | None = None
 
 
-def row(
-    metric: str,
-    unit: str,
-    samples: Sequence[float],
-    *,
-    expected: int,
-    target: float | None = None,
-    at_least: bool = False,
-    note: str = "",
-    failures: Sequence[str] = (),
-) -> Row:
-    """The statistics of `samples`; `failures` tell why some are missing."""
-    ordered = sorted(samples)
-    error = None
-    if len(ordered) != expected or failures:
-        reasons = "; ".join(failures) or "no reason was given"
-        error = f"{len(ordered)} of {expected} samples: {reasons}"
-    median = statistics.median(ordered) if ordered else None
-    return Row(
-        metric=metric,
-        unit=unit,
-        n=len(ordered),
-        expected=expected,
-        median=_rounded(median),
-        min=_rounded(ordered[0] if ordered else None),
-        p95=_rounded(percentile(ordered, 95)),
-        p99=_rounded(percentile(ordered, 99)),
-        max=_rounded(ordered[-1] if ordered else None),
-        target=target,
-        met=None if target is None or median is None else _is_met(median, target, at_least),
-        note=note,
-        at_least=at_least,
-        error=error,
-    )
+@dataclass(frozen=True)
+class Metric:
+    """A measured quantity. `target` is an upper bound, or with `at_least` a lower bound.
+
+    The median must meet the target, or with `by_worst` every sample.
+    """
+
+    name: str
+    unit: str = ""
+    note: str = ""
+    target: float | None = None
+    _: KW_ONLY
+    at_least: bool = False
+    by_worst: bool = False
+
+    def row(self, values: Sequence[float], expected: int, failures: Sequence[str] = ()) -> Row:
+        """Summarize `values`. The row has an error if any are missing or there are `failures`."""
+        ordered = sorted(values)
+        error = median = met = None
+        if len(ordered) != expected or failures:
+            reasons = "; ".join(failures) or "no reason recorded"
+            error = f"{len(ordered)} of {expected} samples: {reasons}"
+        if ordered:
+            median = statistics.median(ordered)
+            judged = ordered[0 if self.at_least else -1] if self.by_worst else median
+            if self.target is not None:
+                met = judged >= self.target if self.at_least else judged <= self.target
+        low, p95, p99, high = (_rounded(percentile(ordered, rank)) for rank in (0, 95, 99, 100))
+        return Row(
+            metric=self.name, unit=self.unit, n=len(ordered), expected=expected,
+            median=_rounded(median), min=low, p95=p95, p99=p99, max=high, target=self.target,
+            met=met, note=self.note, at_least=self.at_least, error=error,
+        )  # fmt: skip
 
 
-def _is_met(median: float, target: float, at_least: bool) -> bool:
-    return median >= target if at_least else median <= target
+@dataclass(eq=False)
+class Samples:
+    """Measurements by metric name. `outcomes` tallies anything else that is worth reporting."""
+
+    values: dict[str, list[float]] = field(default_factory=dict)
+    failures: list[str] = field(default_factory=list)
+    expected: Counter[str] = field(default_factory=Counter)
+    outcomes: Counter[str] = field(default_factory=Counter)
+    _errors: dict[str, list[str]] = field(default_factory=dict)
+    _notes: dict[str, list[str]] = field(default_factory=dict)
+
+    def expect(self, *names: str, count: int = 1) -> None:
+        """Announce `count` more samples of each metric, so that missing ones are noticed."""
+        self.expected.update(dict.fromkeys(names, count))
+
+    def add(self, name: str, *values: float) -> None:
+        self.values.setdefault(name, []).extend(values)
+
+    def note(self, name: str, text: str) -> None:
+        self._notes.setdefault(name, []).append(text)
+
+    def fail(self, reason: object, *names: str) -> None:
+        """Make the named metrics errors. Without names, explain any metric that lacks samples."""
+        line = str(reason).partition("\n")[0]
+        for name in names:
+            self._errors.setdefault(name, []).append(line)
+        if not names:
+            self.failures.append(line)
+
+    def rows(self, metrics: Sequence[Metric]) -> list[Row]:
+        """Return a row for each of `metrics` that was announced with `expect`."""
+        rows = []
+        for metric in metrics:
+            if expected := self.expected[name := metric.name]:
+                values = self.values.get(name, [])
+                causes = self.failures if len(values) != expected else []
+                row = metric.row(values, expected, self._errors.get(name, causes))
+                note = "; ".join(filter(None, (metric.note, *self._notes.get(name, ()))))
+                rows.append(replace(row, note=note))
+        return rows
 
 
 def percentile(ordered: Sequence[float], percent: float) -> float | None:
-    """The nearest-rank percentile of sorted samples; None when there are none."""
-    if not ordered:
-        return None
-    return ordered[max(0, math.ceil(len(ordered) * percent / 100) - 1)]
+    """Return the nearest-rank percentile of sorted samples, or None if there are none."""
+    return ordered[max(0, math.ceil(len(ordered) * percent / 100) - 1)] if ordered else None
 
 
-def report(bench: str, settings: Mapping[str, object], rows: Sequence[Row]) -> dict[str, object]:
-    """The object that is written. `load` is the load average of the last minute."""
+def report(bench: str, settings: Mapping[str, object], rows: Sequence[Row]) -> dict[str, Any]:
+    """Build the JSON object of a run. `load` is the one-minute load average."""
     return {
         "bench": bench,
-        "version": project_version(),
+        "version": version_of("tenure"),
         "settings": dict(settings),
         "machine": {
             "cores": os.cpu_count(),
@@ -104,23 +140,33 @@ def report(bench: str, settings: Mapping[str, object], rows: Sequence[Row]) -> d
     }
 
 
-def project_version() -> str:
-    """The installed version, or `unknown` from a bare checkout."""
+def publish(
+    path: Path | None, bench: str, settings: Mapping[str, object], rows: Sequence[Row]
+) -> int:
+    """Write the JSON object if `path` is given. Return the exit code: 1 if a row has an error."""
+    if path is not None:
+        write(path, report(bench, settings, rows))
+        print(f"written to {path}")
+    return int(any(row.error for row in rows))
+
+
+def write(path: Path, content: str | Mapping[str, object]) -> None:
+    """Replace a file atomically with text or JSON."""
+    partial = path.with_name(path.name + ".part")
+    text = content if isinstance(content, str) else json.dumps(content, indent=2) + "\n"
+    partial.write_text(text)
+    partial.replace(path)
+
+
+def version_of(package: str) -> str:
     try:
-        return version("tenure")
+        return version(package)
     except PackageNotFoundError:
         return "unknown"
 
 
-def write(path: Path, content: Mapping[str, object]) -> None:
-    """Write the object; a reader never meets half of it."""
-    half = path.with_name(path.name + ".part")
-    half.write_text(json.dumps(content, indent=2) + "\n")
-    half.replace(path)
-
-
 def draw(title: str, rows: Sequence[Row], *, with_p95: bool = True) -> None:
-    """The rows as a table under `title`; without `with_p95` where a handful of samples has none."""
+    """Print the rows as a table."""
     from rich.console import Console
     from rich.table import Table
     from rich.text import Text
@@ -128,20 +174,18 @@ def draw(title: str, rows: Sequence[Row], *, with_p95: bool = True) -> None:
     console = Console()
     console = console if console.is_terminal else Console(width=140)
     table = Table(title=title, title_justify="left", title_style="bold")
-    spread = ("min", "p95", "max") if with_p95 else ("min", "max")
-    for heading in ("metric", "n", "median", *spread, "target", "", "note"):
+    columns = ("median", "min", "p95", "max") if with_p95 else ("median", "min", "max")
+    for heading in ("metric", "n", *columns, "target", "", "note"):
+        is_text = heading in ("metric", "note")
         table.add_column(
-            heading,
-            justify="left" if heading in ("metric", "note") else "right",
-            no_wrap=heading == "metric",
+            heading, justify="left" if is_text else "right", no_wrap=heading == "metric"
         )
+    verdict = {True: Text("met", "green"), False: Text("missed", "bold red"), None: Text("")}
     for one in rows:
-        verdict = {True: Text("met", "green"), False: Text("missed", "bold red"), None: Text("")}
-        figures = (one.median, *(getattr(one, name) for name in spread))
         table.add_row(
-            f"{one.metric}",
+            one.metric,
             f"{one.n}/{one.expected}",
-            *("-" if figure is None else f"{shown(figure)} {one.unit}" for figure in figures),
+            *(shown(getattr(one, name), one.unit) for name in columns),
             target_of(one),
             verdict[one.met],
             Text(one.error, "bold red") if one.error else Text(one.note),
@@ -149,19 +193,32 @@ def draw(title: str, rows: Sequence[Row], *, with_p95: bool = True) -> None:
     console.print(table)
 
 
-def target_of(one: Row) -> str:
-    """The target as it is read: `≤ 0.5 s`; empty without one."""
-    if one.target is None:
+@contextmanager
+def progress(title: str, total: int) -> Iterator[Callable[[], None]]:
+    """Show a progress bar if stderr is a terminal. Yields a function that advances it by one."""
+    from rich.console import Console
+    from rich.progress import Progress
+
+    console = Console(stderr=True)
+    with Progress(console=console, transient=True, disable=not console.is_terminal) as bar:
+        task = bar.add_task(title, total=total)
+        yield lambda: bar.advance(task)
+
+
+def target_of(row: Row) -> str:
+    """Format the target, such as `≤ 0.5 s`."""
+    if row.target is None:
         return ""
-    return f"{'≥' if one.at_least else '≤'} {shown(one.target)} {one.unit}"
+    return f"{'≥' if row.at_least else '≤'} {shown(row.target, row.unit)}"
 
 
-def shown(value: float) -> str:
-    """Four digits, and no powers of ten: `1,903,000` as well as `0.2924`."""
+def shown(value: float | None, unit: str = "") -> str:
+    """Format a value with four significant digits, such as `1,903,000` or `0.2924`."""
+    if value is None:
+        return "-"
     if abs(value) >= 1000:
-        digits = len(str(int(abs(value))))
-        return f"{round(value, 4 - digits):,.0f}"
-    return f"{value:.4g}"
+        return f"{round(value, 4 - len(str(int(abs(value))))):,.0f} {unit}".rstrip()
+    return f"{value:.4g} {unit}".rstrip()
 
 
 def _rounded(value: float | None) -> float | None:

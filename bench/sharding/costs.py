@@ -6,8 +6,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from bench.harness.child import NotMeasuredError
+from bench.reporting.report import Samples
 from bench.sharding.fleet import SHARDS, Fleet
-from bench.sharding.results import Results
 from node.system.history import boottime_s
 
 FILL_S = 600.0
@@ -24,10 +24,10 @@ RATIOS = (
 
 
 def speed(
-    directory: Path, pairs: int, for_s: float, results: Results, one_more: Callable[[], None]
+    directory: Path, pairs: int, for_s: float, samples: Samples, advance: Callable[[], None]
 ) -> None:
     """Measure entities and plain actors in alternating batches, with one ratio per pair."""
-    with Fleet(directory, "cart", customer=False) as fleet:
+    with Fleet(directory, "cart", client=False) as fleet:
         driver, other = fleet.first, fleet.start_host()
         fleet.all_up()
         driver.ask("drive", id_prefix="c", here=driver.address, away=other.address)
@@ -39,15 +39,15 @@ def speed(
                     for side in (sides if number % 2 == 0 else reversed(sides))
                 }
                 plain, entity = (figures[side] for side in sides)
-                results.add(metric, entity[key] / plain[key])
-                results.add(f"{metric}, plain actor, {key}", plain[key])
-                results.add(f"{metric}, entity, {key}", entity[key])
-                one_more()
+                samples.add(metric, entity[key] / plain[key])
+                samples.add(f"{metric}, plain actor, {key}", plain[key])
+                samples.add(f"{metric}, entity, {key}", entity[key])
+                advance()
 
 
-def spread_and_memory(directory: Path, nodes: int, entities: int, results: Results) -> None:
+def spread_and_memory(directory: Path, nodes: int, entities: int, samples: Samples) -> None:
     """Allocate all shards, add one more node, then start `entities` entities."""
-    with Fleet(directory, "idle", customer=False) as fleet:
+    with Fleet(directory, "idle", client=False) as fleet:
         for _ in range(nodes - 2):
             fleet.start_host()
         fleet.all_up()
@@ -57,10 +57,10 @@ def spread_and_memory(directory: Path, nodes: int, entities: int, results: Resul
         late = fleet.start_host()
         joined_s = boottime_s()
         fleet.all_up()
-        fleet.wait("the last one has a shard", lambda: late.shards("idle"))
+        fleet.wait("the new node has a shard", lambda: late.shards("idle"), 60.0)
         counts = fleet.settle()
-        results.add("shard_spread_settled_s", boottime_s() - joined_s)
-        results.add("shard_spread", max(counts.values()) / min(counts.values()))
+        samples.add("shard_spread_settled_s", boottime_s() - joined_s)
+        samples.add("shard_spread", max(counts.values()) / min(counts.values()))
         # Entities in moved shards restart only when asked.
         _filled(first.ask("fill", FILL_S, first=0, count=WARM_ENTITIES, outstanding=OUTSTANDING))
         if (here := _entities(fleet)) != WARM_ENTITIES:
@@ -71,8 +71,8 @@ def spread_and_memory(directory: Path, nodes: int, entities: int, results: Resul
         _filled(filled)
         if (here := _entities(fleet)) != entities:
             raise NotMeasuredError(f"failed: {here} entities instead of {entities}")
-        results.add("entity_bytes", (_resident(fleet) - before) / more)
-        results.add("entities_built_per_s", filled["per_s"])
+        samples.add("entity_bytes", (_resident(fleet) - before) / more)
+        samples.add("entities_built_per_s", filled["per_s"])
 
 
 def _filled(answer: dict[str, float]) -> None:

@@ -14,17 +14,17 @@ from typing import Any
 
 from bench.harness.child import NotMeasuredError
 from bench.harness.stores import SqliteFile
-from bench.sharding.fleet import SHARDS, Fleet, Process
+from bench.reporting.report import Samples
+from bench.sharding.fleet import SHARDS, Fleet, Node
 from bench.sharding.histories import (
+    detects_injected_overlap,
     first_step_s,
     handled,
     lives_of,
-    longest_stillness_s,
+    longest_gap_s,
     node_at,
     overlaps,
-    proves_itself,
 )
-from bench.sharding.results import Results
 from node.system.history import boottime_s
 from sharding.settings import shard_of
 
@@ -54,15 +54,15 @@ def _shards(ids: int) -> set[int]:
     return {shard_of(f"w{number}", SHARDS) for number in range(ids)}
 
 
-def _check(results: Results, fleet: Fleet, metric: str) -> None:
+def _check(samples: Samples, fleet: Fleet, metric: str) -> None:
     """Count overlapping entities, and confirm that the checker detects an injected overlap."""
     lines = fleet.lines()
     found = overlaps(lives_of(lines), fleet.killed)
-    results.add(metric, len(found))
+    samples.add(metric, len(found))
     for one in found[:3]:
-        results.note(metric, f"{one.entity}: {one.older} and {one.younger} for {one.for_s:.3g} s")
-    if not proves_itself(lines, fleet.killed):
-        results.fail("the checker did not see a planted overlap", metric)
+        samples.note(metric, f"{one.entity}: {one.older} and {one.younger} for {one.for_s:.3g} s")
+    if not detects_injected_overlap(lines, fleet.killed):
+        samples.fail("the checker missed an injected overlap", metric)
 
 
 def rolling(
@@ -73,8 +73,8 @@ def rolling(
     per_s: float,
     restarts: int,
     share: float,
-    results: Results,
-    one_more: Callable[[], None],
+    samples: Samples,
+    advance: Callable[[], None],
 ) -> None:
     """Replace each host in turn under load, starting the new one before the old one leaves.
 
@@ -98,37 +98,36 @@ def rolling(
             answers.append(old.ask("end_load"))
             fleet.leave(old)
             _wait_for_share(fleet, new, enough)
-            one_more()
+            advance()
         time.sleep(REST_S)
         until_s = boottime_s()
         answers += [host.ask("end_load") for host in (fleet.first, *fleet.hosts)]
-        _judge_rolling(results, fleet, answers, (begun_s, until_s))
-        customer = answers[restarts]
+        _record_rolling(samples, fleet, answers, (begun_s, until_s))
+        client = answers[restarts]
         asked = sum(one["asked"] for one in answers)
-        results.note(
+        samples.note(
             "rolling_restart_lost",
-            f"{hosts} nodes, {restarts} restarts, {ids} ids; {asked} asks, of which the nodes "
-            f"themselves {asked - customer['asked']}",
+            f"{hosts} nodes, {restarts} restarts, {ids} ids; {asked} asks, "
+            f"{asked - client['asked']} of them from the hosts",
         )
-        results.add("rolling_restart_hosts", customer["fewest_hosts"])
-        if customer["fewest_hosts"] < hosts:
-            results.fail(f"there were not always {hosts} hosts", "rolling_restart_hosts")
-        results.add("rolling_restart_asks_per_s", customer["per_s"])
-        results.note(
+        samples.add("rolling_restart_hosts", client["fewest_hosts"])
+        if client["fewest_hosts"] < hosts:
+            samples.fail(f"fewer than {hosts} hosts were up", "rolling_restart_hosts")
+        samples.add("rolling_restart_asks_per_s", client["per_s"])
+        samples.note(
             "rolling_restart_asks_per_s",
-            f"{per_s:g} wanted; late by {customer['late_s']:.2g} s at most",
+            f"{per_s:g} wanted; late by {client['late_s']:.2g} s at most",
         )
 
 
-def _wait_for_share(fleet: Fleet, new: Process, enough: int) -> None:
-    fleet.wait(
-        f"{new.name} has {enough} shards at least", lambda: len(new.shards("walker")) >= enough
-    )
+def _wait_for_share(fleet: Fleet, new: Node, enough: int) -> None:
+    what = f"{new.name} has at least {enough} shards"
+    fleet.wait(what, lambda: len(new.shards("walker")) >= enough, 60.0)
     time.sleep(REST_S)
 
 
-def _judge_rolling(
-    results: Results,
+def _record_rolling(
+    samples: Samples,
     fleet: Fleet,
     answers: list[dict[str, Any]],
     during: tuple[float, float],
@@ -136,24 +135,24 @@ def _judge_rolling(
     lives = fleet.lives()
     times = handled(lives)
     lost = sum(one["asked"] - one["answered"] for one in answers)
-    results.add("rolling_restart_lost", lost)
+    samples.add("rolling_restart_lost", lost)
     for one in answers:
         if one["unanswered"]:
-            results.note("rolling_restart_lost", f"{one['unanswered']} {one['examples']}")
+            samples.note("rolling_restart_lost", f"{one['unanswered']} {one['examples']}")
     unhandled = sum(
         number not in times
         for one in answers
         for number in range(one["first"], one["first"] + one["asked"])
     )
     if unhandled > lost:
-        results.fail(f"{unhandled} asks were handled nowhere", "rolling_restart_lost")
-    results.add("rolling_restart_handled_twice", sum(many > 1 for many in times.values()))
-    still = {entity: longest_stillness_s(own, *during) for entity, own in lives.items()}
-    results.add("rolling_restart_pause_s", max(still.values()))
-    results.add("rolling_restart_slowest_ask_s", max(one["slowest_s"] or 0.0 for one in answers))
+        samples.fail(f"{unhandled} asks were never handled", "rolling_restart_lost")
+    samples.add("rolling_restart_handled_twice", sum(many > 1 for many in times.values()))
+    still = {entity: longest_gap_s(own, *during) for entity, own in lives.items()}
+    samples.add("rolling_restart_pause_s", max(still.values()))
+    samples.add("rolling_restart_slowest_ask_s", max(one["slowest_s"] or 0.0 for one in answers))
     moves = sum(len(own) - 1 for own in lives.values())
-    results.note("rolling_restart_pause_s", f"{moves} moves of entities")
-    _check(results, fleet, "rolling_restart_overlaps")
+    samples.note("rolling_restart_pause_s", f"{moves} entity moves")
+    _check(samples, fleet, "rolling_restart_overlaps")
 
 
 def kill9(
@@ -163,8 +162,8 @@ def kill9(
     ids: int,
     per_s: float,
     rounds: int,
-    results: Results,
-    one_more: Callable[[], None],
+    samples: Samples,
+    advance: Callable[[], None],
 ) -> None:
     """Kill and replace one host per round, the coordinator's in every other round."""
     with _fleet(directory, hosts) as fleet:
@@ -178,21 +177,19 @@ def kill9(
             time.sleep(WATCHED_S)
             at_s = fleet.kill(victims[0])
             time.sleep(WATCHED_S)
-            _judge_kill(results, fleet, victims[0], (quiet_s, at_s))
+            _record_kill(samples, fleet, victims[0], (quiet_s, at_s))
             fleet.start_host()
-            one_more()
+            advance()
         answer = fleet.first.ask("end_load")
         note = f"{ids} ids, each asked every {ids / per_s * 1000:.0f} ms"
         for metric in ("kill9_others_pause_s", "kill9_undisturbed_pause_s"):
-            results.note(metric, f"{note}, which is in it")
+            samples.note(metric, f"{note} (included)")
         lost = answer["asked"] - answer["answered"]
-        results.note("kill9_entity_gap_s", f"{note}; {lost} of {answer['asked']} asks failed")
-        _check(results, fleet, "kill9_overlaps")
+        samples.note("kill9_entity_gap_s", f"{note}; {lost} of {answer['asked']} asks failed")
+        _check(samples, fleet, "kill9_overlaps")
 
 
-def _judge_kill(
-    results: Results, fleet: Fleet, victim: Process, times: tuple[float, float]
-) -> None:
+def _record_kill(samples: Samples, fleet: Fleet, victim: Node, times: tuple[float, float]) -> None:
     quiet_s, at_s = times
     lives = fleet.lives()
     its = {name for name, own in lives.items() if node_at(own, at_s) == victim.address}
@@ -200,20 +197,20 @@ def _judge_kill(
     for name in sorted(its):
         first_s = first_step_s(lives[name], victim.address, at_s)
         if first_s is None:
-            results.fail(f"{name} did not come back in {WATCHED_S:g} s", "kill9_entity_gap_s")
+            samples.fail(f"{name} did not recover within {WATCHED_S:g} s", "kill9_entity_gap_s")
         else:
             gaps.append(first_s - at_s)
     if not gaps:
-        raise NotMeasuredError(f"failed: {victim.name} had no entity that came back")
+        raise NotMeasuredError(f"failed: {victim.name} had no entity that recovered")
     others = [own for name, own in lives.items() if name not in its]
-    results.add("kill9_entity_gap_s", max(gaps))
-    results.add(
+    samples.add("kill9_entity_gap_s", max(gaps))
+    samples.add(
         "kill9_others_pause_s",
-        max(longest_stillness_s(own, at_s, at_s + WATCHED_S) for own in others),
+        max(longest_gap_s(own, at_s, at_s + WATCHED_S) for own in others),
     )
-    results.add(
+    samples.add(
         "kill9_undisturbed_pause_s",
-        max(longest_stillness_s(own, quiet_s, at_s) for own in lives.values()),
+        max(longest_gap_s(own, quiet_s, at_s) for own in lives.values()),
     )
 
 
@@ -226,7 +223,7 @@ def lease_loss(
     new_ids: int,
     ttl_s: float,
     lost_s: float,
-    results: Results,
+    samples: Samples,
 ) -> None:
     """Lock the store until the coordinator has been without its lease for `lost_s`."""
     store = SqliteFile(directory / "leases.db")
@@ -234,43 +231,43 @@ def lease_loss(
     known = _shards(ids)
     new = islice((f"w{n}" for n in count(ids) if shard_of(f"w{n}", SHARDS) not in known), new_ids)
     with _fleet(directory, hosts, flags) as fleet:
-        customer = fleet.first
-        customer.ask("load", ids=ids, per_s=per_s)
+        client = fleet.first
+        client.ask("load", ids=ids, per_s=per_s)
         time.sleep(WARM_S)
         fleet.settle(shards=len(known))
         begun_s = boottime_s()
         with store.outage():
             time.sleep(ttl_s)
             time.sleep(REST_S)
-            customer.ask("ask_each", ids=list(new), first=1_000_000_000)
+            client.ask("ask_each", ids=list(new), first=1_000_000_000)
             time.sleep(lost_s - REST_S)
             explained = [host.ask("state")["walker"]["explain"] for host in fleet.hosts]
             back_s = boottime_s()
-        served = customer.ask("answers", ANSWERS_S)
+        served = client.ask("answers", ANSWERS_S)
         time.sleep(REST_S)
         until_s = boottime_s()
-        answer = customer.ask("end_load")
+        answer = client.ask("end_load")
         lives = {name: own for name, own in fleet.lives().items() if int(name[1:]) < ids}
     lost = answer["asked"] - answer["answered"]
-    results.add("lease_loss_failed_asks", lost)
-    results.note(
+    samples.add("lease_loss_failed_asks", lost)
+    samples.note(
         "lease_loss_failed_asks",
         f"{answer['asked']} asks; ttl {ttl_s:g} s, lost for {lost_s:g} s of an outage of "
         f"{back_s - begun_s:.1f} s",
     )
     if lost:
-        results.note("lease_loss_failed_asks", f"{answer['unanswered']} {answer['examples']}")
-    still = max(longest_stillness_s(own, begun_s, until_s) for own in lives.values())
-    results.add("lease_loss_pause_s", still)
-    results.note("lease_loss_pause_s", f"each asked every {ids / per_s * 1000:.0f} ms")
+        samples.note("lease_loss_failed_asks", f"{answer['unanswered']} {answer['examples']}")
+    still = max(longest_gap_s(own, begun_s, until_s) for own in lives.values())
+    samples.add("lease_loss_pause_s", still)
+    samples.note("lease_loss_pause_s", f"each asked every {ids / per_s * 1000:.0f} ms")
     answered: list[float] = served["answered"]
     early = sum(at_s < back_s for at_s in answered)
-    results.add("lease_loss_new_served_early", early)
+    samples.add("lease_loss_new_served_early", early)
     if early:
-        results.note("lease_loss_new_served_early", " | ".join(explained))
-    results.add("lease_loss_new_unserved", new_ids - len(answered))
-    results.note("lease_loss_new_unserved", f"{new_ids} asks")
+        samples.note("lease_loss_new_served_early", " | ".join(explained))
+    samples.add("lease_loss_new_unserved", new_ids - len(answered))
+    samples.note("lease_loss_new_unserved", f"{new_ids} asks")
     if served["failures"]:
-        results.note("lease_loss_new_unserved", "; ".join(served["failures"][:3]))
+        samples.note("lease_loss_new_unserved", "; ".join(served["failures"][:3]))
     if answered:
-        results.add("lease_loss_new_after_s", max(answered) - back_s)
+        samples.add("lease_loss_new_after_s", max(answered) - back_s)

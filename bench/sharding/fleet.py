@@ -2,136 +2,94 @@
 
 from __future__ import annotations
 
-import os
 import signal
 import sys
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Any, Self
+from typing import Any
 
 from bench.harness.child import Child, NotMeasuredError
+from bench.harness.facts import boottime_s
+from bench.harness.processes import ProcessGroup
 from bench.sharding.histories import Life, lives_of
-from node.system.history import boottime_s
 
 APP = "bench.sharding.member:setup"
 ROLE = "host"
 SHARDS = 256
-LOOK_S = 0.05
 READY_S = 60.0
 END_S = 30.0
+# How long no shard may move before the cluster counts as settled. With an uneven distribution,
+# the wait must exceed the rebalancing interval.
 EVEN_S, STILL_S = 0.5, 3.0
-"""So long nothing has moved when it is settled: where the spread is even nothing moves any more,
-else it takes more than the interval between two rounds."""
 
 
-class Process:
-    """A started member, asked for things over its pipes."""
+class Node(Child):
+    """A member running `bench.sharding.member`."""
 
-    def __init__(self, child: Child, name: str, address: str) -> None:
-        self.child = child
-        self.name = name
-        self.address = address
-
-    def ask(self, row: str, within_s: float = READY_S, **order: object) -> dict[str, Any]:
-        """Give an order and wait for its answer. Raises `NotMeasuredError`."""
-        self.child.tell(row=row, **order)
-        return self.child.answer(within_s)
+    address = ""
 
     def shards(self, type_name: str) -> list[int]:
-        """The shards that are here, by its own account."""
-        here: list[int] = self.ask("state")[type_name]["here"]
-        return here
-
-    def signal(self, number: signal.Signals) -> float:
-        """Send a signal; the instant just before it."""
-        at_s = boottime_s()
-        os.kill(self.child.pid, number)
-        return at_s
+        return list(self.ask("state")[type_name]["here"])
 
 
-class Fleet:
-    """Members in `directory`, of which the first founds and is the seed of all.
+class Fleet(ProcessGroup):
+    """Members with the extra `flags`. The first is the seed; with `client` it hosts nothing."""
 
-    flags: further ones of each member. customer: the first one hosts nothing; else it hosts too.
-    """
+    poll_s = 0.05
 
     def __init__(
-        self, directory: Path, type_name: str, *, flags: Sequence[str] = (), customer: bool = True
+        self, directory: Path, type_name: str, *, flags: Sequence[str] = (), client: bool = True
     ) -> None:
-        self.directory = directory
-        self.hosts: list[Process] = []
+        super().__init__(directory)
+        self.hosts: list[Node] = []
         self.killed: dict[str, float] = {}
         self._type = type_name
         self._flags = list(flags)
-        self._role = ROLE if customer else None
-        self._all: list[Process] = []
-        self._started = 0
-        self.first = self._start("customer" if customer else "h0", hosts=not customer)
+        self._role = ROLE if client else None
+        self._all: list[Node] = []
+        self.first = self._start("client" if client else "h0", hosts=not client)
 
-    def __enter__(self) -> Self:
-        return self
+    def start_host(self) -> Node:
+        return self._start(f"h{len(self._all)}", hosts=True)
 
-    def __exit__(self, *exception: object) -> None:
-        self.close()
-
-    def close(self) -> None:
-        """End all processes that were started here."""
-        for process in self._all:
-            process.child.kill()
-
-    def start_host(self) -> Process:
-        """One more that hosts; back once it has asked to."""
-        return self._start(f"h{self._started}", hosts=True)
-
-    def _start(self, name: str, *, hosts: bool) -> Process:
-        self._started += 1
+    def _start(self, name: str, *, hosts: bool) -> Node:
         command = [sys.executable, "-m", "node", "--app", APP, "--port", "0", "--loop", "uvloop"]
         command += ["--log-level", "warning", "--name", name, *self._flags]
         command += ["--seed", self.first.address] if self._all else ["--found"]
         if hosts and self._role is not None:
             command += ["--role", self._role]
-        child = Child(command, self.directory / f"{name}.log")
-        process = Process(child, name, "")
-        self._all.append(process)
-        process.address = child.answer(READY_S)["ready"]["address"]
-        order: dict[str, Any] = {"type_name": self._type, "shard_count": SHARDS, "role": self._role}
+        node = Node(command, self.directory / f"{name}.log")
+        self._all.append(node)
+        self.processes.append(node)
+        node.address = node.reply(READY_S)["ready"]["address"]
+        setup: dict[str, Any] = {"type_name": self._type, "shard_count": SHARDS, "role": self._role}
         if hosts:
-            process.ask("host", steps=str(self.directory / f"steps-{name}"), **order)
-            self.hosts.append(process)
+            node.ask("host", steps=str(self.directory / f"steps-{name}"), **setup)
+            self.hosts.append(node)
         else:
-            process.ask("proxy", **order)
-        return process
+            node.ask("proxy", **setup)
+        return node
 
     def all_up(self) -> None:
-        """Wait until everybody sees everybody who still runs."""
-        running = [process for process in self._all if process.child.running]
-        for process in running:
-            process.ask("up", count=len(running))
+        """Wait until all running members see each other."""
+        running = [node for node in self._all if node.running]
+        for node in running:
+            node.ask("up", count=len(running))
 
-    # ends
-
-    def leave(self, host: Process) -> None:
-        """It leaves in order; back when its process is over. Raises `NotMeasuredError` when that
-        takes too long, or when it says that something went wrong."""
+    def leave(self, host: Node) -> None:
+        """Stop a host gracefully and wait for its exit."""
         host.signal(signal.SIGTERM)
         self.hosts.remove(host)
-        self._wait_end(host)
-        if (code := host.child.exit_code) != 0:
+        if code := self.wait_end(host, END_S):
             raise NotMeasuredError(f"failed: {host.name} left with exit code {code}")
 
-    def kill(self, host: Process) -> float:
-        """SIGKILL; the instant just before it."""
-        at_s = host.signal(signal.SIGKILL)
+    def kill(self, host: Node) -> float:
+        """Kill a host and return the time just before the signal."""
+        at_s = self.killed[host.address] = host.signal(signal.SIGKILL)
         self.hosts.remove(host)
-        self._wait_end(host)
-        self.killed[host.address] = at_s
+        self.wait_end(host, END_S)
         return at_s
-
-    def _wait_end(self, host: Process) -> None:
-        self.wait(f"{host.name} ends", lambda: not host.child.running, END_S)
-
-    # facts
 
     def counts(self) -> dict[str, int]:
         """Return the number of shards that each host reports."""
@@ -153,18 +111,9 @@ class Fleet:
                 return last
             if boottime_s() > until_s:
                 raise NotMeasuredError(f"failed: the shards did not settle: {last}")
-            time.sleep(LOOK_S)
+            time.sleep(self.poll_s)
             if (now := self.counts()) != last:
                 since_s, last = boottime_s(), now
-
-    def wait(self, what: str, fact: Callable[[], Any], timeout_s: float = READY_S) -> Any:
-        """The first true value. Raises `NotMeasuredError`, naming `what`."""
-        until_s = boottime_s() + timeout_s
-        while not (value := fact()):
-            if boottime_s() > until_s:
-                raise NotMeasuredError(f"failed: not seen within {timeout_s:g} s: {what}")
-            time.sleep(LOOK_S)
-        return value
 
     def lines(self) -> list[str]:
         """Return the complete lines of all steps files."""

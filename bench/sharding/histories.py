@@ -84,26 +84,30 @@ def overlaps(
     return found
 
 
-def planted(lines: Sequence[str]) -> list[str]:
+def with_injected_overlap(lines: Sequence[str]) -> list[str]:
     """Add a line that makes two instances overlap. Raises ValueError if there is no step."""
     for line in lines:
         at, _, name, entity, kind, _ = line.split()
         if kind == STEP:
             # Just before a step, the existing instance is certainly alive.
             before_s = float(at) - 1e-6
-            return [*lines, f"{before_s:.6f} elsewhere:1 planted-beside-{name} {entity} {START} -"]
-    raise ValueError("no entity has taken a step: there is nothing to plant an overlap beside")
+            return [*lines, f"{before_s:.6f} elsewhere:1 injected-{name} {entity} {START} -"]
+    raise ValueError("no entity has taken a step: cannot inject an overlap")
 
 
-def proves_itself(lines: Sequence[str], killed: Mapping[str, float] | None = None) -> bool:
+def detects_injected_overlap(
+    lines: Sequence[str], killed: Mapping[str, float] | None = None
+) -> bool:
     """Return whether the checker detects an overlap injected into these lines."""
     before = {(one.older, one.younger) for one in overlaps(lives_of(lines), killed)}
-    after = {(one.older, one.younger) for one in overlaps(lives_of(planted(lines)), killed)}
+    after = {
+        (one.older, one.younger) for one in overlaps(lives_of(with_injected_overlap(lines)), killed)
+    }
     new = after - before
-    return bool(new) and all("planted-beside-" in f"{older}{younger}" for older, younger in new)
+    return bool(new) and all("injected-" in f"{older}{younger}" for older, younger in new)
 
 
-def longest_stillness_s(
+def longest_gap_s(
     own: Sequence[Life], since_s: float = -math.inf, until_s: float = math.inf
 ) -> float:
     """Return the longest gap between an entity's steps in an interval. Finite bounds count as

@@ -9,17 +9,15 @@ from __future__ import annotations
 import asyncio
 import gc
 import itertools
-import json
 import os
-import sys
 from collections import Counter
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Callable, Sequence
 from time import perf_counter
 from typing import Any
 
 from bench.harness.driver import Driver
 from bench.harness.messaging_app import OurSide, Receiver, Where
-from bench.harness.session import facts, resident_bytes, say
+from bench.harness.session import facts, report_failure, requests, resident_bytes, say
 from bench.sharding.histories import START, STEP, STOP
 from gossip.membership import Status
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
@@ -144,13 +142,13 @@ class Load:
         begun_at = perf_counter()
         try:
             answer = await ref.ask(Step(number), timeout_s=self._timeout_s)
-        except Exception as error:  # noqa: BLE001 - whatever it is, it was no answer
+        except Exception as error:  # noqa: BLE001 - counted as a failed ask
             self._failed[type(error).__name__] += 1
             if len(self._examples) < FAILURES_SHOWN:
                 self._examples.append(f"{boottime_s():.3f} {ref.path}: {error}")
             return
         if answer != number:
-            self._failed["another one's answer"] += 1
+            self._failed["wrong reply"] += 1
         self._spans_s.append(perf_counter() - begun_at)
 
     async def end(self) -> dict[str, object]:
@@ -188,38 +186,16 @@ class Member:
         self._later: asyncio.Task[dict[str, object]] | None = None
         self._plain: ActorRef[Any] = system.spawn(Receiver, name="plain")
         self._task = asyncio.get_running_loop().create_task(self._serve())
-        self._task.add_done_callback(self._ended)
-        self._orders: dict[str, Callable[..., Awaitable[dict[str, object]]]] = {
-            "host": self.host,
-            "proxy": self.proxy,
-            "state": self.state,
-            "up": self.up,
-            "drive": self.drive,
-            "measure": self.measure,
-            "fill": self.fill,
-            "memory": self.memory,
-            "load": self.load,
-            "end_load": self.end_load,
-            "ask_each": self.ask_each,
-            "answers": self.answers,
-        }
+        self._task.add_done_callback(report_failure)
 
     async def _serve(self) -> None:
-        lines = asyncio.StreamReader()
-        loop = asyncio.get_running_loop()
-        await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
         say(ready=facts() | {"address": self._node})
-        while line := await lines.readline():
-            order = json.loads(line)
+        async for request in requests():
             try:
-                say(**await self._orders[order.pop("row")](**order))
-            except Exception as error:  # noqa: BLE001 - the bench is told, whatever it is
+                say(**await getattr(self, request.pop("row"))(**request))
+            except Exception as error:  # noqa: BLE001 - reported to the benchmark
                 say(failed=f"{type(error).__name__}: {error}")
-        os._exit(1)  # the bench is gone: whoever it did not end must not keep the machine busy
-
-    def _ended(self, task: asyncio.Task[None]) -> None:
-        if not task.cancelled() and (error := task.exception()) is not None:
-            say(failed=f"{type(error).__name__}: {error}")
+        os._exit(1)  # The benchmark has exited without stopping this member.
 
     async def host(
         self, type_name: str, shard_count: int, role: str | None, steps: str = ""
@@ -335,7 +311,7 @@ class Member:
                 try:
                     await walkers[entity_id].ask(Step(number), timeout_s=LONG_TIMEOUT_S)
                     answered.append(boottime_s())
-                except Exception as error:  # noqa: BLE001 - whatever it is, it was no answer
+                except Exception as error:  # noqa: BLE001 - counted as a failed ask
                     failed.append(f"{entity_id}: {error}")
 
             await asyncio.gather(*[one(*each) for each in enumerate(ids, first)])

@@ -121,7 +121,7 @@ def test_quick_sharding_run_reports_every_metric(tmp_path: Path) -> None:
     assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
     rows = {row["metric"]: row for row in json.loads((out / "sharding.json").read_text())["rows"]}
     assert not [row for row in rows.values() if "error" in row]
-    assert rows.keys() == METRICS_OF_SHARDING.keys()
+    assert rows.keys() == {one.name for part in METRICS_OF_SHARDING.values() for one in part}
     assert {metric for metric, row in rows.items() if row["max"] == 0} == SHARDING_ZERO
     assert rows["shard_spread"]["max"] <= 1.1
-    assert "not to be quoted" in (out / "sharding.md").read_text()
+    assert "Smoke test" in (out / "sharding.md").read_text()

@@ -7,14 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from bench.failover import beside
+from bench.failover import comparison
 from bench.failover.cells import Cell
 from bench.failover.command import LEVELS, rows_of, target_of
 from bench.failover.pages import matrix
 from bench.failover.prediction import Windows, unavailable_s
-from bench.failover.rounds import FAULTS, Samples, count_messages, metrics_of, spans_of
+from bench.failover.rounds import FAULTS, count_messages, metrics_of
 from bench.harness.environments import PEERS
-from bench.harness.judging import Handled, StepsFile
+from bench.harness.steps import Handled, StepsFile, spans_of
+from bench.reporting.report import Samples
 
 
 def measured(level: str, fault: str, **values: list[float]) -> tuple[Cell, Samples]:
@@ -89,7 +90,7 @@ def test_each_message_of_a_round_is_counted_once() -> None:
     [
         ([(1.0, 70)], "had not been sent"),
         ([(3.0, 71)], "had not been sent"),
-        ([(1.0, 71), (1.1, 71)], "one number"),
+        ([(1.0, 71), (1.1, 71)], "same number"),
         ([(0.5, 71)], "nothing was sent"),
     ],
 )
@@ -117,10 +118,10 @@ def test_each_cell_has_its_targets_and_a_line_in_the_matrix() -> None:
     for level in LEVELS:
         for fault in FAULTS:
             rows = rows_of(*measured(level, fault))
-            assert matrix(rows, [level], [fault])[1] == [fault, "0 s without one; never two"]
+            assert matrix(rows, [level], [fault])[1] == [fault, "gap 0 s; no overlap"]
     assert target_of("unavailable_s", "downing", "leave") == 0.02
     assert target_of("unavailable_s", "lease", "leave") == 0.06
-    assert target_of("acting_overlap_s", "none", "partition") is None, "shown, not hidden"
+    assert target_of("acting_overlap_s", "none", "partition") is None
     assert target_of("acting_overlap_s", "lease", "partition") == 0.0
 
 
@@ -133,7 +134,7 @@ def test_overlap_is_highlighted_and_uses_the_worst_round() -> None:
     assert matrix(rows, ["none", "downing"], ["crash"])[1] == [
         "crash",
         "–",
-        "1.5 s without one; **two act for 3 s**",
+        "gap 1.5 s; **overlap 3 s**",
     ]
 
 
@@ -147,11 +148,11 @@ def test_a_failure_invalidates_the_cell(has_samples: bool) -> None:
     cell, samples = measured("none", "crash")
     rows = rows_of(cell, Samples(samples.values if has_samples else {}, failures=["not seen"]))
     assert {row.error for row in rows} == {f"{2 * has_samples} of 2 samples: not seen"}
-    assert "refused" in matrix(rows, ["none"], ["crash"])[1][1]
+    assert "invalid" in matrix(rows, ["none"], ["crash"])[1][1]
 
 
 def test_each_peer_has_an_adapter_and_an_environment() -> None:
-    for name, script in beside.ADAPTERS.items():
+    for name, script in comparison.ADAPTERS.items():
         assert script.exists()
         assert name in PEERS
 
@@ -160,12 +161,12 @@ def test_a_peer_that_fails_is_an_error_and_not_a_figure(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     script = tmp_path / "script.py"
-    monkeypatch.setitem(beside.ADAPTERS, "casty", script)
-    monkeypatch.setattr(beside, "interpreter_of", lambda peer, cache: Path(sys.executable))
+    monkeypatch.setitem(comparison.ADAPTERS, "casty", script)
+    monkeypatch.setattr(comparison, "interpreter_of", lambda peer, cache: Path(sys.executable))
     script.write_text("import sys; print([1.0, 2.0, 6.0][: int(sys.argv[1])])")
-    row = beside.measure("casty", 3)
+    row = comparison.measure("casty", 3)
     assert (row.median, row.n, row.error) == (2.0, 3, None)
     script.write_text("raise SystemExit(1)")
-    row = beside.measure("casty", 3)
+    row = comparison.measure("casty", 3)
     assert row.error is not None
     assert row.median is None

@@ -44,13 +44,13 @@ def test_all_survivors_detect_a_kill_without_false_verdicts(ten: Cluster) -> Non
     ten.go()
     ten.settle(TIMEOUT_S)
     victim = ten.members[max(ten.members)]
-    survivors, mark = ten.others(victim.address), ten.mark()
+    survivors, mark = ten.others(victim.name), ten.mark()
     victim.signal(signal.SIGKILL)
-    gone = ten.wait_all(mark, GONE, victim.address, survivors, TIMEOUT_S)
+    gone = ten.wait_all(mark, GONE, victim.name, survivors, TIMEOUT_S)
     assert gone.keys() == set(survivors)
-    ten.wait_all(mark, {"removed"}, victim.address, survivors, TIMEOUT_S)
+    ten.wait_all(mark, {"removed"}, victim.name, survivors, TIMEOUT_S)
     ten.settle(TIMEOUT_S)
-    assert {fact.who for fact in ten.after(0, GONE)} == {victim.address}
+    assert {fact.who for fact in ten.after(0, GONE)} == {victim.name}
 
 
 @pytest.mark.slow
@@ -62,15 +62,15 @@ def test_a_paused_member_is_suspected_and_recovers(ten: Cluster) -> None:
     victim.signal(signal.SIGSTOP)
     try:
         ten.wait(
-            f"{victim.address} is suspected",
-            lambda: ten.after(mark, {"suspect"}, who=victim.address),
+            f"{victim.name} is suspected",
+            lambda: ten.after(mark, {"suspect"}, who=victim.name),
             TIMEOUT_S,
         )
     finally:
         victim.signal(signal.SIGCONT)
     ten.settle(TIMEOUT_S)
-    back = {fact.observer for fact in ten.after(mark, {"recovered"}, who=victim.address)}
-    assert back == {fact.observer for fact in ten.after(mark, {"suspect"}, who=victim.address)}
+    back = {fact.observer for fact in ten.after(mark, {"recovered"}, who=victim.name)}
+    assert back == {fact.observer for fact in ten.after(mark, {"suspect"}, who=victim.name)}
     assert ten.after(0, GONE) == []
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -10,14 +11,14 @@ from pathlib import Path
 import pytest
 
 from bench import __main__ as command
-from bench.gossip import plot
+from bench.gossip.checker import Checker
 from bench.gossip.experiments import Run, Scale, run_all
 from bench.gossip.experiments_crash import memberlist_first_s
-from bench.gossip.judging import Judge
 from bench.gossip.network import Conditions, Network, host_of
-from bench.gossip.results import PAGE, write_section
+from bench.gossip.results import PAGE, TITLES, write_section
 from bench.gossip.simulate import EXPERIMENTS
-from bench.reporting.report import row
+from bench.reporting import plots
+from bench.reporting.report import Metric
 from gossip.effects import Send
 from gossip.events import TypesHosted
 from gossip.membership import Status
@@ -47,14 +48,14 @@ def test_the_same_seed_gives_the_same_trace() -> None:
 def test_warm_up_gives_a_converged_cluster() -> None:
     network = Network(12, seed=3)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(5.0)
     for index in range(12):
         view = network.machine(index).view
         assert view is not None
         assert [member.status for member in view.members] == [Status.UP] * 12
         assert view.converged
-    assert judge.declarations == []
+    assert checker.declarations == []
     assert len(set(network.frames_sent)) > 1  # Only traffic after the warm-up can differ.
 
 
@@ -81,13 +82,13 @@ def test_all_survivors_detect_a_crash(sockets_close: bool) -> None:
     """Closed sockets make detection much faster, and there is no false verdict."""
     network = Network(16, seed=4)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     network.run_for(2.0)
     began = network.now
     network.crash(9, sockets_close=sockets_close)
     others = network.living()
-    assert network.run_until(lambda: judge.is_held_by(9, others), within_s=60.0)
-    assert judge.false([9]) == 0
+    assert network.run_until(lambda: checker.is_held_by(9, others), within_s=60.0)
+    assert checker.false([9]) == 0
     known_s = network.now - began
     assert known_s < 1.0 if sockets_close else known_s > 1.0
 
@@ -99,7 +100,7 @@ def test_checker_counts_verdicts_about_a_mute_member_as_false(
     false."""
     network = Network(10, seed=5)
     network.warm_up()
-    judge = Judge(network)
+    checker = Checker(network)
     mute = network.machine(6)
 
     def silently(step: Callable[..., list[object]]) -> Callable[..., list[object]]:
@@ -107,10 +108,10 @@ def test_checker_counts_verdicts_about_a_mute_member_as_false(
 
     monkeypatch.setattr(mute, "handle", silently(mute.handle))
     monkeypatch.setattr(mute, "tick", silently(mute.tick))
-    assert network.run_until(lambda: judge.is_held_by(6, [0, 1, 2]), within_s=60.0)
-    assert judge.false([]) >= 3
-    assert judge.false([6], at_healthy=True) == 0
-    assert judge.episodes[6] == 1
+    assert network.run_until(lambda: checker.is_held_by(6, [0, 1, 2]), within_s=60.0)
+    assert checker.false([]) >= 3
+    assert checker.false([6], at_healthy=True) == 0
+    assert checker.episodes[6] == 1
 
 
 def test_frames_to_a_blocked_member_wait_in_order(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -227,36 +228,36 @@ def test_quick_runs_end_to_end(
     assert {"s2_all_s", "s9_one_view_s", "s10_ticks"} <= metrics
     assert written["settings"]["S2"]["seeds"] == [1]
     assert not any("error" in one for one in written["rows"])
-    page = (tmp_path / PAGE).read_text()
-    assert page.index("## S2: ") < page.index("## S9: ") < page.index("## S10: ")
+    page = (tmp_path / PAGE.file).read_text()
+    first, second, third = (page.index(f"## {TITLES[code]}\n") for code in ("S2", "S9", "S10"))
+    assert first < second < third
     assert (tmp_path / "gossip-S2.svg").read_text().startswith("<svg")
     assert "s2_all_s" in capsys.readouterr().out
 
 
 def test_a_section_is_replaced_alone(tmp_path: Path) -> None:
-    slow = row("s1_first_s", "s", [9.0], expected=1, target=5.0)
-    fast = row("s1_first_s", "s", [2.0], expected=1, target=5.0)
-    real = row("r1_all_s", "s", [0.2], expected=1, target=0.25, note="N=10 | kernel")
+    slow, fast = (Metric("s1_first_s", "s", target=5.0).row([value], 1) for value in (9.0, 2.0))
+    real = Metric("r1_all_s", "s", "N=10 | kernel", 0.25).row([0.2], 1)
     write_section(tmp_path, "R1", "bench R1", [real], notes=["a note"])
-    write_section(tmp_path, "S1", "bench S1", [slow], plot="<svg/>\n")
-    first = (tmp_path / PAGE).read_text()
-    assert "**missed**" in first
+    path = write_section(tmp_path, "S1", "bench S1", [slow], plot="<svg/>\n")
+    assert "**missed**" in path.read_text()
     write_section(tmp_path, "S1", "bench S1 --seeds 2", [fast])
-    page = (tmp_path / PAGE).read_text()
+    page = path.read_text()
     assert "**missed**" not in page
-    assert page.count("## S1: ") == page.count("## R1: ") == 1
-    assert page.index("## S1: ") < page.index("## R1: ")
-    assert page.count("`r1_all_s`") == 2  # in the list of targets, and in its section
+    simulated, processes = f"## {TITLES['S1']}\n", f"## {TITLES['R1']}\n"
+    assert page.count(simulated) == page.count(processes) == 1
+    assert page.index(simulated) < page.index(processes)
+    assert page.count("`r1_all_s`") == 2  # In the summary and in its section.
     assert "a note" in page
     assert "bench S1 --seeds 2" in page
-    assert write_section(tmp_path, "S1", "bench S1 --seeds 2", [fast]) == [tmp_path / PAGE]
-    assert (tmp_path / PAGE).read_text() == page
+    write_section(tmp_path, "S1", "bench S1 --seeds 2", [fast])
+    assert re.sub(r"load [\d.]+", "", path.read_text()) == re.sub(r"load [\d.]+", "", page)
 
 
-def test_plots_are_the_same_bytes_and_stand_zeros() -> None:
-    """Also where an axis is logarithmic."""
-    y = plot.Axis("count", is_log=True)
+@pytest.mark.slow
+def test_plots_are_reproducible_and_accept_zeros() -> None:
     groups = {"C=8": {"plain": 120.0, "ours": 0.0}, "C=16": {"plain": 4000.0}}
-    assert plot.bars("S3", y, groups, limit=1.0) == plot.bars("S3", y, groups, limit=1.0)
-    drawn = plot.lines("S1", plot.Axis("N", is_log=True), plot.Axis("s"), {"all": [(32, 0.0)]})
-    assert drawn.count("<circle") == 1
+    first, second = (plots.bars("title", "count", groups, 1.0, log=True) for _ in range(2))
+    assert first == second
+    assert ">4,000<" in first
+    assert ">all<" in plots.lines("title", "N", {"all": [(32, 0.0)]})

@@ -69,8 +69,8 @@ class Once:
 FAULTS: dict[str, tuple[Callable[[list[Any]], list[Any]], str]] = {
     "lost": (lambda got: got[:5] + got[6:], "messages of"),
     "doubled": (lambda got: [got[0], *got], "messages of"),
-    "swapped": (lambda got: [got[1], got[0], *got[2:]], "out of their order"),
-    "one lost, one doubled": (lambda got: [*got[:5], *got[6:], got[-1]], "out of their order"),
+    "swapped": (lambda got: [got[1], got[0], *got[2:]], "out of order"),
+    "one lost, one doubled": (lambda got: [*got[:5], *got[6:], got[-1]], "out of order"),
     "cut": (lambda got: [(got[0][0], got[0][1][:-1]), *got[1:]], "payload bytes of"),
 }
 
@@ -138,7 +138,7 @@ async def test_messages_that_come_late_are_waited_for() -> None:
         (Totals(5, 2, 10, 0), Totals(4, 2, 10, 0), "4 messages of 5"),
         (Totals(5, 2, 10, 0), Totals(5, 1, 10, 0), "1 asks of 2"),
         (Totals(5, 2, 10, 0), Totals(5, 2, 9, 0), "9 payload bytes of 10"),
-        (Totals(5, 2, 10, 0), Totals(5, 2, 10, 3), "3 messages out of their order"),
+        (Totals(5, 2, 10, 0), Totals(5, 2, 10, 3), "3 messages out of order"),
     ],
 )
 def test_verify_names_the_differing_count(sent: Totals, seen: Totals, words: str | None) -> None:

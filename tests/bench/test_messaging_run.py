@@ -19,7 +19,17 @@ from bench.harness.environments import NotAvailableError, Peer
 from bench.harness.ports import free_port
 from bench.messaging import command, results, rounds
 from bench.messaging.rounds import Bench, Plan
-from bench.messaging.table import CURVE, FLOOR, JUDGED, OFF, ON, OURS, RAW, judge, reported
+from bench.messaging.table import (
+    CURVE,
+    FLOOR,
+    MAIN_METRICS,
+    OFF,
+    ON,
+    OURS,
+    RAW,
+    reported,
+    summarize,
+)
 from bench.reporting import report
 
 ROW_S = 0.05
@@ -72,15 +82,18 @@ def test_json_page_and_plot_contain_the_metrics(
 ) -> None:
     run, taken = bench
     figures = [one.figures for one in taken]
-    judged = [judge(metric, figures, ()) for metric in JUDGED]
-    others = [judge(metric, figures, ()) for metric in reported(())]
-    written: dict[str, Any] = results.content(run.plan, judged, others, taken, run.facts, 0.5)
+    main_rows = [summarize(metric, figures, ()) for metric in MAIN_METRICS]
+    others = [summarize(metric, figures, ()) for metric in reported(())]
+    written: dict[str, Any] = results.content(
+        run.plan, [*main_rows, *others], taken, run.facts, 0.5
+    )
     assert {"bench", "version", "settings", "machine", "rows", "metrics"} <= written.keys()
-    assert written["metrics"].keys() == {one.metric for one in [*judged, *others]}
+    assert written["metrics"].keys() == {one.metric for one in [*main_rows, *others]}
     assert written["metrics"]["remote_ask_p50_us"] > 0
     assert written["metrics"]["spawn_per_s"] is None
     json.dumps(written)
-    page, picture = results.write_page(tmp_path / "results", "the call", written, judged, others)
+    page = results.write_page(tmp_path / "results", "the command", written, main_rows, others)
+    picture = page.with_suffix(".svg")
     text = page.read_text()
     assert f"]({picture.name})" in text
     assert "`remote_tell_vs_raw`" in text
@@ -100,7 +113,7 @@ def test_json_page_and_plot_contain_the_metrics(
 def test_missing_figures_outrank_missed_targets_in_the_exit_code(
     values: list[float], errors: list[str], code: int
 ) -> None:
-    row = report.row("x", "s", values, expected=1, target=2.0, failures=errors)
+    row = report.Metric("x", target=2.0).row(values, 1, errors)
     assert command.exit_code([row]) == code
 
 
@@ -172,19 +185,19 @@ def child(tmp_path: Path, program: str) -> Child:
 @pytest.mark.parametrize(
     ("program", "words"),
     [
-        ("raise SystemExit('no luck')", "exit code 1; its last words: no luck"),
+        ("raise SystemExit('no luck')", "exit code 1; log: no luck"),
         ('print(\'{"refused": "1 of 2"}\')', "refused: 1 of 2"),
         ('print(\'{"failed": "OSError: x"}\')', "failed: OSError: x"),
-        ("input()", "no answer in time"),
+        ("input()", "timed out"),
     ],
 )
 def test_child_failures_report_their_reason(tmp_path: Path, program: str, words: str) -> None:
     with child(tmp_path, f"print('a banner', flush=True)\n{program}") as side:
         with pytest.raises(NotMeasuredError, match=words):
-            side.answer(timeout_s=30.0 if "input" not in program else 0.5)
+            side.reply(timeout_s=30.0 if "input" not in program else 0.5)
         if "input" in program:
-            # Killed: a late answer cannot be taken for that to a later order.
-            with pytest.raises(NotMeasuredError, match=r"exit code|had ended"):
+            # The child is killed, so a late reply cannot be matched to a later request.
+            with pytest.raises(NotMeasuredError, match=r"exit code|already exited"):
                 side.measure("ask1", 0.0)
 
 

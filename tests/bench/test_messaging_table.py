@@ -7,19 +7,19 @@ import pytest
 from bench.harness.environments import PEERS
 from bench.messaging.table import (
     CURVE,
-    JUDGED,
+    MAIN_METRICS,
     OFF,
     ON,
     OURS,
     RAW,
+    Derived,
     Figure,
-    Metric,
     Round,
-    judge,
     reported,
+    summarize,
 )
 
-# Metric names are part of the JSON output and must not change.
+# Derived names are part of the JSON output and must not change.
 NAMES = [
     "local_tell_per_s",
     "local_tell_vs_floor",
@@ -45,13 +45,13 @@ NAMES = [
 ]
 
 
-def metric(name: str) -> Metric:
-    [found] = [one for one in JUDGED if one.name == name]
+def metric(name: str) -> Derived:
+    [found] = [one for one in MAIN_METRICS if one.name == name]
     return found
 
 
 def test_metric_names_are_unique_and_stable() -> None:
-    names = [one.name for one in JUDGED] + [one.name for one in reported(list(PEERS))]
+    names = [one.name for one in MAIN_METRICS] + [one.name for one in reported(list(PEERS))]
     assert len(names) == len(set(names))
     assert set(NAMES) <= set(names)
 
@@ -61,7 +61,7 @@ def test_a_ratio_is_the_median_of_ratios() -> None:
         {(OURS, "tell_100"): {"per_s": ours}, (RAW, "tell_100"): {"per_s": raw}}
         for ours, raw in ((300.0, 100.0), (20.0, 10.0), (90.0, 90.0))
     ]
-    row = judge(metric("remote_tell_vs_raw"), rounds, [])
+    row = summarize(metric("remote_tell_vs_raw"), rounds, [])
     assert (row.min, row.median, row.max) == (1.0, 2.0, 3.0)
     assert (row.n, row.expected, row.target, row.met, row.at_least) == (3, 3, 1.5, True, True)
 
@@ -77,11 +77,11 @@ def test_cost_is_a_non_negative_loss_in_percent(on: float, off: float, percent: 
 @pytest.mark.parametrize(("p50_us", "met"), [(149.0, True), (150.0, True), (151.0, False)])
 def test_latency_target_is_an_inclusive_upper_bound(p50_us: float, met: bool) -> None:
     one: Round = {(CURVE, "ask1"): {"p50_us": p50_us}, (OURS, "ask1"): {"p50_us": 100.0}}
-    assert judge(metric("curve_ask_p50_vs_plain"), [one], []).met is met
+    assert summarize(metric("curve_ask_p50_vs_plain"), [one], []).met is met
 
 
 def test_an_unselected_peer_gives_an_empty_row() -> None:
-    row = judge(metric("remote_tell_vs_casty"), [{}], [])
+    row = summarize(metric("remote_tell_vs_casty"), [{}], [])
     assert (row.n, row.expected, row.median, row.met, row.error) == (0, 0, None, None, None)
     assert "--peers casty" in row.note
 
@@ -89,7 +89,7 @@ def test_an_unselected_peer_gives_an_empty_row() -> None:
 def test_a_refused_round_is_an_error_of_the_row() -> None:
     good: Round = {(OURS, "ask1"): {"p50_us": 90.0}, (RAW, "ask1"): {"p50_us": 100.0}}
     bad: Round = {(OURS, "ask1"): "refused: 3 of 4", (RAW, "ask1"): {"p50_us": 100.0}}
-    row = judge(metric("remote_ask_p50_vs_raw"), [good, bad, {}], [])
+    row = summarize(metric("remote_ask_p50_vs_raw"), [good, bad, {}], [])
     assert row.median == pytest.approx(0.9)
     assert row.error is not None
     assert row.error.startswith("1 of 3 samples")
@@ -99,6 +99,6 @@ def test_a_refused_round_is_an_error_of_the_row() -> None:
 
 def test_a_figure_of_a_peer_needs_the_peer() -> None:
     over = Figure("xoscar", "tell_64k", "mb_per_s")
-    mixed = Metric(name="x", unit="×", value=Figure(OURS, "tell_64k", "mb_per_s"), over=over)
+    mixed = Derived(name="x", unit="×", value=Figure(OURS, "tell_64k", "mb_per_s"), over=over)
     assert mixed.peers == {"xoscar"}
     assert metric("local_tell_per_s").peers == set()

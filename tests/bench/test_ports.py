@@ -42,5 +42,5 @@ def test_a_port_is_reused_only_after_all_others(four: range) -> None:
 def test_consecutive_ports_skip_a_bound_port(four: range) -> None:
     with socket.create_server(("127.0.0.1", four[1])):
         assert ports.ports_in_a_row(2) == four[2:]
-        with pytest.raises(OSError, match="no 3 ports in a row are free"):
+        with pytest.raises(OSError, match="no 3 consecutive ports are free"):
             ports.ports_in_a_row(3)

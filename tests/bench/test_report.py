@@ -10,32 +10,48 @@ import pytest
 from bench import __main__ as command
 from bench import smoke
 from bench.reporting import report
+from bench.reporting.report import Metric, Samples
 
 
 def test_a_row_has_the_statistics() -> None:
     samples = [float(number) for number in range(100, 0, -1)]
-    row = report.row("gap_s", "s", samples, expected=100, target=50.5, note="why")
+    row = Metric("gap_s", "s", "why", 50.5).row(samples, 100)
     assert (row.n, row.min, row.median, row.p95, row.p99, row.max) == (100, 1, 50.5, 95, 99, 100)
     assert (row.target, row.met, row.note, row.error) == (50.5, True, "why", None)
 
 
 @pytest.mark.parametrize(("target", "met"), [(None, None), (1.9, False), (2.0, True), (3, True)])
 def test_met_compares_the_median(target: float | None, met: bool | None) -> None:
-    assert report.row("x", "s", [1.0, 2.0, 9.0], expected=3, target=target).met is met
+    assert Metric("x", target=target).row([1.0, 2.0, 9.0], 3).met is met
+
+
+@pytest.mark.parametrize("at_least", [True, False])
+def test_by_worst_requires_every_sample_to_meet_the_target(at_least: bool) -> None:
+    metric = Metric("x", target=2.0, at_least=at_least, by_worst=True)
+    assert metric.row([1.0, 2.0, 9.0], 3).met is False
+    assert metric.row([2.0, 2.0], 2).met is True
+
+
+def test_a_failure_marks_the_named_metrics_or_else_the_incomplete_ones() -> None:
+    samples = Samples({"complete": [1.0], "invalid": [1.0]})
+    samples.expect("complete", "invalid", "missing")
+    samples.fail("timeout\nlogs")
+    samples.fail("wrong", "invalid")
+    rows = samples.rows([Metric(name) for name in ("complete", "invalid", "missing", "unused")])
+    assert [row.error for row in rows] == [None, "1 of 1 samples: wrong", "0 of 1 samples: timeout"]
 
 
 def test_missing_samples_are_an_error() -> None:
-    row = report.row("x", "s", [1.0], expected=3, failures=["not seen", "not seen"])
+    row = Metric("x").row([1.0], 3, ["not seen", "not seen"])
     assert row.error == "1 of 3 samples: not seen; not seen"
     assert row.median == 1.0
-    empty = report.row("x", "s", [], expected=1, target=1.0)
+    empty = Metric("x", target=1.0).row([], 1)
     assert (empty.median, empty.met, empty.p99) == (None, None, None)
     assert empty.error is not None
 
 
 def test_json_report_has_the_documented_keys(tmp_path: Path) -> None:
-    good = report.row("x", "s", [1.0], expected=1, target=2.0)
-    bad = report.row("y", "s", [], expected=1)
+    good, bad = Metric("x", target=2.0).row([1.0], 1), Metric("y").row([], 1)
     path = tmp_path / "result.json"
     report.write(path, report.report("smoke", {"quick": True}, [good, bad]))
     written = json.loads(path.read_text())
@@ -56,10 +72,10 @@ def test_exit_code_reflects_missing_samples_not_missed_targets(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    row = report.row("x", "s", samples, expected=1, target=1.0)
-    monkeypatch.setattr(smoke, "run", lambda quick: ({"quick": quick}, [row]))
+    row = Metric("x", target=1.0).row(samples, 1)
+    monkeypatch.setattr(smoke, "measure", lambda quick: [row])
     path = tmp_path / "result.json"
     monkeypatch.setattr("sys.argv", ["bench", "smoke", "--quick", "--json", str(path)])
     assert command.main() == code
-    assert json.loads(path.read_text())["settings"] == {"quick": True}
+    assert json.loads(path.read_text())["settings"]["quick"] is True
     assert "x" in capsys.readouterr().out

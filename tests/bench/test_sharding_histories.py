@@ -5,14 +5,14 @@ from __future__ import annotations
 import pytest
 
 from bench.sharding.histories import (
+    detects_injected_overlap,
     first_step_s,
     handled,
     lives_of,
-    longest_stillness_s,
+    longest_gap_s,
     node_at,
     overlaps,
-    planted,
-    proves_itself,
+    with_injected_overlap,
 )
 
 MOVED = [
@@ -53,18 +53,18 @@ def test_an_unstopped_instance_lives_until_its_node_is_killed() -> None:
 
 
 def test_the_checker_detects_an_injected_overlap() -> None:
-    assert proves_itself(MOVED)
-    assert proves_itself(KILLED, {"n1": 2.0})
-    assert len(planted(MOVED)) == len(MOVED) + 1
+    assert detects_injected_overlap(MOVED)
+    assert detects_injected_overlap(KILLED, {"n1": 2.0})
+    assert len(with_injected_overlap(MOVED)) == len(MOVED) + 1
     with pytest.raises(ValueError, match="no entity has taken a step"):
-        planted(["1.0 n1 n1/a w0 start -"])
+        with_injected_overlap(["1.0 n1 n1/a w0 start -"])
 
 
 def test_gaps_span_instances_and_respect_bounds() -> None:
     own = lives_of(MOVED)["w0"]
-    assert longest_stillness_s(own) == pytest.approx(1.0)
-    assert longest_stillness_s(own, 1.0, 1.5) == pytest.approx(0.4)
-    assert longest_stillness_s(own, 1.0, 9.0) == pytest.approx(6.5)
+    assert longest_gap_s(own) == pytest.approx(1.0)
+    assert longest_gap_s(own, 1.0, 1.5) == pytest.approx(0.4)
+    assert longest_gap_s(own, 1.0, 9.0) == pytest.approx(6.5)
 
 
 def test_node_at_and_first_step_follow_a_move() -> None:

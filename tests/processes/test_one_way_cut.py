@@ -15,10 +15,9 @@ from typing import Any, Protocol
 
 import pytest
 
-from bench.gossip.processes_cluster import Started
 from bench.harness.namespaces import Hosts
 from bench.harness.ports import free_ports
-from bench.harness.processes import Members, spawn
+from bench.harness.processes import Members, Process, spawn
 from bench.harness.proxies import OneWayProxies
 from tests.conftest import loop_name
 
@@ -43,7 +42,7 @@ class Three:
 
     def __init__(self, directory: Path, members: Members, network: Network) -> None:
         self.network = network
-        self.started: list[Started] = []
+        self.started: list[Process] = []
         self._directory = directory
         self._wait = members.wait
 
@@ -52,7 +51,7 @@ class Three:
         name = NAMES[len(self.started)]
         log = self._directory / f"{name}.log"
         process = spawn(command, log, MEMBER=name, DIRECTORY=str(self._directory))
-        self.started.append(Started(name, process, log))
+        self.started.append(Process(name, process, log))
 
     def states(self) -> list[dict[str, Any]]:
         """What each shows as `/cluster`."""
@@ -63,7 +62,7 @@ class Three:
         """Raises `NotSeenError` with what they show."""
 
         def seen() -> bool:
-            ended = [one.log.read_text() for one in self.started if not one.running]
+            ended = [one.log() for one in self.started if not one.running]
             assert not ended, ended
             return bool(fact())
 

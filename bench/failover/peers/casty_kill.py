@@ -73,7 +73,7 @@ async def one_round() -> float:
                     async with asyncio.timeout(ASK_S):
                         await ref.ask(Where())
                     return time.perf_counter() - killed_s
-                except Exception:  # noqa: BLE001 - whatever says that it is not there yet
+                except Exception:  # noqa: BLE001 - any error means not yet recovered
                     await asyncio.sleep(PAUSE_S)
         finally:
             for other in others:

@@ -17,7 +17,7 @@ from typing import Any
 import kinship
 import uvloop
 
-from bench.harness.facts import BLOCK_S, Facts, told_to_go
+from bench.harness.facts import BLOCK_S, Facts, wait_for_start
 
 LEAVE_TIMEOUT_S = 5.0
 
@@ -48,7 +48,7 @@ async def member(preset: str, port: str, seed: str) -> None:
     )
     cluster = kinship.Cluster(config)
     facts.write("ready")
-    await told_to_go()
+    await wait_for_start()
     facts.write("go")
     await cluster.start()
     events = cluster.events()

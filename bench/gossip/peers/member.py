@@ -11,7 +11,7 @@ import os
 import signal
 import time
 
-from bench.harness.facts import BLOCK_S, BULK_TO, Facts, told_to_go
+from bench.harness.facts import BLOCK_S, BULK_TO, Facts, wait_for_start
 from gossip.events import MemberChanged, MemberRemoved, ReachabilityChanged
 from gossip.membership import MembershipView, NodeId, Status
 from node import Actor, ActorSystem, Ask, message, on
@@ -111,7 +111,7 @@ async def setup(system: ActorSystem) -> None:
         signal.SIGUSR2, lambda: tasks.append(loop.create_task(_stream(system, facts)))
     )
     facts.write("ready")
-    await told_to_go()
+    await wait_for_start()
     facts.write("go")
 
 

@@ -19,7 +19,7 @@ from bench.harness.ports import free_port
 # Limits sized for 1 MiB messages. The defaults work but are slower.
 LIMITS = Limits(frame=2**20, message=8 * 2**20, window=4 * 2**20)
 JOIN_TIMEOUT_S = 20.0
-LOOK_S = 0.02
+POLL_S = 0.02
 
 
 @dataclass(frozen=True)
@@ -101,7 +101,7 @@ async def drive(port: int) -> AsyncIterator[Side]:
             while True:
                 if len(system.members) == 2 and await _answers(side):
                     break
-                await asyncio.sleep(LOOK_S)
+                await asyncio.sleep(POLL_S)
         yield side
 
 
@@ -121,6 +121,6 @@ async def local() -> AsyncIterator[tuple[Side, Callable[[int], Awaitable[object]
 async def _answers(side: CastySide) -> bool:
     try:
         await side.ask()
-    except Exception:  # noqa: BLE001 - the first asks may come before the key has its place
+    except Exception:  # noqa: BLE001 - the key may not be placed yet
         return False
     return True

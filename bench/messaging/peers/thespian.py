@@ -23,7 +23,7 @@ class Receiver(Actor):
         super().__init__(*args, **kwargs)
         self.ledger = Ledger()
 
-    def receiveMessage(self, message: Any, sender: Any) -> None:  # noqa: N802 - its name
+    def receiveMessage(self, message: Any, sender: Any) -> None:  # noqa: N802 - thespian's API
         if message == "count":
             self.send(sender, self.ledger.asked())
         elif message == "totals":

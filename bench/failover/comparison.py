@@ -6,9 +6,8 @@ import json
 import subprocess
 from pathlib import Path
 
-from bench.harness.environments import CACHE, PEERS, NotAvailableError, interpreter_of
-from bench.reporting import report
-from bench.reporting.report import Row
+from bench.harness.environments import CACHE, PEERS, interpreter_of
+from bench.reporting.report import Metric, Row
 
 ADAPTERS = {"casty": Path(__file__).parent / "peers" / "casty_kill.py"}
 ROUND_S = 100.0
@@ -30,14 +29,5 @@ def measure(peer: str, rounds: int) -> Row:
         gaps = [float(gap) for gap in json.loads(done.stdout)]
     except (OSError, ValueError, subprocess.SubprocessError) as error:
         failures.append(f"{peer}: {error}")
-    return report.row(
-        "unavailable_s",
-        "s",
-        gaps,
-        expected=rounds,
-        note=f"crash at level {peer}, a peer; all its defaults; SIGKILL to the next answer",
-        failures=failures,
-    )
-
-
-__all__ = ["ADAPTERS", "NotAvailableError", "measure"]
+    note = f"crash at level {peer}, a peer; default settings; SIGKILL to the next reply"
+    return Metric("unavailable_s", "s", note).row(gaps, rounds, failures)

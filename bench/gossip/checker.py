@@ -24,7 +24,7 @@ class Declaration:
     subject: int
 
 
-class Judge:
+class Checker:
     """Watches a network. `changes` counts verdict changes in either direction per pair of
     members."""
 

@@ -8,7 +8,10 @@ from dataclasses import dataclass, field
 from itertools import combinations
 from pathlib import Path
 
+from bench.harness.processes import Tail
 from bench.harness.subject import DONE, STOP
+
+SILENCE_S = 0.5
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +50,18 @@ class Instance:
         return self.steps[bisect.bisect_left(self.steps, at_s) :]
 
 
-def both_s(spans: list[list[tuple[float, float]]]) -> float:
+def spans_of(steps: list[float]) -> list[tuple[float, float]]:
+    """Merge step times into intervals of activity, split by gaps longer than `SILENCE_S`."""
+    spans: list[tuple[float, float]] = []
+    for at_s in steps:
+        if spans and at_s - spans[-1][1] <= SILENCE_S:
+            spans[-1] = (spans[-1][0], at_s)
+        else:
+            spans.append((at_s, at_s))
+    return spans
+
+
+def total_overlap_s(spans: list[list[tuple[float, float]]]) -> float:
     """Return the total pairwise overlap of several lists of intervals."""
     return sum(
         max(0.0, min(end, other_end) - max(begin, other_begin))
@@ -63,19 +77,10 @@ class StepsFile:
     def __init__(self, path: Path) -> None:
         self.instances: dict[str, Instance] = {}
         self.handled: list[Handled] = []
-        self._path = path
-        self._read_bytes = 0
+        self._tail = Tail(path)
 
     def read(self) -> None:
-        """Take in the lines written since the last time."""
-        if not self._path.exists():
-            return
-        with self._path.open("rb") as file:
-            file.seek(self._read_bytes)
-            data = file.read()
-        whole = data[: data.rfind(b"\n") + 1]
-        self._read_bytes += len(whole)
-        for line in whole.decode().splitlines():
+        for line in self._tail.read():
             stamp, node, name, kind, held_s, token, work = line.split(" ")
             at_s = float(stamp)
             instance = self.instances.setdefault(name, Instance(name, node))
@@ -116,7 +121,9 @@ class StepsFile:
 
     def authoritative_overlap_s(self, since_s: float, until_s: float) -> float:
         """Return how long two live instances had authority at once, whether or not they ran."""
-        return both_s([one.held_within(since_s, until_s) for one in self.instances.values()])
+        return total_overlap_s(
+            [one.held_within(since_s, until_s) for one in self.instances.values()]
+        )
 
     def overrun_s(self, since_s: float) -> float:
         """Return the longest time that an older instance's step ran on after a newer one
