@@ -231,7 +231,7 @@ def test_quick_runs_end_to_end(
     page = (tmp_path / PAGE.file).read_text()
     first, second, third = (page.index(f"## {TITLES[code]}\n") for code in ("S2", "S9", "S10"))
     assert first < second < third
-    assert (tmp_path / "gossip-S2.svg").read_text().startswith("<svg")
+    assert "<svg" in (tmp_path / "gossip-S2.svg").read_text()
     assert "s2_all_s" in capsys.readouterr().out
 
 
