@@ -1,20 +1,13 @@
-"""Contact: until when whatever is unique on this node may act.
+"""Maintain *contact*, the time-limited quorum lease under which singletons and entities run.
 
-Decides: whom to ask, how often, through whom when no answer comes, what an answer is worth, and the
-instant up to which the members that granted would survive with us. Does not decide who is down, nor
-what becomes of what has to stop. Part of `downing.machine`.
+An isolated member cannot rely on the failure detector, since no peer confirms its suspicions. It
+needs *grants* instead: replies to its pings, each valid for `contact_s` from when the ping was
+sent. A takeover needs promises from a surviving side whose grants have expired. Any two surviving
+sides share a member, so the old instance stops before the new one starts.
 
-Suspicion is too slow for the side that is cut off: nobody confirms it there. So authority rests on
-answers, not on the absence of accusations: a *grant* is valid `contact_s` from the instant *our
-ping was sent*, whenever it arrives. A takeover needs promises of a surviving set that has given no
-grant for longer than that, and two surviving sets share a member: so the one side has fallen silent
-before the other begins.
-
-The count is a *joint* one: who grants must survive among the members of the present view and among
-those of the *base*, the last view that was seen converged; without it two sides could count
-different electorates. Members that went since stay in the base, and nobody can ask them any more.
-The last grant of one that went is worth what it was, no longer than any other: it had not promised
-when it gave it. So a host does not pause while a smaller view is being agreed on.
+The grantors must survive both in the current view and in the *base*, the last view that all members
+agreed on. Otherwise two sides could count different electorates. The last grant of a departed
+member stays valid until it expires, so a host keeps running while a smaller view is being agreed.
 """
 
 from __future__ import annotations
@@ -31,15 +24,14 @@ from gossip.effects import Send
 from gossip.membership import Member, MembershipView, NodeId, Status
 
 HURRY_GAP_S = 0.05
-"""Between two rounds that changes of the view call for."""
+"""The minimum interval between rounds that view changes trigger."""
 ROUNDS_MAX = 64
 
 
 class Contact:
-    """Pings and grants of one node.
+    """The pings and grants of one node.
 
-    send: takes the effects, in order. `until` is the result; `base` the members of the last
-    converged view; `given` when each process got its last grant from us.
+    Contact lasts until `until`. `given` holds the time of our last grant to each peer.
 
     The base does not change once `crashes` finds that crashed members may have downed this one.
     With `verifies_crashes` it also waits for `crashes_verified` after a member crashed without a
@@ -76,20 +68,19 @@ class Contact:
         self._asked: tuple[NodeId, ...] = ()  # in the newest round
         self._granted: dict[NodeId, float] = {}
         self._acked: dict[NodeId, float] = {}
-        self._is_full = False  # the grants of the newest round are enough
+        self._is_full = False  # the newest round alone gives contact
         self._next_at = math.inf
         self._relay_at = math.inf
 
-    # when
+    # sending pings
 
     @property
     def deadline(self) -> float:
-        """The next instant `tick` is due."""
+        """When `tick` is due."""
         return min(self._next_at, self._relay_at)
 
     def ask(self, now: float, *, wanted: bool, all_members: bool) -> None:
-        """Ask on, or no more. all_members: not only enough for contact, because somebody is
-        unreachable and all have to be known."""
+        """Start or stop pinging. `all_members` pings every member instead of only a quorum."""
         was_active = self._is_active
         self._is_active = wanted or all_members or self._expects_proofs
         hurries = all_members and not self._asks_all
@@ -100,13 +91,13 @@ class Contact:
             self.hurry(now)
 
     def hurry(self, now: float) -> None:
-        """The view changed: ask at once."""
+        """Begin the next round as soon as possible."""
         if self._is_active:
             last = self._sent_at.get(self._seq, -math.inf)
             self._next_at = min(self._next_at, max(now, last + HURRY_GAP_S))
 
     def view_changed(self, view: MembershipView, now: float) -> None:
-        """Another view; one that all have agreed on is the new base."""
+        """Apply a new view. An agreed view becomes the base."""
         before = self._view
         self._view = view
         is_same = before is not None and before.members == view.members
@@ -150,7 +141,7 @@ class Contact:
         self.hurry(now)
 
     def take_base(self) -> None:
-        """The present view was seen converged, by us or by who told us."""
+        """Make the current view the base, after this member or a peer saw it converge."""
         assert self._view is not None
         if self.crashes.may_have_downed_us or self.unverified:
             return
@@ -160,7 +151,7 @@ class Contact:
             self.crashes.rebase(self.base)
 
     def tick(self, now: float) -> None:
-        """Begin the next round; repeat what is unanswered through others."""
+        """Relay unanswered pings and begin the next round, when due."""
         if now >= self._relay_at:
             self._relay_at = math.inf
             self._ask_through_others()
@@ -192,7 +183,7 @@ class Contact:
         return granted_at + self._settings.contact_s <= now
 
     def _chosen(self) -> list[NodeId]:
-        """All; of very many as many as are enough and some more, others each time."""
+        """All peers, or in a large cluster a rotating quorum with some spares."""
         targets, settings = self._targets, self._settings
         if len(targets) <= settings.pinged_max or self._asks_all or not targets:
             return targets
@@ -219,19 +210,19 @@ class Contact:
                 self._send(Send(node, ping, via=helper))
                 relays += 1
 
-    # what others say
+    # receiving
 
     def asked(
         self, sender: NodeId, ping: ContactPing, via: NodeId | None, grant: Grant, now: float
     ) -> None:
-        """Another node asks for contact; `grant` is what it gets."""
+        """Reply to a ping with `grant`."""
         if grant is Grant.GIVEN:
             self.given[sender] = now
         self._hear_base(ping.base_digest)
         self._send(Send(sender, ContactAck(ping.seq, grant, self.base_digest), via=via))
 
     def answered(self, sender: NodeId, ack: ContactAck, now: float) -> bool:
-        """An answer came; True when it was one to a ping of ours."""
+        """Record a reply. Return False if it matches no recent ping."""
         sent_at = self._sent_at.get(ack.seq)
         if sent_at is None or self._view is None or sender not in self._view.by_id:
             return False
@@ -246,24 +237,24 @@ class Contact:
         return True
 
     def _hear_base(self, digest: int) -> None:
-        """Convergence that one has seen holds for all: a follower hears of it in no other way."""
+        """Adopt a peer's base. This is how members other than the leader learn of convergence."""
         view = self._view
         if view is not None and digest != self.base_digest and digest == view.members_digest:
             self.take_base()
 
     def known_since(self, since: float) -> set[NodeId]:
-        """Members that have answered a ping sent at or after this instant."""
+        """The members that answered a ping sent at or after `since`."""
         return {node for node, sent_at in self._acked.items() if sent_at >= since}
 
     @property
     def refused_for_good(self) -> set[NodeId]:
-        """Members that say they have promised never to grant us again."""
+        """The members that have promised never to grant us contact again."""
         return {node for node, grant in self.refusals.items() if grant is Grant.PROMISED}
 
-    # the count
+    # counting grants
 
     def survives(self, present: Collection[NodeId]) -> bool:
-        """True when these would live without all others, in the present view and in the base."""
+        """True if `present` is a surviving side in both the current view and the base."""
         if self._view is None or self.base is None:
             return False
         return self._strategy.survives(self.base, present) and self._strategy.survives(
@@ -271,7 +262,7 @@ class Contact:
         )
 
     def _voters(self, others: Iterable[NodeId]) -> set[NodeId]:
-        """Those, and ourselves unless we leave."""
+        """`others`, plus this member unless it is leaving."""
         assert self._view is not None
         voters = set(others)
         me = self._view.by_id.get(self._view.self_id)
@@ -280,7 +271,7 @@ class Contact:
         return voters
 
     def _least(self, ring: list[NodeId]) -> int | None:
-        """How many of these, from the first on, are enough; None: all are too few."""
+        """The length of the shortest prefix that is a surviving side, or None."""
         if not self.survives(self._voters(ring)):
             return None
         low, high = 0, len(ring)
@@ -293,7 +284,7 @@ class Contact:
         return low
 
     def _count_newest(self) -> None:
-        """The usual case, cheaply: the grants of the newest round alone are enough."""
+        """The fast path of `refresh`, for when the newest round alone is enough."""
         sent_at = self._sent_at.get(self._seq)
         if self._is_full or sent_at is None:
             return
@@ -308,7 +299,7 @@ class Contact:
         self.refresh(now)
 
     def refresh(self, now: float) -> None:
-        """Count anew from all grants that are valid yet."""
+        """Recompute `until` from all valid grants."""
         self.until = max(self.arbiter_until, self._granted_until(now))
 
     def _granted_until(self, now: float) -> float:
@@ -323,7 +314,7 @@ class Contact:
         return math.inf if enough == 0 else grants[enough - 1][0] + valid_s
 
     def missing(self, now: float) -> Iterator[NodeId]:
-        """Counted members without a valid grant, for an explanation."""
+        """The voters that have no valid grant to this member."""
         if self._view is None:
             return
         for member in counted(self._view.members):

@@ -1,8 +1,7 @@
-"""Facts that downing is told, orders it gives, and facts it publishes.
+"""Events and effects of the downing machine.
 
-Besides these it takes a `gossip.membership.MembershipView`, `gossip.effects.PeerMessage` with a
-message of `downing.messages`, and `gossip.effects.Paused`; it orders `Send`, `Publish` and
-`gossip.events.Exit`. Routed by `node.control.core`.
+It also receives `MembershipView`, `PeerMessage`, `Paused` and `LinkChanged`, and emits `Send`,
+`Publish` and `Exit`, all from `gossip`.
 """
 
 from __future__ import annotations
@@ -16,26 +15,26 @@ from gossip.membership import Cause, NodeId
 
 @dataclass(frozen=True, slots=True)
 class ContactWanted:
-    """Something unique runs here, or is about to: contact is needed (or not any more)."""
+    """Whether a singleton or entity runs here, or is about to."""
 
     wanted: bool
 
 
 @dataclass(frozen=True, slots=True)
 class DownRequested:
-    """An operator wants this member down, us included."""
+    """An operator wants to down `subject`, which may be this member."""
 
     subject: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class NothingRuns:
-    """Everything unique of this process has stopped for good."""
+    """All singletons and entities of this process have stopped permanently."""
 
 
 @dataclass(frozen=True, slots=True)
 class ArbiterGranted:
-    """Answer to `AskArbiter`: our side lives; our hold on it is valid until `until`."""
+    """Reply to `AskArbiter`: this side holds the lease until `until`."""
 
     attempt: int
     until: float
@@ -43,7 +42,7 @@ class ArbiterGranted:
 
 @dataclass(frozen=True, slots=True)
 class ArbiterDenied:
-    """Answer to `AskArbiter`: another side holds it."""
+    """Reply to `AskArbiter`: another side holds the lease."""
 
     attempt: int
     holder: str
@@ -51,7 +50,7 @@ class ArbiterDenied:
 
 @dataclass(frozen=True, slots=True)
 class ArbiterUnknown:
-    """Answer to `AskArbiter`: nobody knows; the arbiter cannot be asked."""
+    """Reply to `AskArbiter`: the lease store is unavailable."""
 
     attempt: int
     why: str
@@ -59,7 +58,7 @@ class ArbiterUnknown:
 
 @dataclass(frozen=True, slots=True)
 class ArbiterExtended:
-    """A hold on the arbiter was renewed, or is over (`until` in the past)."""
+    """The arbiter lease was renewed, or was lost if `until` is in the past."""
 
     until: float
 
@@ -72,19 +71,19 @@ class DownedListUpdated:
     lists_us: bool
 
 
-# orders
+# effects
 
 
 @dataclass(frozen=True, slots=True)
 class SetContact:
-    """Whatever is unique here may act before this instant, and not from then on."""
+    """Singletons and entities may run only before this time."""
 
     until: float
 
 
 @dataclass(frozen=True, slots=True)
 class MarkDown:
-    """Move these members to down."""
+    """Change the status of these members to down."""
 
     members: tuple[NodeId, ...]
     cause: Cause
@@ -92,29 +91,28 @@ class MarkDown:
 
 @dataclass(frozen=True, slots=True)
 class NoteDoomed:
-    """We have promised that these will be down."""
+    """The members that this member has promised to down."""
 
     members: frozenset[NodeId]
 
 
 @dataclass(frozen=True, slots=True)
 class AskArbiter:
-    """Acquire the lease that decides which side lives; answered by `ArbiterGranted`, `…Denied` or
-    `…Unknown` with this `attempt`."""
+    """Acquire the arbiter lease, which decides the surviving side. The reply repeats `attempt`."""
 
     attempt: int
 
 
 @dataclass(frozen=True, slots=True)
 class WatchArbiter:
-    """It may be asked soon (or no more): whoever holds it now is to be known by then."""
+    """Start or stop polling the arbiter lease, so that its age is known when it is needed."""
 
     wanted: bool
 
 
 @dataclass(frozen=True, slots=True)
 class ReleaseArbiter:
-    """The lease is needed no more."""
+    """Release the arbiter lease."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,12 +126,12 @@ class UpdateDownedList:
     crashed: frozenset[NodeId] = frozenset()
 
 
-# facts, inside Publish
+# published events
 
 
 @dataclass(frozen=True, slots=True)
 class ContactChanged:
-    """Contact was gained or lost: what is unique here goes on, or is suspended."""
+    """Contact was gained or lost, so singletons and entities resume or are suspended."""
 
     held: bool
     explain: str
@@ -141,7 +139,7 @@ class ContactChanged:
 
 @dataclass(frozen=True, slots=True)
 class DowningDecided:
-    """A side was decided: these go down. `kind` is the strategy's word for it."""
+    """These members are to be downed. `kind` is a `ProposalKind` value."""
 
     kind: str
     downed: tuple[NodeId, ...]
@@ -150,7 +148,7 @@ class DowningDecided:
 
 @dataclass(frozen=True, slots=True)
 class DowningUnsettled:
-    """Members are unreachable and nothing can be decided for `for_s` seconds; once each time."""
+    """A partition has been undecided for `for_s` seconds. Published once per partition."""
 
     for_s: float
     explain: str
@@ -158,6 +156,6 @@ class DowningUnsettled:
 
 @dataclass(frozen=True, slots=True)
 class DowningDoubted:
-    """The strategy does not fit this cluster; said when the words change."""
+    """The warnings about how the strategy suits this cluster have changed."""
 
     warnings: tuple[str, ...]

@@ -1,7 +1,6 @@
-"""Control messages of downing and contact, as they travel. Tags are given in `node.transport.wire`.
+"""Control messages of downing and contact. `node.transport.wire` tags them.
 
-Sent and read by `downing.machine`. Those in its `RELAYABLE` may come through another member
-(`gossip.messages.Relay`).
+Those in `downing.machine.RELAYABLE` may be relayed by another member.
 """
 
 from __future__ import annotations
@@ -13,17 +12,17 @@ from gossip.membership import NodeId
 
 
 class Grant(enum.IntEnum):
-    """What an answer to a contact ping is worth; everything but `GIVEN` is none."""
+    """The reply to a contact ping. Only `GIVEN` is a grant."""
 
     GIVEN = 0
-    UNREACHABLE = 1  # the asker is unreachable for somebody
-    PROMISED = 2  # the answering member has promised never to grant it again
-    GONE = 3  # the asker is down, or no member
+    UNREACHABLE = 1  # some member considers the asker unreachable
+    PROMISED = 2  # the sender has promised never to grant the asker contact again
+    GONE = 3  # the asker is down or not a member
 
 
 @dataclass(frozen=True, slots=True)
 class ContactPing:
-    """Am I still one of you? `base_digest` tells of the last view the sender saw converged."""
+    """Request a grant. `base_digest` identifies the last view that the sender saw converge."""
 
     seq: int
     base_digest: int
@@ -31,7 +30,7 @@ class ContactPing:
 
 @dataclass(frozen=True, slots=True)
 class ContactAck:
-    """Answer to the `ContactPing` of this `seq`."""
+    """Reply to the `ContactPing` with this `seq`."""
 
     seq: int
     grant: Grant
@@ -40,7 +39,7 @@ class ContactAck:
 
 @dataclass(frozen=True, slots=True)
 class ProposeDown:
-    """From the decider: promise never to grant these processes again."""
+    """From the decider: promise never to grant these members contact again."""
 
     round: int
     subjects: tuple[NodeId, ...]
@@ -48,8 +47,10 @@ class ProposeDown:
 
 @dataclass(frozen=True, slots=True)
 class PromiseDown:
-    """A promise, for ever: each of these got no grant of the sender for `quiet_s` seconds and will
-    get none. It answers the `ProposeDown` of this `round`; round 0 reminds a new decider of it."""
+    """Permanent promises, each with the seconds since the sender's last grant to the subject.
+
+    This replies to the `ProposeDown` of `round`. Round 0 is a reminder to the current decider.
+    """
 
     round: int
     promises: tuple[tuple[NodeId, float], ...]
@@ -57,14 +58,14 @@ class PromiseDown:
 
 @dataclass(frozen=True, slots=True)
 class OrderDown:
-    """To the decider: an operator wants this member down."""
+    """To the decider: an operator wants to down this member."""
 
     subject: NodeId
 
 
 @dataclass(frozen=True, slots=True)
 class StopOrder:
-    """From the decider to a member that it reaches: you are downed, stop in order."""
+    """From the decider to a reachable member: stop gracefully, because you are being downed."""
 
     by_operator: bool
     reason: str
@@ -72,12 +73,12 @@ class StopOrder:
 
 @dataclass(frozen=True, slots=True)
 class Stopped:
-    """Answer to `StopOrder`: nothing unique runs here any more, nor ever will."""
+    """Reply to `StopOrder`: all singletons and entities have stopped permanently."""
 
 
 @dataclass(frozen=True, slots=True)
 class SideLost:
-    """From the contender of a side to the side: the arbiter decided for another one."""
+    """From the decider to its side: another side holds the arbiter lease."""
 
     reason: str
 

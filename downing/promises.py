@@ -1,12 +1,8 @@
-"""Promises: how a side makes sure that whom it downs has fallen silent before.
+"""Promises, which ensure that a member has lost contact before it is marked down.
 
-Decides: whether a member promises, whom the decider asks, when a process may be marked down. Does
-not decide who is to be downed. Part of `downing.machine`.
-
-A promise is for ever: whoever gave it never grants that process contact again. It tells how long
-the process has had no grant of the promiser (`quiet_s`), so that in the usual case, where a view
-was stable for longer than a grant lasts, one round trip is enough. Promises outlive the decider:
-whoever made one tells the next one, who carries it out.
+A member that promises never grants the subject contact again. It reports the time since its last
+grant, so one round trip is usually enough. Promises outlive the decider: each member repeats its
+own to the current decider, which carries them out.
 """
 
 from __future__ import annotations
@@ -22,20 +18,17 @@ from gossip.membership import MembershipView, NodeId
 
 REMINDERS_MIN = 2  # one member's report of its promise does not doom a healthy member
 DIRECT_TRIES = 1
-"""So often a proposal goes straight only; then through others as well."""
+"""After this many direct attempts, a proposal is also relayed."""
 
 
 @dataclass(slots=True)
 class _Promiser:
     tries: int = 0
-    ready_at: dict[NodeId, float] = field(default_factory=dict)  # per process promised about
+    ready_at: dict[NodeId, float] = field(default_factory=dict)  # by subject
 
 
 class Round:
-    """One proposal of a decider: these go down.
-
-    number: unique for this decider. send: takes the effects.
-    """
+    """One proposal to down `subjects`. `number` is unique for this decider."""
 
     def __init__(
         self,
@@ -53,12 +46,12 @@ class Round:
         self._resend_at = math.inf
 
     def due(self, now: float) -> float:
-        """The next instant at which somebody is asked again, or a promise is old enough."""
+        """The next time at which a proposal is repeated or a promise takes effect."""
         waits = (at for asked in self._asked.values() for at in asked.ready_at.values())
         return min([self._resend_at, *(at for at in waits if at > now)])
 
     def ask(self, members: Iterable[NodeId], helpers: list[NodeId], now: float) -> None:
-        """Ask those that were not asked yet, and again those that have not answered."""
+        """Send the proposal to new members, and repeat it to silent ones when due."""
         asked = set(members)
         for node in [node for node in self._asked if node not in asked]:
             del self._asked[node]
@@ -86,7 +79,7 @@ class Round:
     def promised(
         self, sender: NodeId, promises: Iterable[tuple[NodeId, float]], now: float
     ) -> bool:
-        """A member promised; False when it was not asked."""
+        """Record a member's promises. Return False if it was not asked."""
         promiser = self._asked.get(sender)
         if promiser is None:
             return False
@@ -98,7 +91,7 @@ class Round:
 
     @property
     def silent(self) -> list[NodeId]:
-        """Who has not promised all it was asked for, sorted."""
+        """The members whose promises are incomplete, sorted."""
         return sorted(n for n, asked in self._asked.items() if not self._has_answered(n, asked))
 
     def _has_answered(self, node: NodeId, promiser: _Promiser) -> bool:
@@ -110,9 +103,9 @@ class Round:
         survives: Callable[[Collection[NodeId]], bool],
         now: float,
     ) -> list[NodeId]:
-        """The subjects that all the others of our side have promised about, for long enough.
+        """The subjects for which the promises of the whole side have taken effect.
 
-        own: when our own promise about each of them is old enough.
+        `own` holds the times at which this member's promises take effect.
         """
         marked = []
         for subject in sorted(self.subjects):
@@ -124,8 +117,10 @@ class Round:
 
 
 class Promises:
-    """What this member has promised. `made` maps each process to the instant at which the last
-    grant that we gave it is over."""
+    """The promises of this member, and those that peers have reported.
+
+    `made` maps each subject to the time at which our promise takes effect.
+    """
 
     def __init__(self, settings: DowningSettings) -> None:
         self.made: dict[NodeId, float] = {}
@@ -136,7 +131,7 @@ class Promises:
     def promise(
         self, subjects: Iterable[NodeId], given: Mapping[NodeId, float], now: float
     ) -> None:
-        """Never again grant these."""
+        """Promise never to grant `subjects` contact again."""
         for subject in subjects:
             if subject not in self.made and len(self.made) < self._settings.subjects_max:
                 given_at = given.get(subject, -math.inf)
@@ -173,7 +168,7 @@ class Promises:
     def as_told(
         self, round_: int, subjects: Iterable[NodeId], given: Mapping[NodeId, float], now: float
     ) -> PromiseDown:
-        """The promises about these, as a message."""
+        """Our promises about `subjects`, as a message."""
         longest_s = 2 * self._settings.quiet_needed_s
         return PromiseDown(
             round_,
@@ -185,10 +180,10 @@ class Promises:
         )
 
     def due(self, now: float) -> float:
-        """When the last grant given to one of them is over."""
+        """When the next of our promises takes effect."""
         return min((at for at in self.made.values() if at > now), default=math.inf)
 
     def forget(self, gone: Collection[NodeId]) -> None:
-        """Drop promises about processes that are down or removed: those get no grant anyway."""
+        """Drop promises about members that are down or removed, which get no grant anyway."""
         for node in [node for node in self.made if node in gone]:
             del self.made[node]

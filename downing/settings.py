@@ -1,4 +1,4 @@
-"""Timings and bounds of downing and contact. Read by `downing`; built by `node.settings.model`."""
+"""Timings and limits of downing and contact."""
 
 from __future__ import annotations
 
@@ -13,26 +13,23 @@ PRESETS: dict[str, dict[str, float]] = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DowningSettings:
-    """Seconds, except where a name says otherwise. The values given here are the preset `lan`.
+    """The defaults are the preset `lan`. Inconsistent values raise ValueError."""
 
-    Raises ValueError, naming the fields, when values cannot work together.
-    """
-
-    down_after_s: float = 5.0  # a view must have been stable for so long before it is decided on
-    contact_s: float = 2.5  # a grant is valid for so long from the instant its ping was sent
-    down_all_when_unstable_s: float | None = None  # None: a view that never settles is only told
-    ack_timeout_s: float = 0.25  # as membership's; then a question is repeated through others
-    gossip_interval_s: float = 0.2  # as membership's
+    down_after_s: float = 5.0  # how long a view must be stable before a decision
+    contact_s: float = 2.5  # how long a grant is valid, from the sending of its ping
+    down_all_when_unstable_s: float | None = None  # None: an unstable view only causes a warning
+    ack_timeout_s: float = 0.25  # as in gossip; a request is relayed after this time
+    gossip_interval_s: float = 0.2  # as in gossip
     pings_per_contact: int = 5
-    pinged_max: int = 30  # above so many others, enough of them for contact and some more
+    pinged_max: int = 30  # with more peers, only a quorum and `pinged_spare` are pinged
     pinged_spare: int = 3
     helpers: int = 3
-    relays_max: int = 64  # questions repeated through others per round
-    clock_margin: float = 0.02  # two clocks differ by less
-    doomed_told_s: float = 1.0  # a promise that is not carried out is told to the leader so often
-    order_kept_s: float = 60.0  # an operator's order that could not be carried out is dropped then
-    stop_timeout_s: float = 20.0  # a reachable member that is downed has so long to stop
-    arbiter_retry_s: float = 1.0  # an unknown answer of the arbiter: it is asked again
+    relays_max: int = 64  # relayed pings per round
+    clock_margin: float = 0.02  # the largest relative difference between clock rates
+    doomed_told_s: float = 1.0  # the interval between reminders of an open promise
+    order_kept_s: float = 60.0  # an operator's order expires after this time
+    stop_timeout_s: float = 20.0  # the time that a reachable member gets to stop
+    arbiter_retry_s: float = 1.0  # the wait after a request for the arbiter lease has failed
     subjects_max: int = 8192
 
     def __post_init__(self) -> None:
@@ -57,7 +54,7 @@ class DowningSettings:
 
     @property
     def ping_interval_s(self) -> float:
-        """Between two rounds of contact pings."""
+        """The interval between rounds of contact pings."""
         return self.contact_s / self.pings_per_contact
 
     @property

@@ -1,13 +1,11 @@
-"""Which side of a split lives: the rules, as pure functions of what one member sees.
+"""The downing strategies: pure functions that choose the surviving side of a partition.
 
-Decides: from one `PartitionView` what is to be downed, and whether a set of members could live
-without the others. Does not decide when, nor who may act on it, nor asks a lease: that is the
-resolver's. Called by the resolver, by contact and by promises; `parse` by the settings.
+`decide` judges one view conservatively: it downs all members if the result would change had a
+leaving member left or a joining member come up. `survives` counts one agreed electorate. A role
+limits which members are counted, but a side is always downed as a whole.
 
-A role narrows who is counted, never who is downed: a side goes down as a whole. Each strategy has
-two questions. `decide` looks at one view and is careful: an answer that would turn over if a
-leaving member had left already, or a joining one were up, downs everything. `survives` counts one
-agreed electorate, and any two sets that survive in it share a member.
+To add a strategy, write a frozen dataclass, list it in `STRATEGIES`, and add its parameters to
+`_READERS` and `_FORMS`.
 """
 
 from __future__ import annotations
@@ -25,7 +23,7 @@ from gossip.membership import Member, NodeId, Status
 
 
 class ProposalKind(enum.StrEnum):
-    """What can be done about a split, in the words of logs and of the HTTP interface."""
+    """The possible decisions, as logs and the HTTP API name them."""
 
     NONE = "none"
     DOWN_UNREACHABLE = "down-unreachable"
@@ -39,7 +37,7 @@ class ProposalKind(enum.StrEnum):
 
     @property
     def asks_lease(self) -> bool:
-        """True when it holds only if the lease is granted."""
+        """True if the decision applies only once the lease is granted."""
         return self in _WHEN_GRANTED
 
 
@@ -55,7 +53,7 @@ _INDIRECT = frozenset(
 )
 
 _OUTCOMES = {
-    ProposalKind.DOWN_UNREACHABLE: ", so this side lives",
+    ProposalKind.DOWN_UNREACHABLE: ", so this side survives",
     ProposalKind.DOWN_REACHABLE: ", so this side goes down",
     ProposalKind.DOWN_ALL: ", so everything goes down",
 }
@@ -65,12 +63,11 @@ Delay = Literal["none", "minority"]
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """What a strategy wants done.
+    """The result of a strategy.
 
-    `kind` is its answer; `decision` what it comes to (when the lease is granted, if it asks one).
-    They differ otherwise only where single failing links remain after they were set aside: then
-    everything is downed. `downed`: by address, self last; empty when all of them are gone
-    already. `delay`: a minority asks the lease later. `why`: one line for people, with counts.
+    `decision` is what `kind` amounts to: the outcome if the lease is granted, or `DOWN_ALL` if
+    failed links remain after the known ones are removed. `downed` is sorted by address, with this
+    member last. `delay` makes a minority request the lease later.
     """
 
     kind: ProposalKind
@@ -82,7 +79,7 @@ class Proposal:
 
 @dataclass(frozen=True, slots=True)
 class _Answer:
-    """What a rule says of one view, before it is known whom that hits. Fields as in `Proposal`."""
+    """A `Proposal` before its members are determined."""
 
     kind: ProposalKind
     why: str
@@ -90,7 +87,7 @@ class _Answer:
 
 
 class Strategy(ABC):
-    """A rule that says which side of a split lives. Two of equal `str` are the same rule."""
+    """A rule that chooses the surviving side. Strategies with equal `str` are equal."""
 
     name: ClassVar[str]
 
@@ -99,23 +96,22 @@ class Strategy(ABC):
 
     @abstractmethod
     def _rule(self, view: PartitionView) -> _Answer:
-        """The answer to this view, before its consequences."""
+        """Judge a view that has unreachable members."""
 
     @abstractmethod
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """True when `present` may live while everybody else of `electorate` is gone.
+        """True if `present` may continue without the rest of `electorate`.
 
-        Only the counted members of the electorate are looked at (up or leaving; with the role,
-        unless a lease decides); without any of them nobody survives. More members never make it
-        false, and two surviving sets of one electorate share a member.
+        Only voters count, and no set survives without any. Adding members never makes the result
+        false, and any two surviving sets of one electorate share a member.
         """
 
     def may_have_won(self, electorate: Iterable[Member], side: Collection[NodeId]) -> bool:
-        """True when `side` must be expected to have downed the others, had it lost them."""
+        """True if `side` must be assumed to have downed the others after losing them."""
         return self.survives(electorate, side)
 
     def decide(self, view: PartitionView) -> Proposal:
-        """What to down, seen from `view.self_id`: nobody as long as nobody is unreachable."""
+        """Choose the members to down, from the perspective of `view.self_id`."""
         if not view.unreachable:
             why = f"{self.name}: all {_members(len(view.members), '')} reachable"
             return Proposal(ProposalKind.NONE, ProposalKind.NONE, (), why)
@@ -123,7 +119,7 @@ class Strategy(ABC):
         decision = _WHEN_GRANTED.get(answer.kind, answer.kind)
         why = answer.why
         if answer.kind not in _INDIRECT:
-            doomed = _hit(view, decision)
+            doomed = _affected(view, decision)
         elif view.unreachable <= view.indirectly_connected:
             doomed = view.indirectly_connected
         else:
@@ -135,32 +131,26 @@ class Strategy(ABC):
                 why += "; without them there are still such links, so everything is downed"
             else:
                 kind = _WHEN_GRANTED.get(of_split.kind, of_split.kind)
-                doomed = view.indirectly_connected | _hit(split, kind)
+                doomed = view.indirectly_connected | _affected(split, kind)
                 why += f"; apart from them, {of_split.why.removeprefix(self.name + ': ')}"
-        return Proposal(answer.kind, decision, _in_order(view, doomed), why, answer.delay)
+        return Proposal(answer.kind, decision, _sorted(view, doomed), why, answer.delay)
 
     def reverse(self, view: PartitionView, proposal: Proposal) -> Proposal:
-        """What remains to do when the lease was denied to `proposal`: this side goes instead.
-
-        `view` is the one that `proposal` was made from.
-        """
+        """Down this side instead, because the lease for `proposal`, made from `view`, was
+        denied."""
         if proposal.kind in _INDIRECT:
             kind = ProposalKind.REVERSE_DOWN_INDIRECTLY_CONNECTED
-            doomed = view.indirectly_connected | _hit(view, ProposalKind.DOWN_REACHABLE)
+            doomed = view.indirectly_connected | _affected(view, ProposalKind.DOWN_REACHABLE)
         else:
             kind = ProposalKind.DOWN_REACHABLE
-            doomed = _hit(view, kind)
+            doomed = _affected(view, kind)
         why = f"{self.name}: the lease was denied, another side holds it"
-        return Proposal(kind, kind, _in_order(view, doomed), why)
+        return Proposal(kind, kind, _sorted(view, doomed), why)
 
 
 @dataclass(frozen=True)
 class KeepMajority(Strategy):
-    """The side with more counted members lives; of equal halves the one with the lowest address.
-
-    Three parts without a majority all go down; of two members the crash of the lower one ends
-    both.
-    """
+    """Keep the side with more voters or, in a tie, with the lowest address."""
 
     name: ClassVar[str] = "keep-majority"
     role: str = ""
@@ -172,16 +162,15 @@ class KeepMajority(Strategy):
         return _indirect(self, view) or _majority_rule(self, self.role, view)
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """More than half of the counted, or half of them with the lowest address."""
+        """Require more than half of the voters, or half including the lowest address."""
         return _is_majority(counted(electorate, self.role), present)
 
 
 @dataclass(frozen=True)
 class StaticQuorum(Strategy):
-    """A side with at least `quorum_size` counted members lives.
+    """Keep a side with at least `quorum_size` voters.
 
-    With more than 2 x quorum_size - 1 of them two sides could, so any split downs everything.
-    Below the quorum (at start, too) one unreachable member ends the rest.
+    Above `members_max` voters, or below the quorum, any unreachable member downs all members.
     """
 
     name: ClassVar[str] = "static-quorum"
@@ -198,7 +187,7 @@ class StaticQuorum(Strategy):
 
     @property
     def members_max(self) -> int:
-        """With more counted members than this, two sides could reach the quorum."""
+        """With more voters than this, two sides could reach the quorum."""
         return 2 * self.quorum_size - 1
 
     def _rule(self, view: PartitionView) -> _Answer:
@@ -213,21 +202,21 @@ class StaticQuorum(Strategy):
         if (indirect := _indirect(self, view)) is not None:
             return indirect
         here = len(view.here(COUNTED, self.role))
-        kind = _live_or_leave(here >= self.quorum_size)
+        kind = _outcome(here >= self.quorum_size)
         return _answer(self, kind, f"{_reachable(view, self.role)}, {self.quorum_size} needed")
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """At least `quorum_size` of the counted, if no more than `members_max` count."""
+        """Require `quorum_size` voters, out of at most `members_max`."""
         voters = counted(electorate, self.role)
         return len(voters) <= self.members_max and len(_among(voters, present)) >= self.quorum_size
 
 
 @dataclass(frozen=True)
 class KeepOldest(Strategy):
-    """The side with the oldest counted member lives.
+    """Keep the side with the oldest voter.
 
-    With `down_if_alone` an oldest one that is alone against two or more goes down instead;
-    without it a crash of the oldest ends the cluster. In a pair the oldest always lives.
+    With `down_if_alone`, the oldest member is downed if it is alone against two or more. Without
+    it, losing the oldest member ends the cluster.
     """
 
     name: ClassVar[str] = "keep-oldest"
@@ -238,43 +227,42 @@ class KeepOldest(Strategy):
         _check_role(self.role)
 
     def _rule(self, view: PartitionView) -> _Answer:
-        if (answer := _indirect(self, view) or _nobody_counted(self, self.role, view)) is not None:
+        if (answer := _indirect(self, view) or _no_voters(self, self.role, view)) is not None:
             return answer
-        lives = self._lives(view, COUNTED, COUNTED)
+        survives = self._survives_view(view, COUNTED, COUNTED)
         oldest = min(counted(view.members, self.role), key=age_key)
         is_here = oldest.id not in view.unreachable
         where = "reachable" if is_here else "unreachable"
-        if lives is not is_here:
+        if survives is not is_here:
             where += " and alone"
-        words = f"the oldest, {oldest.id.address}, is {where}; {_reachable(view, self.role)}"
-        if not lives:
-            return _answer(self, ProposalKind.DOWN_REACHABLE, words)
-        # Elsewhere a leaving member may have left, so another one be the oldest; a joining one may
-        # be up, so the oldest not be alone.
+        text = f"the oldest, {oldest.id.address}, is {where}; {_reachable(view, self.role)}"
+        if not survives:
+            return _answer(self, ProposalKind.DOWN_REACHABLE, text)
+        # In another view, the oldest member may have left, or a joiner beside it may be up.
         sides = STAYING | MAYBE_UP if self.down_if_alone else STAYING
-        if not self._lives(view, STAYING, sides):
-            return _unsure(self, words)
-        return _answer(self, ProposalKind.DOWN_UNREACHABLE, words)
+        if not self._survives_view(view, STAYING, sides):
+            return _unsure(self, text)
+        return _answer(self, ProposalKind.DOWN_UNREACHABLE, text)
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """With the oldest (not alone, if so told), or all but an oldest that would be alone."""
+        """Require the oldest voter, or all other voters if `down_if_alone` applies."""
         voters = counted(electorate, self.role)
         if not voters:
             return False
         oldest = min(voters, key=age_key)
         here = _among(voters, present)
-        return self._rules(oldest.id in present, len(here), len(voters) - len(here))
+        return self._survives_counts(oldest.id in present, len(here), len(voters) - len(here))
 
-    def _lives(
+    def _survives_view(
         self, view: PartitionView, old: Collection[Status], sides: Collection[Status]
     ) -> bool:
         oldest = min(with_status(view.members, old, self.role), key=age_key, default=None)
         if oldest is None:
             return False
         here, there = view.here(sides, self.role), view.there(sides, self.role)
-        return self._rules(oldest.id not in view.unreachable, len(here), len(there))
+        return self._survives_counts(oldest.id not in view.unreachable, len(here), len(there))
 
-    def _rules(self, oldest_is_here: bool, here: int, there: int) -> bool:
+    def _survives_counts(self, oldest_is_here: bool, here: int, there: int) -> bool:
         if oldest_is_here:
             return not (self.down_if_alone and here == 1 and there >= 2)
         return self.down_if_alone and there == 1 and here >= 2
@@ -282,10 +270,9 @@ class KeepOldest(Strategy):
 
 @dataclass(frozen=True)
 class KeepReferee(Strategy):
-    """The side with the counted member at `referee` (`host:port`) lives, however small it is.
+    """Keep the side with the voter at `referee` (`host:port`), however small it is.
 
-    A crash of the referee ends the cluster. As long as no counted member has this address the
-    rule is keep-majority's.
+    Losing the referee ends the cluster. While no voter has that address, keep the majority.
     """
 
     name: ClassVar[str] = "keep-referee"
@@ -307,18 +294,18 @@ class KeepReferee(Strategy):
         referee = self._referee(counted(view.members, self.role))
         if referee is None:
             return self._without_referee(view)
-        words = f"the referee {self.referee} is "
+        text = f"the referee {self.referee} is "
         if referee.id in view.unreachable:
-            words += f"unreachable; {_reachable(view, self.role)}"
-            return _answer(self, ProposalKind.DOWN_REACHABLE, words)
-        words += f"reachable; {_reachable(view, self.role)}"
-        # Elsewhere it may have left already, and then the majority rules there.
+            text += f"unreachable; {_reachable(view, self.role)}"
+            return _answer(self, ProposalKind.DOWN_REACHABLE, text)
+        text += f"reachable; {_reachable(view, self.role)}"
+        # In another view the referee may have left, and then the majority decides there.
         if referee.status not in STAYING and not _majority_for_sure(view, self.role):
-            return _unsure(self, words)
-        return _answer(self, ProposalKind.DOWN_UNREACHABLE, words)
+            return _unsure(self, text)
+        return _answer(self, ProposalKind.DOWN_UNREACHABLE, text)
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """With the referee; while it is not counted, as keep-majority does."""
+        """Require the referee, or a majority while the referee is not a voter."""
         voters = counted(electorate, self.role)
         referee = self._referee(voters)
         return _is_majority(voters, present) if referee is None else referee.id in present
@@ -328,21 +315,20 @@ class KeepReferee(Strategy):
         maybe = self._referee(view.there(MAYBE_UP, self.role))
         if answer.kind is ProposalKind.DOWN_UNREACHABLE and maybe is not None:
             return _unsure(self, f"{_reachable(view, self.role)}, the referee joins elsewhere")
-        words = answer.why.removeprefix(f"{self.name}: ")
-        return dataclasses.replace(answer, why=f"{self.name}: no {self.referee} counted, {words}")
+        text = answer.why.removeprefix(f"{self.name}: ")
+        return dataclasses.replace(answer, why=f"{self.name}: no {self.referee} counted, {text}")
 
     def _referee(self, members: Iterable[Member]) -> Member | None:
-        # Two processes of one address: the younger one has it now.
+        # Of two processes with one address, the younger is the current one.
         at_address = (member for member in members if member.id.address == self.referee)
         return max(at_address, key=age_key, default=None)
 
 
 @dataclass(frozen=True)
 class LeaseMajority(Strategy):
-    """The side that gets the lease lives; a minority asks for it `minority_delay_s` later.
+    """Keep the side that acquires the lease. A minority waits `minority_delay_s` before it tries.
 
-    The lease is given back `release_after_s` after the last downed member is gone. Nothing but
-    the lease tells who lives, so `survives` is true for the whole electorate only.
+    The lease is released `release_after_s` after the last unreachable member is downed or back.
     """
 
     name: ClassVar[str] = "lease-majority"
@@ -364,26 +350,27 @@ class LeaseMajority(Strategy):
                 indirect, kind=ProposalKind.ACQUIRE_AND_DOWN_INDIRECTLY_CONNECTED
             )
         voters = counted(view.members, self.role)
-        hurries = not voters or _is_majority(voters, _ids(view.here(COUNTED, self.role)))
-        part = "" if not voters else ", the majority" if hurries else ", a minority"
-        words = f"{_reachable(view, self.role)}{part}; the lease decides"
+        is_majority = not voters or _is_majority(voters, _ids(view.here(COUNTED, self.role)))
+        part = "" if not voters else ", the majority" if is_majority else ", a minority"
+        text = f"{_reachable(view, self.role)}{part}; the lease decides"
         kind = ProposalKind.ACQUIRE_AND_DOWN_UNREACHABLE
-        return _answer(self, kind, words, "none" if hurries else "minority")
+        return _answer(self, kind, text, "none" if is_majority else "minority")
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """All of the counted, of whatever role: any of them may get the lease without the rest."""
+        """Require all voters of any role, because any of them could acquire the lease alone."""
         return _is_whole(counted(electorate), present)
 
     def may_have_won(self, electorate: Iterable[Member], side: Collection[NodeId]) -> bool:
-        """Half of the counted. Fewer can win too, which the store's list of downed members shows.
-        This count also covers winners of release 0.1, which do not write that list."""
+        """Require half of the voters. Fewer can win too, which the list of downed members shows.
+        This count also covers winners of release 0.1, which do not write that list.
+        """
         voters = counted(electorate)
         return 2 * len(_among(voters, side)) >= len(voters) > 0
 
 
 @dataclass(frozen=True)
 class DownAll(Strategy):
-    """Whatever is unreachable, everything goes down: for clusters that are restarted as a whole."""
+    """Down all members when any is unreachable, for clusters that restart as a whole."""
 
     name: ClassVar[str] = "down-all"
 
@@ -391,14 +378,14 @@ class DownAll(Strategy):
         return _answer(self, ProposalKind.DOWN_ALL, _reachable(view, ""))
 
     def survives(self, electorate: Iterable[Member], present: Collection[NodeId]) -> bool:
-        """All of the counted: with less, everything goes down."""
+        """Require all voters."""
         return _is_whole(counted(electorate), present)
 
 
 def down_everything(view: PartitionView, why: str) -> Proposal:
-    """Down all that can be, self last: no strategy's answer, but what is left without one."""
+    """Propose to down all members, regardless of the strategy."""
     kind = ProposalKind.DOWN_ALL
-    return Proposal(kind, kind, _in_order(view, view.downable), why)
+    return Proposal(kind, kind, _sorted(view, view.downable), why)
 
 
 STRATEGIES: dict[str, type[Strategy]] = {
@@ -408,10 +395,9 @@ STRATEGIES: dict[str, type[Strategy]] = {
 
 
 def parse(text: str) -> Strategy | None:
-    """The strategy that `text` names, None for `none`: `static-quorum:quorum_size=3,role=core`.
+    """Parse a strategy such as `static-quorum:quorum_size=3,role=core`. `none` gives None.
 
-    `str` of the result is the canonical form, defaults left out, on which all members must agree.
-    Raises ValueError, saying what is wrong and what is allowed.
+    Raises ValueError with the problem and the allowed values.
     """
     name, _, rest = text.strip().partition(":")
     if name == "none" and not rest:
@@ -419,8 +405,8 @@ def parse(text: str) -> Strategy | None:
     if name not in STRATEGIES:
         known = ["none", *STRATEGIES]
         near = _nearest(name.replace("_", "-"), known)
-        mend = f"did you mean {near!r}? " if near else ""
-        raise ValueError(f"{name!r} is no downing strategy: {mend}It is one of {', '.join(known)}")
+        hint = f"did you mean {near!r}? " if near else ""
+        raise ValueError(f"{name!r} is no downing strategy: {hint}It is one of {', '.join(known)}")
     kind = STRATEGIES[name]
     fields = {field.name: field for field in dataclasses.fields(kind)}  # type: ignore[arg-type]
     values: dict[str, object] = {}
@@ -447,7 +433,7 @@ def parse(text: str) -> Strategy | None:
 
 
 def canonical(strategy: Strategy) -> str:
-    """The text that `parse` reads back as this strategy, without what is default."""
+    """The text form without default values, on which all members must agree."""
     fields = dataclasses.fields(strategy)  # type: ignore[arg-type]
     values = [(field, getattr(strategy, field.name)) for field in fields]
     given = [f"{field.name}={_text(value)}" for field, value in values if value != field.default]
@@ -455,10 +441,7 @@ def canonical(strategy: Strategy) -> str:
 
 
 def warnings(strategy: Strategy | None, members: Iterable[Member]) -> list[str]:
-    """What an operator should know about this strategy in a cluster of these members.
-
-    One line each, with the mend; empty when there is nothing, or nobody is up yet.
-    """
+    """Warnings, each with its fix, about using this strategy with these members."""
     members = tuple(members)
     voters = counted(members, getattr(strategy, "role", ""))
     if not counted(members) or strategy is None or isinstance(strategy, DownAll):
@@ -517,31 +500,31 @@ def _indirect(strategy: Strategy, view: PartitionView) -> _Answer | None:
     )
 
 
-def _nobody_counted(strategy: Strategy, role: str, view: PartitionView) -> _Answer | None:
+def _no_voters(strategy: Strategy, role: str, view: PartitionView) -> _Answer | None:
     if counted(view.members, role):
         return None
     return _answer(strategy, ProposalKind.DOWN_ALL, _members(0, role))
 
 
 def _majority_rule(strategy: Strategy, role: str, view: PartitionView) -> _Answer:
-    if (answer := _nobody_counted(strategy, role, view)) is not None:
+    if (answer := _no_voters(strategy, role, view)) is not None:
         return answer
     voters = counted(view.members, role)
     here = view.here(COUNTED, role)
-    words = _reachable(view, role)
+    text = _reachable(view, role)
     if 2 * len(here) == len(voters):
         lowest = voters[0].id
         where = "unreachable" if lowest in view.unreachable else "reachable"
-        words += f", a tie; the lowest address, {lowest.address}, is {where}"
+        text += f", a tie; the lowest address, {lowest.address}, is {where}"
     if not _is_majority(voters, _ids(here)):
-        return _answer(strategy, ProposalKind.DOWN_REACHABLE, words)
+        return _answer(strategy, ProposalKind.DOWN_REACHABLE, text)
     if not _majority_for_sure(view, role):
-        return _unsure(strategy, words)
-    return _answer(strategy, ProposalKind.DOWN_UNREACHABLE, words)
+        return _unsure(strategy, text)
+    return _answer(strategy, ProposalKind.DOWN_UNREACHABLE, text)
 
 
 def _majority_for_sure(view: PartitionView, role: str) -> bool:
-    """This side wins even if its leavers have left and all that join over there are up."""
+    """True if this side wins even when its leavers have left and the other's joiners are up."""
     here = len(view.here(STAYING, role))
     there = len(view.there(COUNTED | MAYBE_UP, role))
     if here != there:
@@ -551,7 +534,7 @@ def _majority_for_sure(view: PartitionView, role: str) -> bool:
 
 
 def _is_majority(voters: Sequence[Member], present: Collection[NodeId]) -> bool:
-    """More than half of `voters` (sorted by address); of a half, the one with the lowest."""
+    """`voters` must be sorted by address, since the lowest one breaks a tie."""
     twice = 2 * len(_among(voters, present))
     if twice != len(voters):
         return twice > len(voters)
@@ -570,7 +553,7 @@ def _ids(members: Iterable[Member]) -> frozenset[NodeId]:
     return frozenset(member.id for member in members)
 
 
-def _hit(view: PartitionView, kind: ProposalKind) -> frozenset[NodeId]:
+def _affected(view: PartitionView, kind: ProposalKind) -> frozenset[NodeId]:
     if kind is ProposalKind.DOWN_UNREACHABLE:
         return view.downable & view.unreachable
     if kind is ProposalKind.DOWN_REACHABLE:
@@ -578,24 +561,24 @@ def _hit(view: PartitionView, kind: ProposalKind) -> frozenset[NodeId]:
     return view.downable
 
 
-def _in_order(view: PartitionView, doomed: frozenset[NodeId]) -> tuple[NodeId, ...]:
-    """By address, self last: whoever downs itself first does not get to the others."""
+def _sorted(view: PartitionView, doomed: frozenset[NodeId]) -> tuple[NodeId, ...]:
+    """Sort by address, with this member last so that it downs the others first."""
     return tuple(sorted(doomed & view.downable, key=lambda node: (node == view.self_id, node)))
 
 
-def _live_or_leave(lives: bool) -> ProposalKind:
-    return ProposalKind.DOWN_UNREACHABLE if lives else ProposalKind.DOWN_REACHABLE
+def _outcome(survives: bool) -> ProposalKind:
+    return ProposalKind.DOWN_UNREACHABLE if survives else ProposalKind.DOWN_REACHABLE
 
 
-def _answer(strategy: Strategy, kind: ProposalKind, words: str, delay: Delay = "none") -> _Answer:
-    return _Answer(kind, f"{strategy.name}: {words}{_OUTCOMES.get(kind, '')}", delay)
+def _answer(strategy: Strategy, kind: ProposalKind, text: str, delay: Delay = "none") -> _Answer:
+    return _Answer(kind, f"{strategy.name}: {text}{_OUTCOMES.get(kind, '')}", delay)
 
 
-def _unsure(strategy: Strategy, words: str) -> _Answer:
+def _unsure(strategy: Strategy, text: str) -> _Answer:
     return _answer(
         strategy,
         ProposalKind.DOWN_ALL,
-        f"{words}, but others may count those that leave or join otherwise, and two sides live",
+        f"{text}, but others may count those that leave or join otherwise, and two sides live",
     )
 
 
@@ -621,13 +604,13 @@ def _unknown_parameter(key: str, known: list[str]) -> str:
     if not known:
         return f"it has no parameters, so {key!r} is none: leave it out"
     near = _nearest(key.replace("-", "_"), known)
-    mend = f"did you mean {near!r}? " if near else ""
+    hint = f"did you mean {near!r}? " if near else ""
     allowed = ", ".join(f"{name}={_FORMS[name]}" for name in known)
-    return f"{key!r} is no parameter: {mend}Allowed are {allowed}"
+    return f"{key!r} is no parameter: {hint}Allowed are {allowed}"
 
 
 def _nearest(word: str, known: list[str]) -> str | None:
-    import difflib  # only a mistake pays for it
+    import difflib  # needed only for error messages
 
     return next(iter(difflib.get_close_matches(word, known, n=1, cutoff=0.5)), None)
 

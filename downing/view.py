@@ -1,10 +1,6 @@
-"""What one member sees of a split: all that a strategy may look at.
+"""One member's view of a partition, which is the only input of a strategy.
 
-Decides: who counts, who can be downed, who is cut off and who is only *indirectly connected*
-(accused by some, heard by others). Does not decide which side lives: `downing.strategies` does.
-Built by the resolver from the membership view; read by the strategies.
-
-Addresses are ordered as `NodeId` is: by host, port, uid.
+Addresses are ordered like `NodeId`: by host, port and uid.
 """
 
 from __future__ import annotations
@@ -16,23 +12,23 @@ from functools import cached_property
 from gossip.membership import Member, NodeId, Status
 
 COUNTED = frozenset({Status.UP, Status.LEAVING})
-"""Who has a voice. One who is exiting or down has none any more, a joining one none yet."""
+"""The statuses of voters."""
 STAYING = frozenset({Status.UP})
-"""The counted without those that may have left already, as another member sees it."""
+"""Voters that cannot have left yet in another member's view."""
 MAYBE_UP = frozenset({Status.JOINING, Status.WEAKLY_UP})
-"""Those that may be up already, as another member sees it."""
+"""Members that may already be up in another member's view."""
 DOWNABLE = COUNTED | MAYBE_UP
 
 
 def counted(members: Iterable[Member], role: str = "") -> tuple[Member, ...]:
-    """The members up or leaving, by address; with `role` only those that have it."""
+    """The members that are up or leaving and have `role`, if one is given, by address."""
     return with_status(members, COUNTED, role)
 
 
 def with_status(
     members: Iterable[Member], statuses: Collection[Status], role: str = ""
 ) -> tuple[Member, ...]:
-    """The members of one of `statuses`, by address; with `role` only those that have it."""
+    """The members that have one of `statuses` and `role`, if one is given, by address."""
     chosen = [
         member
         for member in members
@@ -42,7 +38,7 @@ def with_status(
 
 
 def age_key(member: Member) -> tuple[bool, int, NodeId]:
-    """Sorts oldest first: by `up_number`, then by address; one without a number is youngest."""
+    """Sort oldest first, by `up_number` and then address. Members without a number come last."""
     return (member.up_number <= 0, member.up_number, member.id)
 
 
@@ -57,9 +53,8 @@ def addresses(nodes: Collection[NodeId]) -> str:
 class PartitionView:
     """The cluster as `self_id` sees it at one instant.
 
-    `members`: all it knows of, in any order. `unreachable`: whom anybody in this view holds
-    unreachable, never itself. `records`: the observations behind it as (observer, subject).
-    `seen_by`: the members known to have seen this very state.
+    `unreachable` never contains `self_id`. `records` are the (observer, subject) observations
+    behind it. `seen_by` are the members known to have seen exactly this state.
     """
 
     members: tuple[Member, ...]
@@ -70,64 +65,59 @@ class PartitionView:
 
     @cached_property
     def downable(self) -> frozenset[NodeId]:
-        """Who can be marked down: everybody who is not exiting, down or removed."""
+        """The members that are not exiting, down or removed."""
         return frozenset(member.id for member in self.members if member.status in DOWNABLE)
 
     @cached_property
     def indirectly_connected(self) -> frozenset[NodeId]:
-        """Who is part of a link that fails while both its ends are still heard.
+        """The ends of failed links that are still connected through other members.
 
-        Whoever accuses and is accused; and both ends of an accusation whose subject has seen the
-        present state, so must have been reached by some other way.
+        These are members that are both observer and subject, and both ends of a record whose
+        subject has seen the current state.
         """
-        return self._in_a_ring | self._accused_and_heard
+        return self._observers_and_subjects | self._ends_of_heard_records
 
     def here(self, statuses: Collection[Status] = COUNTED, role: str = "") -> tuple[Member, ...]:
-        """The reachable members of one of `statuses` (and with `role`), by address."""
+        """The reachable members among `with_status`."""
         members = with_status(self.members, statuses, role)
         return tuple(member for member in members if member.id not in self.unreachable)
 
     def there(self, statuses: Collection[Status] = COUNTED, role: str = "") -> tuple[Member, ...]:
-        """The unreachable members of one of `statuses` (and with `role`), by address."""
+        """The unreachable members among `with_status`."""
         members = with_status(self.members, statuses, role)
         return tuple(member for member in members if member.id in self.unreachable)
 
     def without_indirect(self) -> PartitionView:
-        """The view that remains when the failing single links are taken for what they are.
-
-        Without the records among accusers that are accused, among those that the present state
-        reached although they are accused, and without any that touches who can not be downed.
-        """
-        records = tuple(record for record in self.records if self._is_of_a_split(*record))
+        """The view without records of failed links or of members that cannot be downed."""
+        records = tuple(record for record in self.records if self._shows_partition(*record))
         unreachable = frozenset(subject for _, subject in records) - {self.self_id}
         return replace(self, records=records, unreachable=unreachable)
 
     def without_last_words(self, heard: Collection[NodeId]) -> PartitionView:
-        """The view without what members noted before they were lost themselves.
+        """The view without the last observations of members that were then lost themselves.
 
-        Of two that crash one after the other the second has often accused the first: it would be
-        taken for one that is accused and accuses, whose links fail while it is heard. Left out is
-        what somebody unreachable and unheard says of a member that others accuse as well, unless
-        it is part of a circle of accusations, which no crash leaves behind.
+        When two members crash in turn, the second has often reported the first, and would look
+        indirectly connected. A silent member's record is therefore dropped if another member
+        reports the same subject, unless it is part of a cycle, which crashes cannot produce.
         """
         silent = self.unreachable - frozenset(heard) - self.seen_by
         if not silent:
             return self
-        accused = {subject for observer, subject in self.records if observer not in silent}
+        reported = {subject for observer, subject in self.records if observer not in silent}
         return replace(
             self,
             records=tuple(
                 (observer, subject)
                 for observer, subject in self.records
                 if observer not in silent
-                or subject not in accused
+                or subject not in reported
                 or subject not in self.downable
-                or self._leads_back(subject, observer)
+                or self._has_path(subject, observer)
             ),
         )
 
-    def _leads_back(self, start: NodeId, goal: NodeId) -> bool:
-        """True when accusations lead from one member to the other."""
+    def _has_path(self, start: NodeId, goal: NodeId) -> bool:
+        """True if a chain of records leads from `start` to `goal`."""
         seen, ahead = {start}, [start]
         while ahead:
             node = ahead.pop()
@@ -138,19 +128,19 @@ class PartitionView:
         return goal in seen
 
     @cached_property
-    def _in_a_ring(self) -> frozenset[NodeId]:
+    def _observers_and_subjects(self) -> frozenset[NodeId]:
         observers = frozenset(observer for observer, _ in self.records)
         return observers & frozenset(subject for _, subject in self.records)
 
     @cached_property
-    def _accused_and_heard(self) -> frozenset[NodeId]:
+    def _ends_of_heard_records(self) -> frozenset[NodeId]:
         heard = (record for record in self.records if record[1] in self.seen_by)
         return frozenset(end for record in heard for end in record)
 
-    def _is_of_a_split(self, observer: NodeId, subject: NodeId) -> bool:
+    def _shows_partition(self, observer: NodeId, subject: NodeId) -> bool:
         ends = {observer, subject}
         return (
             ends <= self.downable
-            and not ends <= self._in_a_ring
-            and not ends <= self._accused_and_heard
+            and not ends <= self._observers_and_subjects
+            and not ends <= self._ends_of_heard_records
         )

@@ -1,1 +1,1 @@
-"""One actor in the cluster: who hosts it, and the proof that no other does. See `machine`."""
+"""Cluster singletons: elect a host and confirm that no other instance runs. Start at `machine`."""

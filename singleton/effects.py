@@ -1,7 +1,4 @@
-"""Orders of a singleton manager; `Send` and `Publish` come from `gossip.effects`.
-
-Performed by `node.control.driver`, except `RouteSingleton`, which is for the proxy of the type.
-"""
+"""Effects of a singleton manager, besides `Send` and `Publish` of `gossip.effects`."""
 
 from __future__ import annotations
 
@@ -13,10 +10,8 @@ from gossip.membership import NodeId
 
 @dataclass(frozen=True, slots=True)
 class StartInstance:
-    """Spawn the actor; answered by `InstanceStarted`, or `InstanceFailed` when it cannot start.
-
-    `state` is what the former instance handed over, if it did.
-    """
+    """Spawn the actor with any handed-over `state`. Reply: `InstanceStarted` or
+    `InstanceFailed`."""
 
     type_name: str
     attempt: int
@@ -24,22 +19,20 @@ class StartInstance:
 
 
 class StopCause(enum.Enum):
-    """Why an instance is ordered to stop."""
+    """Why an instance must stop."""
 
-    LEAVING = enum.auto()  # this process ends in order
+    LEAVING = enum.auto()  # this process is shutting down gracefully
     STOPPED = enum.auto()  # the user stopped the type on this node
-    STOOD_DOWN = enum.auto()  # another member hosts, or this one may not any more
-    LEASE_LOST = enum.auto()  # somebody else may hold the lease
+    STOOD_DOWN = enum.auto()  # another member hosts, or this one is no longer eligible
+    LEASE_LOST = enum.auto()  # another member may hold the lease
 
 
 @dataclass(frozen=True, slots=True)
 class StopInstance:
-    """Stop the actor of this attempt, also one that is still starting.
+    """Stop the actor, even if it is still starting. Reply: `InstanceStopped`, after `post_stop`.
 
-    Answered by `InstanceStopped` when it has terminated (`post_stop` is over), never earlier.
-    `reason` is `cause` in words. With `unguarded` what is in its mailbox is handled although the
-    lease is lost; else it goes back to the proxies. `at_once`: another instance acts already, so
-    nothing more is handled and a coroutine under way is cancelled.
+    With `unguarded`, it drains its mailbox although the lease is lost. With `at_once`, another
+    instance is running, so it handles nothing more and a running coroutine is cancelled.
     """
 
     type_name: str
@@ -52,26 +45,21 @@ class StopInstance:
 
 @dataclass(frozen=True, slots=True)
 class WantLease:
-    """Acquire the type's lease and keep it; each answer is a `LeaseTold`. Asked again after a
-    loss only."""
+    """Acquire and renew the type's lease. Replies are `LeaseTold`. Repeated only after a loss."""
 
     type_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class DropLease:
-    """Give the lease up, or stop asking for it; answered by `LeaseTold` with `LeaseReleased`.
-
-    Nothing runs under it any more.
-    """
+    """Release the lease or cancel the request. Reply: `LeaseTold` with `LeaseReleased`."""
 
     type_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class WatchLease:
-    """Keep an eye on who holds it, since it may be wanted here: then it is known how old it is.
-    Said again, it is a look now."""
+    """Start or stop polling the lease record, to know its age. A repetition reads it at once."""
 
     type_name: str
     wanted: bool
@@ -79,10 +67,10 @@ class WatchLease:
 
 @dataclass(frozen=True, slots=True)
 class RouteSingleton:
-    """Where messages go from now on; None = nowhere yet, hold them.
+    """Make the proxy send to `host`, or buffer if that is None.
 
-    `epoch` is the host's as far as it is known, 0 for one that is only elected. With
-    `former_in_reach` the former host can still pass on what it was sent: order can be kept.
+    `epoch` is 0 if the host is only elected. With `former_in_reach`, the previous host can still
+    forward messages, so their order can be kept.
     """
 
     type_name: str
@@ -93,15 +81,14 @@ class RouteSingleton:
 
 @dataclass(frozen=True, slots=True)
 class SingletonReleased:
-    """After `LeaveStarted`: nothing runs here any more nor ever will. Given once."""
+    """Emitted once after `LeaveStarted`: no instance runs here, and none will."""
 
     type_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class OfferType:
-    """Show in this node's member record that it hosts the type, as `label`, in the place of what
-    it showed of it before; only where the node has `role`."""
+    """Show the type as `label` in this node's member record, provided that it has `role`."""
 
     type_name: str
     label: str
@@ -110,6 +97,6 @@ class OfferType:
 
 @dataclass(frozen=True, slots=True)
 class WithdrawType:
-    """Take the type out of this node's member record: it is not hosted here any more."""
+    """Remove the type from this node's member record."""
 
     type_name: str

@@ -1,10 +1,7 @@
-"""Who may host a singleton, who does, and who has to be asked first.
+"""Pure functions that decide which members may host a singleton, and which must be asked first.
 
-One rule for managers and proxies: *the oldest member that holds the office, else the oldest
-eligible one*. So a running host is not displaced by an older member that starts the type later,
-and of two hosts that learn of each other the younger is the one that its own view no longer
-elects. Pure functions over a view; called by `singleton.machine`, whose routes the proxies
-read, and by `node.control.core` for whom a view concerns.
+The oldest current host is elected, or else the oldest eligible member. An older member therefore
+does not displace a running host, and the younger of two hosts stands down.
 """
 
 from __future__ import annotations
@@ -17,34 +14,29 @@ from typing import TypeGuard
 from gossip.membership import Member, MembershipView, NodeId, Status
 
 ASKABLE = frozenset({Status.UP, Status.LEAVING, Status.EXITING})
-"""Members that can be running an instance as far as their status tells."""
+"""The statuses in which a member can run an instance."""
 
 
 _PREFIX = "singleton:"
-_SILENT, _UNDER = "!", "@"  # no type name has either in it
+_SILENT, _UNDER = "!", "@"  # these never occur in a type name
 
 
 @dataclass(frozen=True, slots=True)
 class Hosted:
-    """What a member's record says of a type that it hosts.
-
-    `terms` is what all that host it must agree about (`SingletonSettings.terms`); of a member
-    whose terms are others' nobody can tell whether its instance excludes theirs. With
-    `reaches_store` False its lease store does not answer it.
-    """
+    """A type's entry in a member record. For `terms`, see `singleton.settings.terms_of`."""
 
     terms: str = ""
     reaches_store: bool = True
 
 
 def hosted_type(type_name: str, terms: str = "", *, reaches_store: bool = True) -> str:
-    """What a member that hosts `type_name` has among the types of its record."""
+    """Encode a `Hosted` as a label for the member record."""
     silent = "" if reaches_store else _SILENT
     return f"{_PREFIX}{type_name}{silent}{_UNDER if terms else ''}{terms}"
 
 
 def hosted(member: Member, type_name: str) -> Hosted | None:
-    """What the member's record says of the type; None: it does not host it."""
+    """The type's entry in the member's record, or None."""
     return _hosted(member.types).get(type_name)
 
 
@@ -53,18 +45,17 @@ def _hosted(types: tuple[str, ...]) -> Mapping[str, Hosted]:
     return dict(_read(label) for label in types if label.startswith(_PREFIX))
 
 
-@functools.lru_cache(maxsize=4096)  # of a record's hundreds of labels one changes at a time
+@functools.lru_cache(maxsize=4096)  # a record can have hundreds of labels, which change singly
 def _read(label: str) -> tuple[str, Hosted]:
     name, _, terms = label.removeprefix(_PREFIX).partition(_UNDER)
     return name.removesuffix(_SILENT), Hosted(terms, not name.endswith(_SILENT))
 
 
 def concerned(before: MembershipView, after: MembershipView) -> set[str] | None:
-    """The singletons for which `after` is news, where only what members host has changed; None: it
-    may be news for all.
+    """The types that a change of view affects, or None if it may affect all.
 
-    Each start and each word of a lease store changes a record. Were every manager to read each of
-    those views, n singletons would cost n² elections, and the event loop seconds.
+    Each start and each change of store status changes a record. Without this filter, n singletons
+    would cause n² elections and block the event loop for seconds.
     """
     labels = {
         label
@@ -83,7 +74,7 @@ def _besides_types(view: MembershipView) -> tuple[object, ...]:
 
 
 def has_role(member: Member, role: str | None) -> bool:
-    """True when the member may host under `role`; None asks for none."""
+    """True if the member has `role`, or if no role is required."""
     return role is None or role in member.roles
 
 
@@ -93,11 +84,7 @@ def may_ask(member: Member | None) -> TypeGuard[Member]:
 
 
 def in_reach(view: MembershipView, *, undecided: bool = False) -> tuple[Member, ...]:
-    """Members that are up, have an age and are reachable (we are, to ourselves), oldest first.
-
-    undecided: the unreachable ones too. Where a strategy decides about them their being
-    unreachable alone moves nobody.
-    """
+    """The reachable members that are up, oldest first. `undecided` adds the unreachable ones."""
     excluded = frozenset() if undecided else view.unreachable - {view.self_id}
     up = (m for m in view.members if m.status is Status.UP and m.up_number > 0)
     return tuple(sorted((m for m in up if m.id not in excluded), key=lambda m: m.age_key))
@@ -111,13 +98,11 @@ def eligible(
     withdrawn: Collection[NodeId] = (),
     last_terms: str | None = None,
 ) -> list[Member]:
-    """Those of `members` (see `in_reach`) that may be elected, in their order.
+    """The members that may be elected, in the given order.
 
-    Who shows the type has the role under which it was started there: no other role is asked for,
-    or two that name different ones would not see each other. A holder hosts the type whether or not
-    its record shows it already. `withdrawn` members said that they will not host again. Whose terms
-    are not those of `referee` may not host beside it. `last_terms` are those of the last holder, if
-    any is known.
+    A member qualifies if it offers the type or is in `holders`, has not withdrawn, and shares the
+    configuration of the `referee`. Our own role is not a filter, or members started with different
+    roles would not see each other.
     """
     found = [
         member
@@ -139,9 +124,9 @@ def referee(
     holders: Collection[NodeId] = (),
     last_terms: str | None = None,
 ) -> Member | None:
-    """Whose terms are valid: the oldest holder's that shows some; else those of the last holder,
-    as long as anybody has them; else the oldest member's. So whoever was started wrongly does not
-    take over from those that were started alike."""
+    """The member whose configuration is the reference: the oldest holder, else the oldest member
+    with the last host's configuration, else the oldest member.
+    """
     shown = [(member, found) for member in members if (found := hosted(member, type_name))]
     for member, _ in shown:
         if member.id in holders:
@@ -153,7 +138,7 @@ def referee(
 
 
 def elected(candidates: list[Member], holders: Collection[NodeId]) -> Member | None:
-    """The host by the one rule above; `candidates` as `eligible` gives them."""
+    """The oldest holder among the result of `eligible`, or else its first member."""
     for member in candidates:
         if member.id in holders:
             return member
@@ -163,12 +148,10 @@ def elected(candidates: list[Member], holders: Collection[NodeId]) -> Member | N
 def peers_to_ask(
     view: MembershipView, type_name: str, role: str | None, former: Iterable[NodeId]
 ) -> set[NodeId]:
-    """Everybody whose instance may be alive, unreachable ones included: who may host under `role`
-    (None: all), and who shows the type, whatever role it was started with there.
+    """The peers that may run an instance: `former`, and those that have `role` or offer the type.
 
-    Of those that may host a record need not show the type: two members that start it at the same
-    time do not see each other's records yet. `former` are members that went down or away without
-    proof of their end.
+    The role alone is enough, because members that start a type at the same time do not see each
+    other's records yet.
     """
     peers = {
         member.id

@@ -1,7 +1,6 @@
-"""Facts a singleton manager is told, and facts it publishes.
+"""Events that a singleton manager receives or publishes.
 
-Besides these it takes a `gossip.membership.MembershipView`, `gossip.effects.PeerMessage` with a
-message of `singleton.messages`, and `gossip.effects.Paused`. Routed by `node.control.core`.
+A manager also receives `MembershipView`, `PeerMessage` and `Paused` from `gossip`.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ from singleton.settings import SingletonSettings
 
 @dataclass(frozen=True, slots=True)
 class StartRequested:
-    """The user called `start` on this node: it may host. Also ends an earlier `StopRequested`."""
+    """The user called `start`, so this node may host. This cancels a `StopRequested`."""
 
     type_name: str
     settings: SingletonSettings
@@ -23,14 +22,14 @@ class StartRequested:
 
 @dataclass(frozen=True, slots=True)
 class StopRequested:
-    """The user called `stop` on this node: it will not host again unless `start` is called."""
+    """The user called `stop`, so this node does not host until the next `start`."""
 
     type_name: str
 
 
 @dataclass(frozen=True, slots=True)
 class MoveRequested:
-    """An operator wants the instance at `to`; the host is told, wherever it is."""
+    """An operator wants to move the instance. The request is forwarded to the host."""
 
     type_name: str
     to: NodeId
@@ -38,12 +37,12 @@ class MoveRequested:
 
 @dataclass(frozen=True, slots=True)
 class LeaveStarted:
-    """This process is about to end in order: stop, answer, host nothing again. For every type."""
+    """This process is shutting down gracefully. Sent to the managers of all types."""
 
 
 @dataclass(frozen=True, slots=True)
 class LeaseTold:
-    """A fact of `lease.events`, from `LeaseGranted` on, about the lease of this type."""
+    """An event of `lease.events` about the lease of this type."""
 
     type_name: str
     fact: object
@@ -51,7 +50,7 @@ class LeaseTold:
 
 @dataclass(frozen=True, slots=True)
 class InstanceStarted:
-    """Answer to `StartInstance`: the actor takes messages."""
+    """Reply to `StartInstance`: the actor accepts messages."""
 
     type_name: str
     attempt: int
@@ -59,7 +58,7 @@ class InstanceStarted:
 
 @dataclass(frozen=True, slots=True)
 class InstanceStopped:
-    """Answer to `StopInstance`: the actor has terminated. `state` is for the next one."""
+    """Reply to `StopInstance`: the actor has terminated. `state` is for its successor."""
 
     type_name: str
     attempt: int
@@ -69,7 +68,7 @@ class InstanceStopped:
 
 @dataclass(frozen=True, slots=True)
 class InstanceFailed:
-    """The actor ended without being told to, or could not start; it has terminated."""
+    """The actor terminated by itself or failed to start."""
 
     type_name: str
     attempt: int
@@ -77,11 +76,11 @@ class InstanceFailed:
 
 
 class InstanceEvent(enum.StrEnum):
-    """What happened to an instance; the words of the history file."""
+    """The names of instance events in the history file."""
 
     STARTING = "starting"
     STARTED = "started"
-    SUSPENDED = "suspended"  # takes in no new message; handles what it has
+    SUSPENDED = "suspended"  # handles its mailbox, but accepts no new messages
     RESUMED = "resumed"
     STOPPING = "stopping"
     STOPPED = "stopped"
@@ -89,7 +88,7 @@ class InstanceEvent(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class InstanceChanged:
-    """Published: one line of the history."""
+    """Published: an entry for the history."""
 
     type_name: str
     event: InstanceEvent
@@ -99,10 +98,7 @@ class InstanceChanged:
 
 @dataclass(frozen=True, slots=True)
 class SingletonStateChanged:
-    """Published: the manager's state or the host it knows of changed.
-
-    `attempt` is the instance that runs here, 0 when none does.
-    """
+    """Published: the state or the known host changed. `attempt` is 0 if no instance runs here."""
 
     type_name: str
     state: str
@@ -113,8 +109,7 @@ class SingletonStateChanged:
 
 @dataclass(frozen=True, slots=True)
 class FitnessChanged:
-    """Published: this node does not host the type for a time, for want of its lease store; or it
-    may again."""
+    """Published: this node withdrew because it cannot reach the lease store, or is back."""
 
     type_name: str
     is_fit: bool
@@ -123,8 +118,7 @@ class FitnessChanged:
 
 @dataclass(frozen=True, slots=True)
 class StateTooLarge:
-    """Published, a warning: the next instance begins without the state of this one, which has
-    `byte_count` bytes."""
+    """Published as a warning: the state exceeds the size limit and is not handed over."""
 
     type_name: str
     byte_count: int
@@ -132,9 +126,9 @@ class StateTooLarge:
 
 @dataclass(frozen=True, slots=True)
 class TermsDiffer:
-    """Published, a warning: this node is not eligible, since its terms are not those of `other`.
+    """Published as a warning: this node cannot host, as its configuration differs from `other`'s.
 
-    `explain` names what differs. With `other` None they agree again.
+    `other` is None once they agree again.
     """
 
     type_name: str
@@ -144,10 +138,7 @@ class TermsDiffer:
 
 @dataclass(frozen=True, slots=True)
 class UniquenessNotProven:
-    """Published, a warning: hosting begins although these peers did not answer for `waited_s`.
-
-    Each of them may be running an instance.
-    """
+    """Published as a warning: hosting begins although these peers may be running an instance."""
 
     type_name: str
     silent_peers: tuple[NodeId, ...]

@@ -1,8 +1,7 @@
-"""Control messages between the managers of one singleton type, as they travel.
+"""Control messages between the managers of one singleton type. `node.transport.wire` tags them.
 
-Every message carries the `round` of its sender: a counter of the sender's manager that only grows
-within one process, so that a late message is told from a fresh one without a clock. Tags are given
-in `node.transport.wire`, append-only. Sent and read by `singleton.machine`.
+A `round` is a counter that only grows within a process. It identifies late messages without a
+clock.
 """
 
 from __future__ import annotations
@@ -14,34 +13,27 @@ from gossip.membership import NodeId
 
 
 class AnswerKind(enum.IntEnum):
-    """What a manager says to a hand-over question; everything but `NONE` keeps the asker waiting.
+    """The reply to a hand-over request. Anything but `NONE` keeps the asker waiting."""
 
-    `NONE` is a promise: no instance runs or is stopping here, and none will be started here before
-    the asker was asked in its turn.
-    """
-
-    NONE = 0
-    STOPPING = 1  # an instance is stopping; `NONE` follows unasked once it has terminated
-    BUSY = 2  # an older candidate asks for itself; `who` names it
-    REFUSED = 3  # no; `why` says so, and `who` names the host when that is the reason
+    NONE = 0  # no instance runs here, and none will start before the asker has been asked
+    STOPPING = 1  # an instance is stopping; `NONE` follows when it has terminated
+    BUSY = 2  # the sender, `who`, is an older candidate
+    REFUSED = 3  # `why` gives the reason, and `who` names the host
 
 
 class NoticeKind(enum.IntEnum):
-    """What a manager says of itself without being asked."""
+    """What a manager announces about itself."""
 
-    HOLDS = 0  # the sender holds the office: its instance runs or is being started
-    RELEASED = 1  # the sender held it and does so no more; its instance has terminated
-    WITHDRAWN = 2  # the sender will not host again: elect another (its instance may still stop)
-    MOVES = 3  # the sender hands the office to `who`, who asks like anybody before it starts
-    DRAINS = 4  # to one that comes into reach: the sender's instance is stopping, and still acts
+    HOLDS = 0  # it hosts: its instance is running or starting
+    RELEASED = 1  # it no longer hosts, and its instance has terminated
+    WITHDRAWN = 2  # it has left the election; its instance may still be stopping
+    MOVES = 3  # it names `who` as successor, which must still ask all peers
+    DRAINS = 4  # its instance is still draining; sent to members that become reachable
 
 
 @dataclass(frozen=True, slots=True)
 class HandOverAsk:
-    """Does an instance run or stop at you? Repeated until `NONE` is the answer.
-
-    `up_number` is the asker's age as it knows it itself.
-    """
+    """Ask whether an instance exists. Repeated until `NONE`. `up_number` is the asker's age."""
 
     type_name: str
     round: int
@@ -50,10 +42,9 @@ class HandOverAsk:
 
 @dataclass(frozen=True, slots=True)
 class HandOverAnswer:
-    """Answer to the `HandOverAsk` of this `round` (the asker's).
+    """Reply to the `HandOverAsk` of `round`.
 
-    `epoch` is the greatest epoch of any host the sender knows of, `since_s` for how long its
-    instance has been stopping.
+    `epoch` is the highest that the sender knows. `since_s` is how long it has been stopping.
     """
 
     type_name: str
@@ -67,7 +58,7 @@ class HandOverAnswer:
 
 @dataclass(frozen=True, slots=True)
 class HostNotice:
-    """Who holds the office, told by the host itself. `round` is the sender's own."""
+    """An announcement of a current or former host. `round` is the sender's."""
 
     type_name: str
     kind: NoticeKind
@@ -78,8 +69,7 @@ class HostNotice:
 
 @dataclass(frozen=True, slots=True)
 class HandOverState:
-    """What the instance that has just stopped here gives to the next one; comes before the `NONE`
-    that the receiver waits for. `epoch` is the sender's as a host."""
+    """The state of the instance that ran in `epoch`, for its successor. Sent before `NONE`."""
 
     type_name: str
     epoch: int
@@ -88,7 +78,7 @@ class HandOverState:
 
 @dataclass(frozen=True, slots=True)
 class MoveAsk:
-    """Hand the office to `to`: an operator's order, passed on to the host. Not answered."""
+    """An operator's request to move, forwarded to the host. It has no reply."""
 
     type_name: str
     to: NodeId

@@ -1,4 +1,4 @@
-"""Timings and bounds of a singleton. Read by `singleton.machine` and `node.singletons.proxy`."""
+"""Timings and limits of a singleton, and the configuration that its hosts must share."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import zlib
 from dataclasses import dataclass
 
 _COUNTS = frozenset({"former_max", "early_asks_max", "buffer_size"})
-_NO_NUMBERS = frozenset(
+_NON_NUMERIC = frozenset(
     {"role", "restart_on_termination", "downing", "leased", "terms", "on_lease_lost"}
 )
 ON_LEASE_LOST = ("stop", "drain")
@@ -14,31 +14,28 @@ ON_LEASE_LOST = ("stop", "drain")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SingletonSettings:
-    """How one type is hosted; all members that start the type must agree on `role`.
+    """How one type is hosted. An invalid value raises ValueError, which names the field."""
 
-    Raises ValueError, naming the field, when a value cannot work.
-    """
-
-    role: str | None = None  # only members with this role host; None: all
-    downing: bool = False  # a strategy decides about the unreachable; else their silence does
-    leased: bool = False  # an instance starts only under the lease of its type
-    terms: str = ""  # what all members that host the type must agree about, see `terms_of`
-    on_lease_lost: str = "stop"  # "drain": what is in the mailbox is handled all the same
-    lease_ttl_s: float = 15.0  # who did not reach the store for so long, while others do, is unfit
-    acquire_retry_interval_s: float = 5.0  # a lost lease is not asked for again before
-    release_wait_s: float = 2.0  # so long others wait for the release; its ttl ends it as well
-    hand_over_timeout_s: float = 10.0  # silence longer than this is no longer waited for
-    ask_resend_s: float = 0.5  # unanswered questions are repeated
-    restart_on_termination: bool = True  # False: an instance that ends by itself ends the tenure
-    restart_backoff_s: float = 1.0  # wait after an instance ended by itself; doubles each time
-    restart_backoff_max_s: float = 30.0  # up to this; one that ran for so long counts as healthy
-    announce_interval_s: float = 1.0  # a host that is not the oldest eligible repeats its notice
-    claim_timeout_s: float = 3.5  # without a repetition the notice of another host is forgotten
-    withdrawn_kept_s: float = 15.0  # then the member record alone tells whether a member may host
-    former_kept_s: float = 30.0  # members gone without proof of their end are asked for so long
+    role: str | None = None  # only members with this role host; None allows all
+    downing: bool = False  # wait for a downing decision about unreachable members
+    leased: bool = False  # an instance starts only while the type's lease is held
+    terms: str = ""  # see `terms_of`
+    on_lease_lost: str = "stop"  # "drain" handles the mailbox after a loss
+    lease_ttl_s: float = 15.0  # a member is unfit after this long without the store
+    acquire_retry_interval_s: float = 5.0  # the wait before a lost lease is requested again
+    release_wait_s: float = 2.0  # the longest wait for a release to be confirmed
+    hand_over_timeout_s: float = 10.0  # the longest wait for a silent peer
+    ask_resend_s: float = 0.5  # the interval between repeated requests
+    restart_on_termination: bool = True  # if False, the member withdraws instead
+    restart_backoff_s: float = 1.0  # the first restart delay, which then doubles
+    restart_backoff_max_s: float = 30.0  # the limit; running for this long resets the delay
+    announce_interval_s: float = 1.0  # the interval between repeated host notices
+    claim_timeout_s: float = 3.5  # a notice that is not repeated expires
+    withdrawn_kept_s: float = 15.0  # after this, the member record decides eligibility
+    former_kept_s: float = 30.0  # members removed without proof of exit are still asked
     former_max: int = 1024
-    early_asks_max: int = 64  # questions of processes that our view does not show as up yet
-    buffer_size: int = 1000  # messages a proxy holds while there is no host
+    early_asks_max: int = 64  # deferred requests of members that are not up here yet
+    buffer_size: int = 1000  # messages that a proxy buffers while there is no host
 
     def __post_init__(self) -> None:
         if self.role is not None and not (isinstance(self.role, str) and self.role):
@@ -51,7 +48,7 @@ class SingletonSettings:
             if not isinstance(value, bool):
                 raise ValueError(f"{name}={value!r} must be True or False")
         for name in self.__slots__:
-            if name in _NO_NUMBERS:
+            if name in _NON_NUMERIC:
                 continue
             value = getattr(self, name)
             whole = name in _COUNTS
@@ -86,10 +83,9 @@ class SingletonSettings:
 def terms_of(
     role: str | None, *, store: str = "", lease: str = "", ttl_s: float | None = None
 ) -> str:
-    """What members that host one type must agree about, as short as a record needs it.
+    """Encode the configuration that all hosts of a type must share, for the member record.
 
-    role: under which it is hosted. `store` (`LeaseStore.identity`), `lease` (its name) and its ttl
-    in seconds; without a ttl there is no lease. "" when there is nothing to agree about.
+    `store` is a `LeaseStore.identity` and `lease` the lease's name. No ttl means no lease.
     """
     if ttl_s is None:
         return role or ""
@@ -97,7 +93,7 @@ def terms_of(
 
 
 def differing(ours: str, theirs: str) -> str:
-    """In words, what differs between two of `terms_of`; "" when nothing does."""
+    """Describe the differences between two results of `terms_of`, if there are any."""
     if ours == theirs:
         return ""
     parts = ours.rsplit(";", 3), theirs.rsplit(";", 3)
@@ -108,8 +104,10 @@ def differing(ours: str, theirs: str) -> str:
     for name, mine, other in zip(names, *parts, strict=False):
         if mine == other:
             continue
-        tells = name in ("role", "lease ttl")
-        found.append(f"{name} ({mine or 'none'} here, {other or 'none'} there)" if tells else name)
+        is_readable = name in ("role", "lease ttl")
+        found.append(
+            f"{name} ({mine or 'none'} here, {other or 'none'} there)" if is_readable else name
+        )
     return " and ".join(found)
 
 
