@@ -195,8 +195,8 @@ class DowningMachine:
         if isinstance(self.strategy, LeaseMajority) and bool(self._lost) is not was_split:
             self._emit(events.WatchArbiter(bool(self._lost)))
         if gone := self._contact.crashes.may_have_downed_us:
-            self._exit(f"{addresses(gone)} ended while this member had no contact with them, "
-                       "and may have downed it before")  # fmt: skip
+            self._exit(f"{addresses(gone)} crashed while this member had no contact with them, "
+                       "and may have downed it")  # fmt: skip
         else:
             self._downed_list.verify(self._contact.unverified)
 
@@ -211,7 +211,7 @@ class DowningMachine:
                 self._decided(self._proposal)
                 if self.self_id in self._proposal.downed:
                     self._exit(self._proposal.why)
-                arbiter.is_held, arbiter.status = True, "granted"
+                arbiter.is_held, arbiter.status = True, "was granted"
                 self._contact.hold_arbiter(event.until, now)
             case events.ArbiterGranted():  # the view has changed since the request
                 self._emit(events.ReleaseArbiter())
@@ -219,10 +219,10 @@ class DowningMachine:
                 arbiter.is_held = event.until > now
                 self._contact.hold_arbiter(event.until, now)
             case events.ArbiterDenied():
-                arbiter.status = "denied"
+                arbiter.status = "was denied"
                 self._concede(event.holder)
             case events.ArbiterUnknown():
-                arbiter.status = f"does not answer ({event.why})"
+                arbiter.status = f"store does not reply ({event.why})"
                 arbiter.ask_at = now + self.settings.arbiter_retry_s
             case events.DownedListUpdated(lists_us=True):
                 self._exit("the lease store lists this member as downed")
@@ -268,7 +268,7 @@ class DowningMachine:
                 self.ignored["stopped unasked"] += 1
             case messages.SideLost():
                 if isinstance(self.strategy, LeaseMajority) and self._may_decide(sender):
-                    self._exit(f"told by {sender.address}: {message.reason[:500]}")
+                    self._exit(f"decided by {sender.address}: {message.reason[:500]}")
                 else:
                     self.ignored["verdict of one that does not lead"] += 1
 
@@ -296,7 +296,7 @@ class DowningMachine:
             enough = min(REMINDERS_MIN, len(self._view.members) - 1)
             is_confirmed = now < self._doubtful_until and len(refusing) >= enough
             if is_confirmed or not self._may_survive_without(refusing):
-                self._exit(f"{addresses(refusing)} promised it while they did not reach this node")
+                self._exit(f"{addresses(refusing)} promised to down this node during a partition")
 
     def _may_survive_without(self, refusing: set[NodeId]) -> bool:
         view = self._view
@@ -385,7 +385,7 @@ class DowningMachine:
         if self._all_stopped:
             self._emit(Send(sender, Stopped(), via=via))
         code = BY_OPERATOR_EXIT if order.by_operator else DOWNED_EXIT
-        self._exit(f"told by {sender.address}: {order.reason[:500]}", code)
+        self._exit(f"decided by {sender.address}: {order.reason[:500]}", code)
 
     def _send(self, to: NodeId, message: object) -> None:
         self._emit(Send(to, message, via=self._links.helper_for(to)))
@@ -565,14 +565,13 @@ class DowningMachine:
 
     def _lose(self, verdict: Proposal, joint: bool, unknown: frozenset[NodeId]) -> None:
         if self.self_id not in verdict.downed and not joint:
-            why = "this node has been a member for too short a time to know a"
+            why = "this node has not seen a converged view yet"
             if base := self._contact.base:
-                why = f"those that answer are too few of the {len(base)} members of the last"
-            why += " view that all agreed on"
+                why = f"too few of the {len(base)} members of the last converged view reply"
             kind = ProposalKind.DOWN_REACHABLE
             verdict = Proposal(kind, kind, (self.self_id,), f"{self.strategy}: {why}")
         self._decided(verdict)
-        silent = f"; no answer of {addresses(unknown)}" if unknown else ""
+        silent = f"; no reply from {addresses(unknown)}" if unknown else ""
         self._exit(f"{verdict.why}{silent}; unreachable: {addresses(self._lost)}")
 
     @property
@@ -666,7 +665,7 @@ class DowningMachine:
         for verdict in (self._proposal, self._link_verdict):
             if verdict is not None and node in verdict.downed:
                 return verdict.why
-        return "the members promised it while it was unreachable"
+        return "the members promised to down it while it was unreachable"
 
     # status
 
@@ -706,37 +705,37 @@ class DowningMachine:
     def explain(self, now: float) -> str:
         """Describe for an operator what was decided, or what the decision is waiting for."""
         if self._exit_reason:
-            return f"this node ends: {self._exit_reason}"
+            return f"this node is exiting: {self._exit_reason}"
         if self._latest_view is None:
             return "not a member of a cluster yet"
         parts = [self._explain_partition(now)] if self._lost else []
         if self._round is not None:
             parts.append(f"downing {addresses(self._round.subjects)}: {self._explain_round(now)}")
         elif nodes := {*self._orders.accepted, *self._orders.forwarded}:
-            parts.append(f"an operator ordered {addresses(nodes)} down")
+            parts.append(f"an operator asked to down {addresses(nodes)}")
         if parts or self.strategy is not None:
             return "; ".join(parts) or "nothing is unreachable"
         return (
-            "level none: an unreachable member is settled by its return, its restart, the "
-            "proof that its process ended, or `python -m node down ADDRESS`"
+            "level none: a member stays unreachable until it returns, restarts, is proven to "
+            "have crashed, or is removed with `python -m node down ADDRESS`"
         )
 
     def _explain_partition(self, now: float) -> str:
         parts = [f"unreachable: {addresses(self._lost)}"]
         if self._stability.exit_at < math.inf:
             exit_s = max(0.0, self._stability.exit_at - now)
-            parts.append(f"this side loses, this node ends in {exit_s:.1f} s unless it heals")
+            parts.append(f"this side loses; exiting in {exit_s:.1f} s unless the partition heals")
         elif self._proposal is not None:
             parts.append(self._proposal.why)
             if self._proposal.kind.asks_lease and not self._arbiter.is_held:
-                parts.append(f"the lease {self._arbiter.status or 'is asked'}")
+                parts.append(f"the lease {self._arbiter.status or 'was requested'}")
             elif not self._leads and self._decider is not None:
                 parts.append(f"{self._decider.address} decides for this side")
         elif (left_s := self._stability.stable_at - now) > 0:
             expected = self._ask_strategy(self._lost, now).why
-            parts.append(f"decided in {left_s:.1f} s if nothing changes ({expected})")
+            parts.append(f"decision in {left_s:.1f} s if nothing changes ({expected})")
         if unknown := self._unknown(self._known(now)):
-            parts.append(f"no answer of {addresses(unknown)} since it changed")
+            parts.append(f"no reply from {addresses(unknown)} since the last change")
         if self._contact.base is None:
             parts.append("no converged view was seen yet")
         return "; ".join(parts)
@@ -745,7 +744,7 @@ class DowningMachine:
         if self._round is not None and self._round.silent:
             return f"waiting for the promise of {addresses(self._round.silent)}"
         if not self._wins(self._side(self._known(now)), now):
-            return f"this side would not survive by {self.strategy}"
+            return f"this side would not survive under {self.strategy}"
         if self._downed_list.is_writing:
             return "waiting for the lease store to record it"
-        return "waiting until their last grants are over"
+        return "waiting for their last grants to expire"

@@ -36,20 +36,20 @@ class DowningSettings:
         for name in self.__slots__:
             value = getattr(self, name)
             if value is not None and not 0 < value < 1e9:
-                raise ValueError(f"{name}={value} must be greater than 0: give a positive number")
+                raise ValueError(f"{name}={value} must be greater than 0 and less than 1e9")
         if 5 * self.ack_timeout_s > self.contact_s:
             raise ValueError(
                 f"contact_s={self.contact_s:g} must be at least 5 x ack_timeout_s "
                 f"({self.ack_timeout_s:g}), {5 * self.ack_timeout_s:g}: a few lost pings would "
-                f"suspend what runs here; raise contact_s or lower ack_timeout_s"
+                f"suspend singletons; raise contact_s or lower ack_timeout_s"
             )
         least_s = self.contact_s + 2 * self.ack_timeout_s + 2 * self.gossip_interval_s
         if least_s > self.down_after_s:
             raise ValueError(
                 f"down_after_s={self.down_after_s:g} must be at least {least_s:g}, that is "
                 f"contact_s ({self.contact_s:g}) + 2 x ack_timeout_s ({self.ack_timeout_s:g}) + 2 "
-                f"gossip ticks ({self.gossip_interval_s:g}): a takeover must find the other side "
-                f"silent already; raise down_after_s or lower contact_s"
+                f"gossip ticks ({self.gossip_interval_s:g}): the other side must lose contact "
+                "before a takeover; raise down_after_s or lower contact_s"
             )
 
     @property

@@ -54,8 +54,8 @@ _INDIRECT = frozenset(
 
 _OUTCOMES = {
     ProposalKind.DOWN_UNREACHABLE: ", so this side survives",
-    ProposalKind.DOWN_REACHABLE: ", so this side goes down",
-    ProposalKind.DOWN_ALL: ", so everything goes down",
+    ProposalKind.DOWN_REACHABLE: ", so this side is downed",
+    ProposalKind.DOWN_ALL: ", so all members are downed",
 }
 
 Delay = Literal["none", "minority"]
@@ -128,7 +128,7 @@ class Strategy(ABC):
             if of_split.kind in _INDIRECT:
                 decision = ProposalKind.DOWN_ALL
                 doomed = view.downable
-                why += "; without them there are still such links, so everything is downed"
+                why += "; other failed links remain without them, so all members are downed"
             else:
                 kind = _WHEN_GRANTED.get(of_split.kind, of_split.kind)
                 doomed = view.indirectly_connected | _affected(split, kind)
@@ -144,7 +144,7 @@ class Strategy(ABC):
         else:
             kind = ProposalKind.DOWN_REACHABLE
             doomed = _affected(view, kind)
-        why = f"{self.name}: the lease was denied, another side holds it"
+        why = f"{self.name}: the lease was denied because another side holds it"
         return Proposal(kind, kind, _sorted(view, doomed), why)
 
 
@@ -180,10 +180,7 @@ class StaticQuorum(Strategy):
     def __post_init__(self) -> None:
         _check_role(self.role)
         if self.quorum_size < 1:
-            raise ValueError(
-                f"static-quorum: quorum_size={self.quorum_size} can not be met by fewer than no "
-                f"members: give the number of members that may live, at least 1"
-            )
+            raise ValueError(f"static-quorum: quorum_size={self.quorum_size} must be at least 1")
 
     @property
     def members_max(self) -> int:
@@ -197,7 +194,7 @@ class StaticQuorum(Strategy):
                 self,
                 ProposalKind.DOWN_ALL,
                 f"{_members(count, self.role)} are more than the {self.members_max} that a quorum "
-                f"of {self.quorum_size} can tell apart, and two sides could live",
+                f"of {self.quorum_size} allows, and two sides could survive",
             )
         if (indirect := _indirect(self, view)) is not None:
             return indirect
@@ -284,8 +281,8 @@ class KeepReferee(Strategy):
         host, _, port = self.referee.rpartition(":")
         if not host or not port.isdecimal() or not 1 <= int(port) <= 65535 or "," in host:
             raise ValueError(
-                f"keep-referee: referee={self.referee!r} is no address of a member: write it as "
-                f"host:port, as the members are listed, for example referee=10.0.0.1:25520"
+                f"keep-referee: referee={self.referee!r} is not a valid address: write it as "
+                f"host:port, as in the member list, for example referee=10.0.0.1:25520"
             )
 
     def _rule(self, view: PartitionView) -> _Answer:
@@ -314,9 +311,13 @@ class KeepReferee(Strategy):
         answer = _majority_rule(self, self.role, view)
         maybe = self._referee(view.there(MAYBE_UP, self.role))
         if answer.kind is ProposalKind.DOWN_UNREACHABLE and maybe is not None:
-            return _unsure(self, f"{_reachable(view, self.role)}, the referee joins elsewhere")
+            return _unsure(
+                self, f"{_reachable(view, self.role)}, the referee is joining on another side"
+            )
         text = answer.why.removeprefix(f"{self.name}: ")
-        return dataclasses.replace(answer, why=f"{self.name}: no {self.referee} counted, {text}")
+        return dataclasses.replace(
+            answer, why=f"{self.name}: {self.referee} is not a counted member; {text}"
+        )
 
     def _referee(self, members: Iterable[Member]) -> Member | None:
         # Of two processes with one address, the younger is the current one.
@@ -341,7 +342,7 @@ class LeaseMajority(Strategy):
         for name in ("minority_delay_s", "release_after_s"):
             if not 0 <= (value := getattr(self, name)) < math.inf:
                 raise ValueError(
-                    f"lease-majority: {name}={value} is no span of time: give seconds, 0 or more"
+                    f"lease-majority: {name}={value} is not a duration: pass 0 or more seconds"
                 )
 
     def _rule(self, view: PartitionView) -> _Answer:
@@ -406,7 +407,9 @@ def parse(text: str) -> Strategy | None:
         known = ["none", *STRATEGIES]
         near = _nearest(name.replace("_", "-"), known)
         hint = f"did you mean {near!r}? " if near else ""
-        raise ValueError(f"{name!r} is no downing strategy: {hint}It is one of {', '.join(known)}")
+        raise ValueError(
+            f"{name!r} is not a downing strategy: {hint}Choose one of {', '.join(known)}"
+        )
     kind = STRATEGIES[name]
     fields = {field.name: field for field in dataclasses.fields(kind)}  # type: ignore[arg-type]
     values: dict[str, object] = {}
@@ -417,12 +420,12 @@ def parse(text: str) -> Strategy | None:
         if not equals or not value:
             raise ValueError(f"{name}: {key!r} has no value: write {key}={_FORMS[key]}")
         if key in values:
-            raise ValueError(f"{name}: {key} is given twice: leave one of them out")
+            raise ValueError(f"{name}: {key} appears twice: remove one")
         try:
             values[key] = _READERS.get(key, str)(value)
         except (ValueError, KeyError):
             raise ValueError(
-                f"{name}: {key}={value!r} can not be read: write {key}={_FORMS[key]}"
+                f"{name}: {key}={value!r} is invalid: write {key}={_FORMS[key]}"
             ) from None
     for field in fields.values():
         if field.default is dataclasses.MISSING and field.name not in values:
@@ -447,7 +450,7 @@ def warnings(strategy: Strategy | None, members: Iterable[Member]) -> list[str]:
     if not counted(members) or strategy is None or isinstance(strategy, DownAll):
         return []
     if not voters:
-        return [f"{strategy}: no member that is up has the role, so any split downs everything"]
+        return [f"{strategy}: no up member has the role, so any partition downs all members"]
     match strategy:
         case StaticQuorum():
             return _warn_of_quorum(strategy, len(voters))
@@ -466,13 +469,13 @@ def _warn_of_quorum(strategy: StaticQuorum, count: int) -> list[str]:
     if count > strategy.members_max:
         return [
             f"{strategy}: {_members(count, strategy.role)} are more than {strategy.members_max}, "
-            f"so any split downs everything: set quorum_size={count // 2 + 1} on all members, or "
-            f"have fewer"
+            f"so any partition downs all members: set quorum_size={count // 2 + 1} everywhere, "
+            "or run fewer members"
         ]
     if count < strategy.quorum_size:
         return [
-            f"{strategy}: {_members(count, strategy.role)}, fewer than the quorum, so nothing "
-            f"unique acts and one unreachable member downs the rest: start "
+            f"{strategy}: {_members(count, strategy.role)}, fewer than the quorum, so no singleton "
+            "or entity runs and one unreachable member downs the rest: start "
             f"{strategy.quorum_size - count} more"
         ]
     return []
@@ -482,8 +485,8 @@ def _warn_of_halves(strategy: Strategy, voters: Sequence[Member]) -> list[str]:
     if len(voters) % 2:
         return []
     return [
-        f"{strategy}: of {len(voters)} counted members two halves can not outvote each other, so "
-        f"the half without {voters[0].id.address} always goes down: have an odd number"
+        f"{strategy}: {len(voters)} counted members can split into equal halves, and "
+        f"the half without {voters[0].id.address} is always downed: use an odd number"
         + (", three or more, or use a lease" if len(voters) == 2 else "")
     ]
 
@@ -495,7 +498,7 @@ def _indirect(strategy: Strategy, view: PartitionView) -> _Answer | None:
     return _answer(
         strategy,
         ProposalKind.DOWN_INDIRECTLY_CONNECTED,
-        f"links fail between members that are still heard, {len(view.indirectly_connected)} of "
+        f"members are only indirectly connected, {len(view.indirectly_connected)} of "
         f"{len(view.members)}: {names}",
     )
 
@@ -578,7 +581,7 @@ def _unsure(strategy: Strategy, text: str) -> _Answer:
     return _answer(
         strategy,
         ProposalKind.DOWN_ALL,
-        f"{text}, but others may count those that leave or join otherwise, and two sides live",
+        f"{text}, but leaving or joining members could let two sides survive",
     )
 
 
@@ -595,18 +598,18 @@ def _members(count: int, role: str) -> str:
 def _check_role(role: str) -> None:
     if any(mark in role for mark in ",=") or role != role.strip():
         raise ValueError(
-            f"role={role!r} can not be written in a list of parameters: use a role without comma, "
-            f"equals sign and surrounding blanks"
+            f"role={role!r} cannot be a strategy parameter: use a role without commas, "
+            "equals signs or surrounding spaces"
         )
 
 
 def _unknown_parameter(key: str, known: list[str]) -> str:
     if not known:
-        return f"it has no parameters, so {key!r} is none: leave it out"
+        return f"it has no parameters: remove {key!r}"
     near = _nearest(key.replace("-", "_"), known)
     hint = f"did you mean {near!r}? " if near else ""
     allowed = ", ".join(f"{name}={_FORMS[name]}" for name in known)
-    return f"{key!r} is no parameter: {hint}Allowed are {allowed}"
+    return f"{key!r} is not a parameter: {hint}Allowed: {allowed}"
 
 
 def _nearest(word: str, known: list[str]) -> str | None:

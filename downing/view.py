@@ -46,7 +46,7 @@ def addresses(nodes: Collection[NodeId]) -> str:
     """List up to ten addresses, for a message."""
     shown = sorted(nodes)[:10]
     more = f" and {len(nodes) - len(shown)} more" if len(nodes) > len(shown) else ""
-    return ", ".join(node.address for node in shown) + more if shown else "nobody"
+    return ", ".join(node.address for node in shown) + more if shown else "no member"
 
 
 @dataclass(frozen=True)

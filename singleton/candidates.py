@@ -202,11 +202,11 @@ class Candidates:
         if self.view is None:
             return "not a member of a cluster yet"
         if host in self.claims:
-            return f"{host.address} {'takes over by order' if self.is_successor(host) else 'hosts'}"
+            return f"{host.address} {'is taking over' if self.is_successor(host) else 'hosts'}"
         if host is not None:
-            unreachable = host in self.view.unreachable
-            where = "that is not settled, and unreachable" if unreachable else "in reach"
-            return f"{host.address} is the oldest eligible member {where}"
+            if host in self.view.unreachable:
+                return f"{host.address} is the oldest eligible member, but is unreachable"
+            return f"{host.address} is the oldest reachable eligible member"
         me, role = self.view.by_id.get(self.view.self_id), self._context.settings.role
         if me is None or me.status is not Status.UP:
             status = "not a member" if me is None else me.status.name.lower()

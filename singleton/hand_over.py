@@ -222,7 +222,7 @@ class HandOverRound:
         is_overdue = wait_s < settings.hand_over_timeout_s - settings.ask_resend_s
         if is_overdue and all(reply.kind is None for reply in pending.values()):
             if settings.leased:
-                parts.append(f"asks for the lease without it in {wait_s:.1f} s")
+                parts.append(f"requests the lease anyway in {wait_s:.1f} s")
             else:
                 parts.append(f"hosts anyway in {wait_s:.1f} s, uniqueness not proven")
         return "; ".join(parts) or "asking whether an instance runs elsewhere"
@@ -232,9 +232,9 @@ def _explain_reply(peer: NodeId, reply: _Reply, now: float) -> str:
     match reply.kind:
         case AnswerKind.STOPPING:
             since_s = now - (now if reply.stopping_since is None else reply.stopping_since)
-            return f"{peer.address} is stopping its instance for {since_s:.1f} s"
+            return f"{peer.address} has been stopping its instance for {since_s:.1f} s"
         case AnswerKind.BUSY:
-            return f"{peer.address} is older and asks for itself"
+            return f"{peer.address} is an older candidate"
         case AnswerKind.REFUSED:
             return f"{peer.address} refuses: {reply.why or 'it hosts'}"
     return f"asked {peer.address}, no answer for {max(0.0, now - reply.heard_at):.1f} s"

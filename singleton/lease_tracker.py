@@ -48,9 +48,9 @@ class LeaseTracker:
             case events.LeaseDenied():
                 self.status = f"it is held by {event.holder}"
             case events.LeaseAwaited():
-                self.status = f"{event.holder} holds it, perhaps not any more"
+                self.status = f"{event.holder} holds it, unless it has expired"
             case events.LeaseUnknown():
-                self.status = f"nobody can tell who holds it: {event.why}"
+                self.status = f"its holder is unknown: {event.why}"
             case events.LeaseLost():
                 self.is_wanted &= event.needs_release
                 self.is_granted, self.status, self.risk = False, event.why, ""
@@ -131,6 +131,6 @@ class StoreHealth:
     def explain(self, now: float) -> str:
         """Describe why this member is unfit."""
         return (
-            f"its lease store has not answered this node for {now - self._heard_at:.1f} s "
-            f"({self._error}), and it does answer others"
+            f"the lease store has not replied to this node for {now - self._heard_at:.1f} s "
+            f"({self._error}), but replies to other members"
         )

@@ -188,7 +188,7 @@ class SingletonMachine:
     def _on_stop(self, event: events.StopRequested | events.LeaveStarted, now: float) -> None:
         leaves = isinstance(event, events.LeaveStarted)
         self._is_leaving |= leaves
-        why = "this node leaves" if leaves else "stopped by the user"
+        why = "this node is leaving" if leaves else "stopped by the user"
         if self._is_unfit:  # already withdrawn; make it permanent
             self._is_unfit, self._latch = False, why
         elif not self._latch:
@@ -220,7 +220,7 @@ class SingletonMachine:
             self._store.update(fact, now)
             if fact.answers and self._is_unfit:
                 self._is_unfit = False
-                why = "its store answers"
+                why = "the lease store replies again"
                 self._context.publish(events.FitnessChanged(self.type_name, True, why))
                 self._fire(Trigger.READMITTED, now)
 
@@ -293,7 +293,7 @@ class SingletonMachine:
         number = min(ask.up_number, asker.up_number) if ask.up_number > 0 else asker.up_number
         is_older = (number, asker.id) < (self._candidates.up_number, self.self_id)
         if self.state in HOLDING:
-            why = f"its instance {'runs' if self.has_instance else 'is restarted'} here"
+            why = f"its instance {'runs' if self.has_instance else 'is restarting'} here"
             self._answer(asker.id, ask.round, AnswerKind.REFUSED, why=why)
         elif self.state in ENDING:
             self._waiting[asker.id] = ask.round
@@ -346,7 +346,7 @@ class SingletonMachine:
         if notice.kind in (NoticeKind.HOLDS, NoticeKind.DRAINS):
             if self._drains_unguarded:
                 self._moving_to = None
-                self._instance.abort(f"{sender.address} hosts already")
+                self._instance.abort(f"{sender.address} is already hosting")
             return
         self._candidates.retract(sender)
         if notice.kind is NoticeKind.MOVES and notice.who in members:
@@ -584,7 +584,7 @@ class SingletonMachine:
         self._instance.restart_later(now)
 
     def _give_up(self, now: float) -> None:
-        self._latch = f"its instance ended by itself: {self._instance.end_reason}"
+        self._latch = f"its instance terminated by itself: {self._instance.end_reason}"
         self._instance.stop(now, StopCause.STOPPED, self._latch)
 
     def _lose_lease(self, now: float) -> None:
@@ -593,11 +593,11 @@ class SingletonMachine:
         self._instance.stop(now, StopCause.LEASE_LOST, why, unguarded=unguarded)
 
     def _stand_down(self, now: float) -> None:
-        why, at_once = "this node may not host any more", False
+        why, at_once = "this node is no longer eligible", False
         if self._moving_to is not None:
-            why = f"moved to {self._moving_to.address} by order"
+            why = f"moving to {self._moving_to.address} on request"
         elif (host := self._elected()) in self._candidates.claims:
-            why, at_once = f"{host.address} hosts too and is older", True
+            why, at_once = f"{host.address} also hosts and is older", True
         self._instance.stop(now, StopCause.STOOD_DOWN, why, at_once=at_once)
 
     def _withdraw(self, now: float) -> None:
@@ -646,7 +646,7 @@ class SingletonMachine:
                 return f"starting instance {self.attempt}"
             case State.STARTING:
                 return (
-                    f"instance {self.attempt} ended by itself ({instance.end_reason}); "
+                    f"instance {self.attempt} terminated by itself ({instance.end_reason}); "
                     f"the next one starts in {max(0.0, instance.restart_at - now):.1f} s"
                 )
             case State.STOPPING:
@@ -654,27 +654,27 @@ class SingletonMachine:
             case State.RELEASING:
                 return f"stopped ({instance.stop_reason}); its lease is being released"
             case State.ACQUIRING:
-                return f"waiting for the lease: {lease.status or 'it is asked for'}"
+                return f"waiting for the lease: {lease.status or 'request sent'}"
             case State.ASKING:
                 wait_s = lease.retry_at - now
                 if self._round.pending or not self._context.settings.leased or wait_s <= 0:
                     return self._round.explain(now)
-                return f"the lease was lost ({lease.status}); asked for again in {wait_s:.1f} s"
+                return f"the lease was lost ({lease.status}); retrying in {wait_s:.1f} s"
         again = "for now" if self._is_unfit else "again"
         here = f"not hosted here {again}: {self._latch}; " if self._latch else ""
         other, differs = self._candidates.differs
         if other is not None:
-            here = f"not hosted here, since it is not started as at {other.address}: {differs}; "
+            here = f"not hosted here: the configuration differs from {other.address}: {differs}; "
         return here + self._candidates.explain(self._elected())
 
     def _explain_running(self) -> str:
         if risk := self._lease.risk:
-            return f"runs here, and takes in no new message: its lease may end ({risk})"
+            return f"runs here, but accepts no new messages: its lease is at risk ({risk})"
         if silent := ", ".join(peer.address for peer in self.unproven):
-            return f"runs here, and may run at {silent} too: no answer came from there"
+            return f"runs here, and may run at {silent} too, which did not reply"
         if (elder := self._candidates.elder()) is None:
-            return "runs here: this is the oldest eligible member in reach"
-        why = "does not host, and a running instance is not moved for it"
+            return "runs here: this is the oldest reachable eligible member"
+        why = "does not host, and does not displace a running instance"
         return f"runs here: {elder.address} is older but {why}"
 
 

@@ -39,7 +39,7 @@ class SingletonSettings:
 
     def __post_init__(self) -> None:
         if self.role is not None and not (isinstance(self.role, str) and self.role):
-            raise ValueError(f"role={self.role!r} must be a text that is not empty, or None")
+            raise ValueError(f"role={self.role!r} must be a non-empty string or None")
         if self.on_lease_lost not in ON_LEASE_LOST:
             known = " or ".join(map(repr, ON_LEASE_LOST))
             raise ValueError(f"on_lease_lost={self.on_lease_lost!r} must be {known}")
@@ -60,12 +60,12 @@ class SingletonSettings:
         if self.ask_resend_s >= self.hand_over_timeout_s:
             raise ValueError(
                 f"ask_resend_s={self.ask_resend_s} must be less than hand_over_timeout_s="
-                f"{self.hand_over_timeout_s}: a single lost question would pass for silence"
+                f"{self.hand_over_timeout_s}: otherwise one lost request causes a timeout"
             )
         if self.restart_backoff_s < 1.0:
             raise ValueError(
                 f"restart_backoff_s={self.restart_backoff_s} must be at least 1: a restart gives "
-                "the actor a new supervision budget, so a shorter wait makes a hot loop"
+                "the actor a new supervision budget, so a shorter wait causes a busy loop"
             )
         if self.restart_backoff_s > self.restart_backoff_max_s:
             raise ValueError(

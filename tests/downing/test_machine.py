@@ -102,7 +102,7 @@ def test_nobody_wins_while_one_is_neither_unreachable_nor_heard() -> None:
     side.go(15.0)
     assert side.marked == ""
     assert not side.has_ended
-    assert "no answer of d" in side.machine.explain(side.now)
+    assert "no reply from d" in side.machine.explain(side.now)
     side.silent = set()
     side.go(0.6)
     assert side.marked == "e"
@@ -119,7 +119,7 @@ def test_an_answer_to_a_ping_from_before_the_change_makes_nobody_known() -> None
     side.deliver()
     side.go(8.0)
     assert side.marked == ""
-    assert "no answer of d" in side.machine.explain(side.now)
+    assert "no reply from d" in side.machine.explain(side.now)
 
 
 def test_only_the_leader_of_a_side_decides() -> None:
@@ -239,7 +239,7 @@ def test_the_unknown_count_as_lost_for_who_asks_whether_it_loses() -> None:
     side.go(5.1)
     assert side.ended is not None
     assert side.ended.code == 10
-    assert "no answer of c" in side.ended.reason
+    assert "no reply from c" in side.ended.reason
 
 
 def test_who_may_lose_waits_anew_when_the_unknown_one_answers() -> None:
@@ -843,7 +843,7 @@ def test_contact_is_told_when_it_comes_and_goes() -> None:
     side.go(3.0)
     assert [fact.held for fact in side.of(ContactChanged)] == [True, False]
     assert side.machine.state(side.now)["contact"]["held"] is False
-    assert "no word of b:25520" in side.of(ContactChanged)[-1].explain
+    assert "no grant from b:25520" in side.of(ContactChanged)[-1].explain
 
 
 def test_a_leaver_has_no_voice_of_its_own() -> None:
@@ -1005,7 +1005,7 @@ def test_unknown_nobody_acts_nobody_ends_and_it_is_asked_again() -> None:
     assert not side.has_ended
     assert side.marked == ""
     assert side.contact_s <= 0
-    assert "does not answer (timed out)" in side.machine.explain(side.now)
+    assert "store does not reply (timed out)" in side.machine.explain(side.now)
 
 
 def test_f19_unknown_does_not_escalate() -> None:

@@ -712,7 +712,9 @@ def test_an_unordered_stop_is_an_end_by_itself() -> None:
     made = in_state(S.RUNNING)
     made.handle(InstanceStopped(TYPE, 1, "it stopped itself"), 0.0)
     assert at(made) is S.STARTING
-    assert made.explain(0.0).startswith("instance 1 ended by itself (it stopped itself); the next")
+    assert made.explain(0.0).startswith(
+        "instance 1 terminated by itself (it stopped itself); the next"
+    )
 
 
 def test_during_the_backoff_there_is_nothing_to_stop() -> None:
@@ -734,13 +736,13 @@ def test_without_restart_the_tenure_ends_and_the_next_one_is_told() -> None:
     assert WithdrawType(TYPE) in effects
     assert notices(effects, NoticeKind.WITHDRAWN) == [C]
     assert notices(effects, NoticeKind.RELEASED) == [C]
-    assert "its instance ended by itself: done" in made.explain(0.0)
+    assert "its instance terminated by itself: done" in made.explain(0.0)
 
 
 def test_an_instance_that_still_starts_is_stopped_too() -> None:
     made = in_state(S.STARTING)
     effects = made.handle(LeaveStarted(), 0.0)
-    assert StopInstance(TYPE, 1, StopCause.LEAVING, "this node leaves") in effects
+    assert StopInstance(TYPE, 1, StopCause.LEAVING, "this node is leaving") in effects
     assert made.handle(InstanceStarted(TYPE, 1), 0.0) == []
     assert SingletonReleased(TYPE) in made.handle(InstanceStopped(TYPE, 1), 0.0)
 
@@ -840,8 +842,8 @@ def test_the_lease_is_asked_for_after_the_members_and_before_the_start() -> None
     assert of(StartInstance, effects) == []
     for fact, words in (
         (LeaseDenied("lease", "x", 5.0), "it is held by x"),
-        (LeaseAwaited("lease", "x", 5.0), "x holds it, perhaps not any more"),
-        (LeaseUnknown("lease", "down"), "nobody can tell who holds it: down"),
+        (LeaseAwaited("lease", "x", 5.0), "x holds it, unless it has expired"),
+        (LeaseUnknown("lease", "down"), "its holder is unknown: down"),
     ):
         assert of(StartInstance, made.handle(LeaseTold(TYPE, fact), 1.0)) == []
         assert made.explain(1.0) == f"waiting for the lease: {words}"
@@ -881,7 +883,7 @@ def test_a_lost_lease_stops_the_instance_and_is_asked_for_when_it_has_stopped() 
     assert of(DropLease, effects) == [], "there is nothing to give back"
     assert at(made) is S.ASKING
     covered(made, 3.0)
-    assert "asked for again in 5.0 s" in made.explain(3.0)
+    assert "retrying in 5.0 s" in made.explain(3.0)
     assert made.deadline <= 8.0
     assert of(WantLease, made.tick(7.9)) == []
     assert of(WantLease, made.tick(8.0)) == [WantLease(TYPE)]
@@ -955,7 +957,7 @@ def test_at_risk_no_new_message_comes_in_until_it_is_renewed() -> None:
     assert events_of(effects) == [("suspended", "its lease is at risk: down")]
     assert made.host == B, "it hosts all the same"
     assert at(made) is S.RUNNING
-    assert "takes in no new message: its lease may end (down)" in made.explain(1.0)
+    assert "accepts no new messages: its lease is at risk (down)" in made.explain(1.0)
     effects = made.handle(RENEWED, 2.0)
     assert routes(effects) == [B]
     assert events_of(effects) == [("resumed", "")]
@@ -1021,7 +1023,7 @@ def test_who_does_not_reach_the_store_for_a_ttl_lets_another_one_host() -> None:
     assert notices(effects, NoticeKind.WITHDRAWN) == [C], "who is next hears it at once"
     assert of(WatchLease, effects) == [], "it looks at the store on and on"
     assert at(made) is S.LATCHED, "nothing ran here: nobody waits for a store that is away"
-    assert "not hosted here for now: its lease store has not answered" in made.explain(16.0)
+    assert "not hosted here for now: the lease store has not replied" in made.explain(16.0)
 
 
 def test_what_others_look_at_is_waited_for_first() -> None:
@@ -1101,7 +1103,7 @@ def test_who_has_other_terms_than_the_oldest_does_not_host_and_says_so() -> None
     effects = made.handle(view("b", members), 0.0)
     words = "lease store and lease ttl (15 here, 20 there)"
     assert Publish(TermsDiffer(TYPE, A, words)) in effects
-    begin = f"not hosted here, since it is not started as at {A.address}: {words}; "
+    begin = f"not hosted here: the configuration differs from {A.address}: {words}; "
     assert made.explain(0.0).startswith(begin)
     assert at(made) is S.STANDBY
     effects = made.handle(view("b", members[1:], gone={A: Cause.CRASHED}), 1.0)
@@ -1143,24 +1145,24 @@ def test_the_terms_of_a_running_host_are_valid_also_for_older_members() -> None:
 @pytest.mark.parametrize(
     ("state", "words"),
     [
-        (S.STANDBY, "10.0.0.1:25520 is the oldest eligible member in reach"),
+        (S.STANDBY, "10.0.0.1:25520 is the oldest reachable eligible member"),
         (
             S.ASKING,
             "asked 10.0.0.1:25520, no answer for 3.0 s; asked 10.0.0.3:25520, no answer for 3.0 s; "
             "hosts anyway in 7.0 s, uniqueness not proven",
         ),
-        (S.ACQUIRING, "waiting for the lease: it is asked for"),
+        (S.ACQUIRING, "waiting for the lease: request sent"),
         (
             S.RELEASING,
-            "stopped (10.0.0.1:25520 hosts too and is older); its lease is being released",
+            "stopped (10.0.0.1:25520 also hosts and is older); its lease is being released",
         ),
         (S.STARTING, "starting instance 1"),
-        (S.RUNNING, "runs here: this is the oldest eligible member in reach"),
-        (S.STOPPING, "stopping for 3.0 s: 10.0.0.1:25520 hosts too and is older"),
+        (S.RUNNING, "runs here: this is the oldest reachable eligible member"),
+        (S.STOPPING, "stopping for 3.0 s: 10.0.0.1:25520 also hosts and is older"),
         (
             S.LATCHED,
             "not hosted here again: stopped by the user; "
-            "10.0.0.1:25520 is the oldest eligible member in reach",
+            "10.0.0.1:25520 is the oldest reachable eligible member",
         ),
     ],
 )
@@ -1175,8 +1177,8 @@ def test_explain_names_what_each_peer_said() -> None:
     made.handle(answer_from("c", AnswerKind.REFUSED, why="its instance runs here"), 1.0)
     made.handle(answer_from("e", NONE), 1.0)
     assert made.explain(3.0) == (
-        "10.0.0.1:25520 is stopping its instance for 2.0 s; "
-        "10.0.0.2:25520 is older and asks for itself; "
+        "10.0.0.1:25520 has been stopping its instance for 2.0 s; "
+        "10.0.0.2:25520 is an older candidate; "
         "10.0.0.3:25520 refuses: its instance runs here"
     )
 

@@ -88,7 +88,7 @@ def test_a_downed_host_that_still_runs_is_waited_for() -> None:
     leave(troupe, "a")  # it heard the verdict: ordered end
     troupe.run_for(1.0)
     troupe.show("b c", "b c", gone={"a": Cause.DOWNED})
-    assert "10.0.0.1:25520 is stopping its instance" in troupe.nodes["b"].explain(troupe.now)
+    assert "10.0.0.1:25520 has been stopping its instance" in troupe.nodes["b"].explain(troupe.now)
     troupe.run_for(2.0)
     assert troupe.running == "b"
     assert troupe.overlap_s == 0.0

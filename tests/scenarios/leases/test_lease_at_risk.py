@@ -130,7 +130,7 @@ class Shop(World):
     def until_at_risk(self, host: str) -> None:
         """The store goes down, and time goes by until the lease is at risk."""
         self.store.down = True
-        words = "takes in no new message"
+        words = "accepts no new messages"
         self.run_until(lambda: words in self.row(host)["explain"], within_s=TTL_S)
 
 
