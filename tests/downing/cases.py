@@ -1,7 +1,6 @@
-"""Runs one decided case (`sbr-cases.json`) through the product's own strategies and resolver.
+"""Run a case of `sbr-cases.json`, whose `conventions` define the fields.
 
-`run_case` is the door; a case's `conventions` define its fields. `decide_case` says what follows
-from the strategies and the conventions alone, so that the two can be compared.
+`run_case` uses the downing machine. `decide_case` uses only the strategies, for comparison.
 """
 
 from __future__ import annotations
@@ -59,11 +58,7 @@ Case = dict[str, Any]
 
 @dataclass(frozen=True)
 class Situation:
-    """What the resolver knows besides the view.
-
-    `lease`: the answer an acquire would get (granted, denied, error, not-called); `lease_held`:
-    it is ours already, so nobody is asked.
-    """
+    """The inputs besides the view. `lease` is granted, denied, error or not-called."""
 
     is_leader: bool = True
     is_stable: bool = True
@@ -74,17 +69,16 @@ class Situation:
 
 
 def run_case(case: Case) -> dict[str, Any]:
-    """What the product decides: `{"decision": str, "downed": [names, sorted]}`.
+    """Return the machine's `decision` and the sorted names of the `downed` members.
 
-    The resolver of the deciding member is driven through the case's time: the others answer its
-    pings, promise and stop as far as it hears them.
+    The peers answer pings, promise and stop if the deciding member can hear them.
     """
     decision, downed = Drive(case).run()
     return {"decision": decision, "downed": sorted(node.host for node in downed)}
 
 
 def decide_case(case: Case) -> dict[str, Any]:
-    """The same by the strategies and the fallbacks of the conventions, without the resolver."""
+    """Return the result of `run_case` from the strategies and the conventions alone."""
     decision, downed = settle(strategy_of(case), view_of(case), situation_of(case))
     return {"decision": str(decision), "downed": sorted(node.host for node in downed)}
 
@@ -92,7 +86,7 @@ def decide_case(case: Case) -> dict[str, Any]:
 def settle(
     strategy: Strategy, view: PartitionView, situation: Situation
 ) -> tuple[ProposalKind, tuple[NodeId, ...]]:
-    """The effective decision and whom it downs, in this order: quarantine, instability, rule."""
+    """Apply quarantine, instability and the strategy, in this order."""
     if situation.quarantined_by in {member.id for member in view.members}:
         downed = (view.self_id,) if view.self_id in view.downable else ()
         return ProposalKind.DOWN_SELF_QUARANTINED, downed
@@ -108,7 +102,7 @@ def settle(
 def after_lease(
     strategy: Strategy, view: PartitionView, proposal: Proposal, situation: Situation
 ) -> Proposal:
-    """Granted: as proposed. Denied: the reverse. Unknown: nothing is decided."""
+    """Keep the proposal if the lease is granted, reverse it if denied, and otherwise wait."""
     if not proposal.kind.asks_lease or situation.lease_held or situation.lease == "granted":
         return proposal
     if situation.lease == "denied":
@@ -118,7 +112,7 @@ def after_lease(
 
 
 class Drive:
-    """One resolver and everybody that it hears, in a case's time."""
+    """One downing machine and its peers, in virtual time."""
 
     def __init__(self, case: Case) -> None:
         self.view, self.situation = view_of(case), situation_of(case)
@@ -137,14 +131,14 @@ class Drive:
         )
 
     def run(self) -> tuple[str, tuple[NodeId, ...]]:
-        """The effective decision, and whom it downs."""
+        """Return the effective decision and the downed members."""
         situation, down_after_s = self.situation, self.machine.settings.down_after_s
         if situation.quarantined_by in {member.id for member in self.view.members}:
             assert situation.quarantined_by is not None
             return self._told_down(situation.quarantined_by)
         self._show(frozenset(), converged=True)
         if situation.is_unstable:
-            # Each change comes before the view was stable for long enough.
+            # Each change arrives before the view has become stable.
             steps = 2 * int(down_after_s + UNSTABLE_S) + 3
             others = self._others_reachable
             lost = self.view.unreachable & self.view.downable or frozenset(others[:1])
@@ -170,7 +164,7 @@ class Drive:
 
     @property
     def _share_of_stable(self) -> float:
-        """How much of the wait had passed, where it was not over yet."""
+        """How much of an unfinished wait has passed."""
         whole_s = float(self.timing.get("stable_after_s", 2.0))
         since_s = float(self.timing.get("since_latest_change_s", 1.0))
         return min(0.9, since_s / whole_s) if whole_s else 0.9
@@ -178,7 +172,7 @@ class Drive:
     def _result(self) -> tuple[str, tuple[NodeId, ...]]:
         me = self.view.self_id
         if not (self.situation.is_leader or self.situation.is_unstable):
-            # It does not decide for its side; that it may go by its own timer is another matter.
+            # This member is not the decider. Its own exit timer is not checked here.
             assert not self.marked
             return "none", ()
         if self.decided is None:
@@ -187,7 +181,7 @@ class Drive:
             return "none", ()
         downed = self.decided.downed
         if me in downed:
-            # Each of a losing side goes by its own timer, and this one has gone.
+            # Each member of a losing side exits by its own timer, as this one has.
             assert self.ended is not None
             assert self.ended.code == 10
         else:
@@ -195,7 +189,7 @@ class Drive:
         return self.decided.kind, downed
 
     def _told_down(self, by: NodeId) -> tuple[str, tuple[NodeId, ...]]:
-        """Membership hears the verdict: from a member alone it is believed."""
+        """Gossip accepts the verdict only from a member."""
         gossip = membership_of(self.view)
         head = Head(gossip.cluster_id, *(0,) * 3)
         told = YouAreGone(self.view.self_id.uid, int(Cause.DOWNED))
@@ -256,7 +250,7 @@ class Drive:
                     self._answer(to, message)
 
     def _hears(self, node: NodeId) -> bool:
-        """Whoever is reachable, or has seen our very state."""
+        """The peers that are reachable or have seen the current state."""
         view = self.view
         is_member = any(m.id == node and m.status < Status.DOWN for m in view.members)
         return is_member and (node not in view.unreachable or node in view.seen_by)
@@ -285,7 +279,7 @@ class Drive:
 
 
 def membership_of(view: PartitionView) -> GossipMachine:
-    """The membership of the deciding member, welcomed by the others of its view."""
+    """The gossip machine of the deciding member, joined to the others in its view."""
     me = next(m for m in view.members if m.id == view.self_id)
     gossip = GossipMachine(
         replace(me, status=Status.JOINING, up_number=0),
@@ -304,7 +298,7 @@ def membership_of(view: PartitionView) -> GossipMachine:
 
 
 def node_of(name: str) -> NodeId:
-    """The member called `name`; the order of names is the order of addresses."""
+    """The member called `name`. Names and addresses sort alike."""
     return NodeId(name, PORT, 1)
 
 
@@ -320,7 +314,7 @@ def member_of(entry: dict[str, Any]) -> Member:
 
 
 def view_of(case: Case) -> PartitionView:
-    """What the deciding member of a case sees."""
+    """The view of the deciding member."""
     return PartitionView(
         members=tuple(member_of(entry) for entry in case["members"]),
         unreachable=frozenset(node_of(name) for name in case["unreachable"]),
@@ -331,7 +325,7 @@ def view_of(case: Case) -> PartitionView:
 
 
 def situation_of(case: Case) -> Situation:
-    """What a case says of leadership, time and lease; what it omits is favourable."""
+    """Leadership, time and lease of a case. Omitted fields permit a decision."""
     lease = case.get("lease", {})
     by = case.get("quarantined_by")
     return Situation(
@@ -345,7 +339,7 @@ def situation_of(case: Case) -> Situation:
 
 
 def strategy_of(case: Case) -> Strategy:
-    """The strategy of a case with its settings; those it leaves out have their defaults."""
+    """The strategy of a case, with defaults for omitted settings."""
     settings = dict(case["settings"])
     role = settings.get("role", "")
     match case["strategy"]:
@@ -369,6 +363,6 @@ def strategy_of(case: Case) -> Strategy:
 
 
 def load(name: str) -> list[Case]:
-    """The cases of one file beside this one."""
+    """Load a case file from this directory."""
     text = (Path(__file__).parent / name).read_text(encoding="utf-8")
     return list(json.loads(text)["cases"])

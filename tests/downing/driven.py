@@ -1,7 +1,6 @@
-"""One resolver, its clock, and the others as far as they answer; views are drawn as pictures.
+"""Drive one downing machine in virtual time, with views drawn as in `pictures`.
 
-The part of the picture that has `me` is reachable and answers at once, unless a test says otherwise
-(`silent`, `grants`, `quiet_s`, `late`); what the resolver orders is carried out in the next view.
+By default the members on its side reply at once, and its effects are applied in the next view.
 """
 
 from __future__ import annotations
@@ -35,11 +34,11 @@ TICKS_MAX = 2_000
 
 
 class Driven:
-    """The resolver of `me`. All agreed on the first view: it is the base.
+    """The machine of `me`. The first view is the base.
 
-    `silent`: names that are reachable, as the view has it, and answer nothing. `grants`: what a
-    name answers to a ping. `quiet_s`: how long it says that it gave no grant. `stopping`: names
-    that answer a stop order. `late`: names whose answers are kept in `kept` instead.
+    Members in `silent` are reachable but never reply. `grants` and `quiet_s` override a member's
+    replies. Members in `stopping` confirm a stop order. Replies of those in `late` are held in
+    `kept`.
     """
 
     def __init__(
@@ -73,7 +72,7 @@ class Driven:
             self.handle(ContactWanted(True))
         self.see(picture, agreed=agreed)
 
-    # what happens to it
+    # inputs
 
     def see(
         self,
@@ -85,9 +84,8 @@ class Driven:
         suspects: str = "",
         records: str = "",
     ) -> None:
-        """A view, a moment later; other parts than ours are unreachable.
-
-        `records`: "ab cd" is a of b, c of d.
+        """Apply a view a moment later. In `records`, "ab cd" means that a reports b and c reports
+        d.
         """
         self.now += MOMENT_S
         parts = parts_of(picture)
@@ -120,19 +118,19 @@ class Driven:
         self.handle(self.view)
 
     def hear(self, sender: str, message: object, via: str | None = None) -> None:
-        """A message of another member."""
+        """Deliver a peer's message."""
         self.handle(PeerMessage(node_of(sender), message, node_of(via) if via else None))
 
     def handle(self, event: object) -> None:
-        """Any event."""
+        """Deliver an event."""
         self._perform(self.machine.handle(event, self.now))
 
     def order(self, name: str) -> None:
-        """An operator of this node wants that member down."""
+        """Order a member down, as an operator of this node."""
         self.handle(DownRequested(node_of(name)))
 
     def go(self, s: float) -> None:
-        """Let time go by; it is ticked exactly when it is due."""
+        """Advance time, ticking exactly at each deadline."""
         until = self.now + s
         ticks = 0
         while self.machine.deadline <= until:
@@ -144,24 +142,24 @@ class Driven:
         self.now = until
 
     def deliver(self) -> None:
-        """What `late` ones answered arrives now."""
+        """Deliver the held replies."""
         kept, self.kept = self.kept, []
         for event in kept:
             self.handle(event)
 
-    # what it did
+    # outputs
 
     def of(self, kind: type[T]) -> list[T]:
-        """Its orders and published facts of one kind, in order."""
+        """The effects and published events of one type, in order."""
         found = (e.fact if isinstance(e, Publish) else e for _, e in self.effects)
         return [each for each in found if isinstance(each, kind)]
 
     def sent(self, kind: type[T], to: str | None = None) -> list[T]:
-        """Its messages of one kind."""
+        """The sent messages of one type."""
         return [send.message for send in self.sends(kind, to)]  # type: ignore[misc]
 
     def sends(self, kind: type, to: str | None = None) -> list[Send]:
-        """The same with their envelopes."""
+        """The `Send` effects for one message type."""
         return [
             effect
             for _, effect in self.effects
@@ -172,27 +170,27 @@ class Driven:
 
     @property
     def marked(self) -> str:
-        """Whom it marked down, in order: "d e"."""
+        """The members marked down, in order, such as "d e"."""
         return " ".join(node.host for each in self.of(MarkDown) for node in each.members)
 
     @property
     def ended(self) -> Exit | None:
-        """Its first order to end."""
+        """The first `Exit` effect."""
         return next(iter(self.of(Exit)), None)
 
     @property
     def has_ended(self) -> bool:
-        """Whether there is one."""
+        """True if there is an `Exit` effect."""
         return self.ended is not None
 
     @property
     def contact_s(self) -> float:
-        """For how long it still has contact, as it told the gate."""
+        """The remaining contact, according to the last `SetContact`."""
         told = self.of(SetContact)
         return told[-1].until - self.now if told else -1.0
 
     def when(self, kind: type) -> list[float]:
-        """At which instants, from the start, it gave effects (or messages, facts) of this kind."""
+        """The times of the effects, messages or events of one type."""
         return [
             at - START
             for at, e in self.effects
@@ -202,7 +200,7 @@ class Driven:
         ]
 
     def forget(self) -> None:
-        """Look only at what comes from now on."""
+        """Discard the recorded effects."""
         self.effects.clear()
 
     def _perform(self, effects: list[object]) -> None:
@@ -217,7 +215,7 @@ class Driven:
                 case MarkDown():
                     self._downed |= set(effect.members)
                     self.see(self._picture, leader=self._leader)
-        # Membership has carried out what was ordered before any answer comes.
+        # Gossip applies the effects before any reply arrives.
         for answer in answers:
             if answer is not None:
                 self.handle(answer)
@@ -246,7 +244,7 @@ class Driven:
 
 
 def leader_of(members: tuple[Member, ...], reachable: set[NodeId]) -> NodeId | None:
-    """The lowest reachable one that is up or leaving."""
+    """The reachable voter with the lowest address."""
     return min(
         (m.id for m in members if m.id in reachable and m.status in (Status.UP, Status.LEAVING)),
         default=None,

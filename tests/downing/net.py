@@ -1,12 +1,9 @@
-"""Several resolvers on a little network of their own, whose membership lies at will.
+"""Run several downing machines on a simulated network with an arbitrary failure detector.
 
-Reachability here is whatever a schedule says, true or not: what keeps two from acting at once must
-hold whatever the detector believes. Membership moves as the product's does: a record goes one way,
-leaders act under agreement, a base is what everybody held at one instant. Nothing else of the
-product runs: no gossip, no node.
-
-The judge knows the true time. Once anybody has marked a process down (and it had not said that
-nothing runs there), that process has no contact, by its own clock, nor ever gets it again.
+The schedule sets reachability, rightly or wrongly, because safety must not depend on it. Membership
+is a model of gossip: statuses only advance, and leaders act on agreed views. The checker uses true
+time. A process that is marked down without having confirmed its stop must have no contact by its
+own clock, then or later.
 """
 
 from __future__ import annotations
@@ -43,13 +40,13 @@ STEPS_MAX = 100_000
 
 @dataclass(frozen=True, slots=True)
 class Breach:
-    """A process that acted, or could, after it had been marked down."""
+    """A process that had contact after it was marked down."""
 
     at_s: float
     subject: str
     marked_by: str
     marked_at_s: float
-    ahead_s: float  # for so long it could still act
+    ahead_s: float  # the contact that remained
 
     def __str__(self) -> str:
         return (
@@ -59,7 +56,7 @@ class Breach:
 
 
 class Peer:
-    """One process: its resolver, its table of members, its clock."""
+    """One process, with its machine, member table and clock."""
 
     def __init__(self, net: Net, name: str, rate: float, strategy: str) -> None:
         self.net = net
@@ -67,7 +64,7 @@ class Peer:
         self.rate = rate
         self.offset_s = 1000.0 * (1 + ord(name) - ord("a"))
         self.table: dict[NodeId, Member] = {}
-        self.lost: set[NodeId] = set()  # as its records have it
+        self.lost: set[NodeId] = set()  # according to its own records
         self.agreed: tuple[object, ...] = ()
         self.paused_until = 0.0
         self.fell_asleep_at = 0.0
@@ -81,17 +78,17 @@ class Peer:
 
     @property
     def clock(self) -> float:
-        """Its own reading."""
+        """The time on this process's clock."""
         return self.offset_s + self.net.now * self.rate
 
     @property
     def key(self) -> tuple[object, ...]:
-        """The members as it holds them."""
+        """The members in this process's table."""
         return tuple((m.id, m.status) for m in self._members())
 
     @property
     def leader(self) -> NodeId | None:
-        """The lowest that counts and that it holds reachable."""
+        """The reachable voter with the lowest address."""
         return min(
             (m.id for m in self._members()
              if m.status in (Status.UP, Status.LEAVING) and m.id not in self.lost),
@@ -104,7 +101,7 @@ class Peer:
         )
 
     def view(self) -> MembershipView:
-        """What membership would publish."""
+        """The view that gossip would publish."""
         members = tuple(self._members())
         unreachable = frozenset(
             m.id for m in members if m.id in self.lost and m.status < Status.DOWN
@@ -122,22 +119,22 @@ class Peer:
         )
 
     def show(self) -> None:
-        """Its membership has changed."""
+        """Pass the current view to the machine."""
         self.take(self.view())
 
     def take(self, event: object) -> None:
-        """An event, now or when it wakes."""
+        """Deliver an event now, or after a pause."""
         if self.gone:
             return
         if self.net.now < self.paused_until:
-            # Its membership is in the same process: it tells of what it holds when it wakes.
+            # Gossip is paused too, and publishes its view on resumption.
             if not isinstance(event, MembershipView):
                 self.inbox.append(event)
             return
         self._perform(self.machine.handle(event, self.clock))
 
     def wake(self) -> None:
-        """Its pause is over: first it notices, then it reads what came."""
+        """End a pause: report it, then deliver the queued events."""
         if self.gone or self.net.now < self.paused_until:
             return
         gap_s = (self.net.now - self.fell_asleep_at) * self.rate
@@ -175,7 +172,7 @@ class Peer:
         self.show()
 
     def _stop(self) -> None:
-        """Nothing runs here any more."""
+        """Confirm that all singletons have stopped."""
         self.stopped = True
         self.take(NothingRuns())
         self.net.at(0.5, self._leave_the_stage)
@@ -193,7 +190,7 @@ class Peer:
                 self.net.at(wait_s + 1e-7, self.tick)
 
     def merge(self, other: Peer) -> None:
-        """What the other one holds comes here: a status goes one way."""
+        """Merge another process's table. Statuses only advance."""
         before = self.key
         for node, member in other.table.items():
             known = self.table.get(node)
@@ -203,7 +200,7 @@ class Peer:
             self.show()
 
     def lead(self) -> None:
-        """As the leader: under agreement one step for each that waits for one."""
+        """As leader of an agreed view, advance each member by one status."""
         if self.gone or self.ended or self.net.now < self.paused_until or self.leader != self.id:
             return
         net = self.net
@@ -227,17 +224,14 @@ class Peer:
             self.show()
 
     def agree(self, key: tuple[object, ...]) -> None:
-        """The leader says that all hold these."""
+        """Accept the leader's report that the view has converged."""
         if self.key == key:
             self.agreed = key
             self.show()
 
 
 class Net:
-    """Some processes, all up and agreed, and a schedule of what happens to them.
-
-    `run` plays it and returns the first breach. `marks` has who was marked down, by whom and when.
-    """
+    """A converged cluster and a schedule of faults. `marks` records each `MarkDown`."""
 
     def __init__(
         self,
@@ -276,7 +270,7 @@ class Net:
             self.at(at_s, getattr(self, f"do_{kind}"), one, other)
 
     def run(self, s: float) -> Breach | None:
-        """Play for so long; the first breach, if any."""
+        """Run the schedule and return the first violation, if any."""
         steps = 0
         while self._queue and self._queue[0][0] <= s and not self.breaches:
             self.now, _, action, args = heapq.heappop(self._queue)
@@ -287,11 +281,11 @@ class Net:
         return self.breaches[0] if self.breaches else None
 
     def at(self, after_s: float, action: Callable[..., object], *args: object) -> None:
-        """Do it so much later."""
+        """Schedule a call."""
         heapq.heappush(self._queue, (self.now + after_s, next(self._count), action, args))
 
     def send(self, sender: Peer, order: Send) -> None:
-        """One way, straight or through a helper; a cut loses it."""
+        """Send directly or through a helper. A partition drops the message."""
         stations = [sender.id, *([order.via] if order.via else []), order.to]
         if order.via and not isinstance(order.message, RELAYABLE):
             return
@@ -307,11 +301,11 @@ class Net:
         self.at(delay_s, receiver.take, PeerMessage(stations[0], message, via))
 
     def passes(self, one: NodeId, other: NodeId) -> bool:
-        """Whether a frame would arrive."""
+        """True if a message would arrive."""
         return (one, other) not in self._cut
 
     def marked(self, by: Peer, node: NodeId, cause: Cause) -> None:
-        """Somebody has marked this process down."""
+        """Record that a process was marked down."""
         if cause in (Cause.DOWNED, Cause.ORDERED):
             self.marks.setdefault(node, (by.id.host, self.now))
 
@@ -333,44 +327,44 @@ class Net:
         for peer in awake:
             peer.lead()
 
-    # what a schedule can have; names in texts, "" for none
+    # schedule steps, which take strings of member names
 
     def do_cut(self, one: str, other: str) -> None:
-        """Both ways between each of the one and each of the other; noticed or not."""
+        """Cut all links between two groups, in both directions."""
         self._each(one, other, self._cut.add)
         self._each(other, one, self._cut.add)
 
     def do_mute(self, one: str, other: str) -> None:
-        """One way."""
+        """Cut the links in one direction."""
         self._each(one, other, self._cut.add)
 
     def do_heal(self, one: str, other: str) -> None:
-        """All cuts."""
+        """Restore all links."""
         self._cut.clear()
 
     def do_lose(self, one: str, other: str) -> None:
-        """Each of the one holds each of the other unreachable, rightly or not."""
+        """Make one group consider the other unreachable."""
         self._note(one, other, lose=True)
 
     def do_find(self, one: str, other: str) -> None:
-        """And reachable again."""
+        """Make one group consider the other reachable again."""
         self._note(one, other, lose=False)
 
     def do_pause(self, one: str, other: str) -> None:
-        """For `other` tenths of a second."""
+        """Pause for `other` tenths of a second."""
         for peer in self._peers(one):
             peer.fell_asleep_at = self.now
             peer.paused_until = self.now + float(other) / 10
             self.at(float(other) / 10 + 1e-7, peer.wake)
 
     def do_down(self, one: str, other: str) -> None:
-        """An operator at one wants the other down."""
+        """Order `other` down, as an operator at `one`."""
         for peer in self._peers(one):
             for node in other:
                 peer.take(DownRequested(node_of(node)))
 
     def do_leave(self, one: str, other: str) -> None:
-        """In order; what runs there has stopped a moment later."""
+        """Leave gracefully. The singletons stop a moment later."""
         for peer in self._peers(one):
             member = peer.table[peer.id]
             if member.status is Status.UP:
@@ -379,7 +373,7 @@ class Net:
                 self.at(0.1, setattr, peer, "stopped", True)
 
     def do_crash(self, one: str, other: str) -> None:
-        """Without a word."""
+        """Crash without notice."""
         for peer in self._peers(one):
             peer.gone = True
 

@@ -1,7 +1,7 @@
-"""Splits drawn as text: `"a b | c? d-"` is two parts, each of which sees the other unreachable.
+"""Partitions drawn as text: `"a b | c? d-"` has two sides that cannot reach each other.
 
-Behind a name: `?` joining, `~` weakly up, `-` leaving, `!` exiting, `x` down, `*` has the role
-`core`. Ages follow the alphabet, `a` is the oldest, and so do the addresses.
+Suffixes: `?` joining, `~` weakly up, `-` leaving, `!` exiting, `x` down, `*` has the role `core`.
+Ages and addresses follow the alphabet, so `a` is the oldest and lowest.
 """
 
 from __future__ import annotations
@@ -32,18 +32,18 @@ def parts_of(picture: str) -> list[list[Member]]:
 
 
 def views_of(picture: str) -> list[PartitionView]:
-    """What the leader of each part sees of a clean split."""
+    """The view of each side's leader in a clean partition."""
     return views_of_parts(parts_of(picture))
 
 
 def views_of_parts(parts: list[list[Member]]) -> list[PartitionView]:
-    """What each part sees that reaches none of the others, and all of its own."""
+    """The view of each side."""
     members = tuple(member for part in parts for member in part)
     return [view_of_part(part, members) for part in parts]
 
 
 def view_of_part(part: list[Member], members: tuple[Member, ...]) -> PartitionView:
-    """`members` as the leader of `part` sees them: unreachable, but for its own."""
+    """The view of the leader of `part`, in which all other members are unreachable."""
     own = frozenset(member.id for member in part)
     unreachable = frozenset(member.id for member in members) - own
     leader = leader_of(part)
@@ -52,7 +52,7 @@ def view_of_part(part: list[Member], members: tuple[Member, ...]) -> PartitionVi
 
 
 def leader_of(part: list[Member]) -> NodeId:
-    """The lowest address that is up or leaving, else the furthest on its way up."""
+    """The voter with the lowest address, or else the member closest to being up."""
     order = [
         (Status.UP, Status.LEAVING),
         (Status.WEAKLY_UP,),
@@ -69,13 +69,13 @@ def leader_of(part: list[Member]) -> NodeId:
 
 
 def verdicts(strategy: Strategy, picture: str) -> str:
-    """What each part decides, in the order of the picture: `"live | die"`."""
+    """The decision of each side, such as `"live | die"`."""
     kinds = [strategy.decide(view).kind for view in views_of(picture)]
     return " | ".join(VERDICTS.get(kind, str(kind)) for kind in kinds)
 
 
 def names_of(nodes: tuple[NodeId, ...]) -> str:
-    """The members called by name, in the order given: `"a b"`."""
+    """The members with these names, in the given order."""
     return " ".join(node.host for node in nodes)
 
 

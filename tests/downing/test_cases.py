@@ -1,4 +1,4 @@
-"""The decided cases: one view each, and what must come of it."""
+"""Reference cases, each with one view and its expected decision."""
 
 from __future__ import annotations
 
@@ -27,22 +27,19 @@ each_case = pytest.mark.parametrize("case", CASES, ids=[case["id"] for case in C
 
 
 @each_case
-def test_a_case_is_decided_as_written(case: Case) -> None:
-    """Decision and downed members are exactly those of the case."""
+def test_machine_decides_each_case_as_expected(case: Case) -> None:
     expected = {name: case["expect"][name] for name in ("decision", "downed")}
     assert run_case(case) == expected
 
 
 @each_case
-def test_the_strategy_alone_and_the_fallbacks_come_to_the_same(case: Case) -> None:
-    """Without the resolver: the strategy's answer, then lease, stability and quarantine."""
+def test_strategy_and_fallbacks_alone_give_the_same_decision(case: Case) -> None:
     expected = {name: case["expect"][name] for name in ("decision", "downed")}
     assert decide_case(case) == expected
 
 
 @each_case
-def test_a_strategy_proposes_as_written(case: Case) -> None:
-    """Before lease and fallbacks: the kind, the delay, self as the last one downed."""
+def test_strategy_proposes_the_expected_kind_delay_and_order(case: Case) -> None:
     view, situation = view_of(case), situation_of(case)
     if situation.quarantined_by or situation.is_unstable or not view.unreachable:
         return
@@ -56,16 +53,15 @@ def test_a_strategy_proposes_as_written(case: Case) -> None:
 
 @each_case
 def test_indirectly_connected_members_are_those_of_the_case(case: Case) -> None:
-    """Derived from the records and from who has seen the state."""
     derived = {node.host for node in view_of(case).indirectly_connected}
     assert derived == set(case["indirectly_connected"])
 
 
 @pytest.mark.parametrize("scenario", SCENARIOS, ids=[each["id"] for each in SCENARIOS])
-def test_the_sides_of_an_event_leave_the_survivors_that_are_written(
+def test_decisions_of_all_sides_leave_the_expected_survivors(
     scenario: dict[str, Any],
 ) -> None:
-    """Each side's decision reaches that side only: who is left over all of them."""
+    """Each decision affects only its own side."""
     survivors: set[str] = set()
     cases = {case["id"]: case for case in GIVEN}
     for case in (cases[number] for number in scenario["cases"]):
@@ -76,8 +72,7 @@ def test_the_sides_of_an_event_leave_the_survivors_that_are_written(
 
 
 @pytest.mark.parametrize("answer", ["denied", "error", "not-called"])
-def test_a_lease_that_is_held_already_is_not_asked_for(answer: str) -> None:
-    """Held means granted, whatever an acquire would have answered."""
+def test_held_lease_is_not_requested_again(answer: str) -> None:
     for case in (case for case in GIVEN if case["strategy"] == "lease-majority"):
         held = {**case, "lease": {"acquire": answer, "already_held": True}}
         granted = {**case, "lease": {"acquire": "granted", "already_held": False}}
@@ -85,8 +80,8 @@ def test_a_lease_that_is_held_already_is_not_asked_for(answer: str) -> None:
 
 
 @each_case
-def test_who_does_not_lead_or_is_not_stable_decides_nothing(case: Case) -> None:
-    """Only instability and quarantine act without leadership and stability."""
+def test_only_the_leader_of_a_stable_view_decides(case: Case) -> None:
+    """Instability and quarantine are the exceptions."""
     situation = situation_of(case)
     if situation.is_unstable or situation.quarantined_by:
         return
@@ -95,8 +90,7 @@ def test_who_does_not_lead_or_is_not_stable_decides_nothing(case: Case) -> None:
 
 
 @each_case
-def test_an_unstable_view_downs_everything_leader_or_not(case: Case) -> None:
-    """Whatever the strategy; who is exiting or down already is not downed again."""
+def test_unstable_view_downs_all_members_even_without_leadership(case: Case) -> None:
     if "quarantined_by" in case:
         return
     result = run_case({**case, "unstable": True, "self_is_leader": False})
@@ -104,14 +98,12 @@ def test_an_unstable_view_downs_everything_leader_or_not(case: Case) -> None:
     assert result == {"decision": "down-all", "downed": living}
 
 
-def test_the_word_of_who_is_no_member_is_not_heeded() -> None:
-    """Quarantined by a stranger: nothing happens."""
+def test_quarantine_by_a_non_member_is_ignored() -> None:
     case = next(case for case in GIVEN if "quarantined_by" in case)
     assert run_case({**case, "quarantined_by": "z"}) == {"decision": "none", "downed": []}
 
 
-def test_the_referees_cases_are_six() -> None:
-    """The same schema as the given ones."""
+def test_referee_file_has_six_cases() -> None:
     own = load("keep-referee-cases.json")
     assert [case["id"] for case in own] == [f"KR-0{number}" for number in range(1, 7)]
     assert {key for case in own for key in case} <= {key for case in GIVEN for key in case}

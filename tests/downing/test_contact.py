@@ -1,7 +1,6 @@
-"""Contact, rule by rule: what a grant is worth, and until when a node may act.
+"""Contact: which grants count, and until when a node may run singletons.
 
-Default settings: a grant is valid for 2.5 s from the instant its ping was sent; a round of pings
-each 0.5 s; one without answer after 0.25 s goes through others.
+By default a grant lasts 2.5 s, pings are sent every 0.5 s, and they are relayed after 0.25 s.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ ROUND_S = 0.5
 
 
 class Asking:
-    """The contact of `a`; answers come when a test says so."""
+    """The `Contact` of member `a`, with replies under the test's control."""
 
     def __init__(
         self, picture: str = "a b c d e", strategy: str = "keep-majority", **settings: float
@@ -40,12 +39,12 @@ class Asking:
         self.contact.ask(0.0, wanted=True, all_members=False)
 
     def see(self, picture: str, now: float = 0.0, *, agreed: bool = False) -> None:
-        """A view."""
+        """Apply a view."""
         members = tuple(sorted((m for p in parts_of(picture) for m in p), key=lambda m: m.id))
         self.show(members, now, agreed=agreed)
 
     def show(self, members: tuple[Member, ...], now: float = 0.0, *, agreed: bool = False) -> None:
-        """These members, all reachable."""
+        """Apply a view in which these members are reachable."""
         digest = hash(tuple((m.id, m.status) for m in members))
         leader = leader_of(members, {m.id for m in members})
         self.contact.view_changed(
@@ -53,14 +52,14 @@ class Asking:
                            members_digest=digest), now)  # fmt: skip
 
     def round(self, now: float) -> dict[str, ContactPing]:
-        """The next round, asked of whom."""
+        """Begin the next round and return the pinged members."""
         self.sent.clear()
         self.contact.tick(now)
         return self.asked
 
     @property
     def asked(self) -> dict[str, ContactPing]:
-        """Who was asked directly since the last round began."""
+        """The members pinged directly in the last round."""
         return {
             send.to.host: send.message
             for send in self.sent
@@ -68,20 +67,19 @@ class Asking:
         }
 
     def answer(self, names: str, now: float, grant: Grant = Grant.GIVEN, seq: int = 0) -> None:
-        """They answer the newest ping, or the one of this number."""
+        """Reply to the newest ping, or to the given one."""
         seq = seq or max(ping.seq for ping in self.asked.values())
         for name in names.split():
             ack = ContactAck(seq, grant, self.contact.base_digest)
             assert self.contact.answered(node_of(name), ack, now)
 
     def until(self, now: float) -> float:
-        """Counted anew."""
+        """Recompute and return the end of contact."""
         self.contact.refresh(now)
         return self.contact.until
 
 
 def test_a_grant_is_valid_from_the_instant_its_ping_was_sent() -> None:
-    """However late its answer comes."""
     for answered_at in (0.001, 0.4, 2.4):
         node = Asking()
         node.round(0.0)
@@ -89,8 +87,8 @@ def test_a_grant_is_valid_from_the_instant_its_ping_was_sent() -> None:
         assert node.until(answered_at) == CONTACT_S
 
 
-def test_an_answer_after_its_time_is_worth_nothing() -> None:
-    """It lay in a buffer while this process slept."""
+def test_late_reply_gives_no_contact() -> None:
+    """The reply was buffered while this process was paused."""
     node = Asking()
     node.round(0.0)
     node.answer("b c d e", 9.0)
@@ -98,7 +96,7 @@ def test_an_answer_after_its_time_is_worth_nothing() -> None:
 
 
 def test_the_newest_surviving_set_counts() -> None:
-    """c has answered two rounds, b only the first: with both of them a lives until b's ends."""
+    """c has answered two rounds and b only the first, so contact ends with b's grant."""
     node = Asking()
     node.round(0.0)
     node.answer("b c", 0.01)
@@ -109,7 +107,7 @@ def test_the_newest_surviving_set_counts() -> None:
     assert node.until(0.7) == CONTACT_S + ROUND_S
 
 
-def test_too_few_grants_are_none() -> None:
+def test_too_few_grants_give_no_contact() -> None:
     node = Asking()
     node.round(0.0)
     node.answer("b", 0.01)
@@ -119,7 +117,6 @@ def test_too_few_grants_are_none() -> None:
 
 @pytest.mark.parametrize("grant", [Grant.UNREACHABLE, Grant.PROMISED, Grant.GONE])
 def test_only_a_given_grant_counts(grant: Grant) -> None:
-    """A member grants no contact to a peer that it considers unreachable or down."""
     node = Asking()
     node.round(0.0)
     node.answer("b c d e", 0.01, grant)
@@ -131,8 +128,8 @@ def test_only_a_given_grant_counts(grant: Grant) -> None:
     assert node.until(0.51) == CONTACT_S + ROUND_S
 
 
-def test_a_refusal_does_not_take_back_a_grant_that_was_given() -> None:
-    """Who promises says how long ago that was: nobody may act on less than its word."""
+def test_refusal_does_not_revoke_an_earlier_grant() -> None:
+    """A promise accounts for the earlier grant."""
     node = Asking()
     node.round(0.0)
     node.answer("b c", 0.01)
@@ -141,7 +138,7 @@ def test_a_refusal_does_not_take_back_a_grant_that_was_given() -> None:
     assert node.until(0.51) == CONTACT_S
 
 
-def test_an_answer_that_nobody_asked_for_is_ignored() -> None:
+def test_unsolicited_reply_is_ignored() -> None:
     node = Asking()
     node.round(0.0)
     for sender, seq in (("b", 99), ("b", 0), ("z", 1)):
@@ -149,14 +146,13 @@ def test_an_answer_that_nobody_asked_for_is_ignored() -> None:
     assert node.until(0.1) == -math.inf
 
 
-def test_all_are_asked_joining_ones_too_but_none_that_is_down() -> None:
-    """A promotion enlarges the count by members that were asked before."""
+def test_joining_members_are_pinged_but_down_members_are_not() -> None:
+    """A promotion then adds voters that have already granted."""
     node = Asking("a b c- d! e? fx")
     assert sorted(node.round(0.0)) == ["b", "c", "d", "e"]
 
 
-def test_a_change_of_the_view_is_asked_about_at_once() -> None:
-    """Not a round later; but not without end."""
+def test_view_change_triggers_a_rate_limited_round() -> None:
     node = Asking("a b c")
     node.round(0.0)
     node.see("a b c d", 0.2)
@@ -166,7 +162,7 @@ def test_a_change_of_the_view_is_asked_about_at_once() -> None:
     assert 0.2 < node.contact.deadline <= 0.26
 
 
-def test_five_rounds_fit_into_the_time_of_a_grant() -> None:
+def test_grant_lasts_five_rounds() -> None:
     node = Asking()
     at = [node.contact.deadline]
     while at[-1] < CONTACT_S:
@@ -177,8 +173,7 @@ def test_five_rounds_fit_into_the_time_of_a_grant() -> None:
     assert at == pytest.approx([0.0, 0.5, 1.0, 1.5, 2.0, 2.5])
 
 
-def test_who_does_not_answer_is_asked_through_up_to_three_that_do() -> None:
-    """A host cut from all but one goes on."""
+def test_unanswered_ping_is_relayed_through_up_to_three_members() -> None:
     node = Asking("a b c d e f")
     node.round(0.0)
     node.answer("b c d e", 0.01)
@@ -190,7 +185,7 @@ def test_who_does_not_answer_is_asked_through_up_to_three_that_do() -> None:
     assert all(send.to == node_of("f") for send in node.sent)
 
 
-def test_with_one_helper_all_others_are_asked_through_it() -> None:
+def test_single_helper_relays_to_all_other_members() -> None:
     node = Asking()
     node.round(0.0)
     node.answer("b", 0.01)
@@ -204,7 +199,7 @@ def test_with_one_helper_all_others_are_asked_through_it() -> None:
     assert node.until(0.3) == CONTACT_S
 
 
-def test_nobody_answers_and_nobody_is_asked_through() -> None:
+def test_nothing_is_relayed_when_no_member_replies() -> None:
     node = Asking()
     node.round(0.0)
     node.sent.clear()
@@ -212,7 +207,7 @@ def test_nobody_answers_and_nobody_is_asked_through() -> None:
     assert node.sent == []
 
 
-def test_what_goes_through_others_is_bounded() -> None:
+def test_relayed_pings_are_bounded() -> None:
     members = tuple(Member(NodeId(f"n{i:03}", 1, 1), status=Status.UP, up_number=i + 2)
                     for i in range(100))  # fmt: skip
     node = Asking("a", relays_max=10, pinged_max=1000)
@@ -225,8 +220,8 @@ def test_what_goes_through_others_is_bounded() -> None:
     assert len(node.sent) == 10
 
 
-def test_of_very_many_enough_are_asked_and_others_each_time() -> None:
-    """51 of 101 and three more, in turn; all of them while somebody is unreachable."""
+def test_large_cluster_pings_a_rotating_quorum() -> None:
+    """51 of 101 plus three, or all while a member is unreachable."""
     members = (
         Member(node_of("a"), status=Status.UP, up_number=1),
         *(Member(NodeId(f"n{i:03}", 1, 1), status=Status.UP, up_number=i + 2) for i in range(100)),
@@ -244,7 +239,7 @@ def test_of_very_many_enough_are_asked_and_others_each_time() -> None:
     assert len(node.round(60.0)) == 100
 
 
-def test_a_leaver_counts_without_itself() -> None:
+def test_leaving_member_does_not_count_itself() -> None:
     node = Asking("a- b c")
     node.round(0.0)
     node.answer("b", 0.01)
@@ -253,12 +248,11 @@ def test_a_leaver_counts_without_itself() -> None:
     assert node.until(0.01) == CONTACT_S
 
 
-def test_alone_it_needs_nobody() -> None:
+def test_single_member_always_has_contact() -> None:
     assert Asking("a").until(0.0) == math.inf
 
 
-def test_members_that_went_stay_in_the_base_and_have_no_voice() -> None:
-    """Until all have agreed on the view without them."""
+def test_departed_members_stay_in_the_base_until_convergence() -> None:
     node = Asking()
     node.see("a b c dx ex", 1.0)
     node.contact.tick(1.0)
@@ -269,9 +263,8 @@ def test_members_that_went_stay_in_the_base_and_have_no_voice() -> None:
     assert node.until(2.0) == 1.5 + CONTACT_S
 
 
-def test_a_grant_of_one_that_went_lasts_as_long_as_any() -> None:
-    """It stays in the base, and had promised nothing: five of eight that leave at once do not stop
-    who stays, while the smaller view is being agreed on."""
+def test_grant_of_a_departed_member_lasts_its_full_time() -> None:
+    """Five of eight can leave without suspending the rest."""
     node = Asking("a b c d e f g h")
     node.round(0.0)
     node.answer("b c d e f g h", 0.01)
@@ -284,8 +277,8 @@ def test_a_grant_of_one_that_went_lasts_as_long_as_any() -> None:
     assert node.until(CONTACT_S) == 0.5 + CONTACT_S
 
 
-def test_the_grants_of_those_that_went_do_not_carry_the_view() -> None:
-    """Those that stay have to grant as well: they may have agreed without us by now."""
+def test_grants_of_departed_members_do_not_count_in_the_current_view() -> None:
+    """The remaining members may have agreed on a view without us."""
     node = Asking("a b c d e f g h")
     node.round(0.0)
     node.answer("d e f g h", 0.01)
@@ -294,8 +287,7 @@ def test_the_grants_of_those_that_went_do_not_carry_the_view() -> None:
     assert node.until(0.41) == -math.inf
 
 
-def test_l1_a_base_of_others_is_adopted_from_a_ping_and_from_an_answer() -> None:
-    """What one has seen agreed holds for all who hold these members."""
+def test_base_is_adopted_from_a_ping_or_a_reply() -> None:
     for by_ping in (True, False):
         node = Asking("a b c")
         node.see("a b c d e", 0.1)
@@ -314,7 +306,7 @@ def test_l1_a_base_of_others_is_adopted_from_a_ping_and_from_an_answer() -> None
         assert len(other.contact.base) == 3
 
 
-def test_an_answer_goes_back_the_way_the_question_came() -> None:
+def test_reply_takes_the_route_of_the_ping() -> None:
     node = Asking()
     node.contact.asked(node_of("e"), ContactPing(7, 0), node_of("b"), Grant.GIVEN, 1.0)
     send = node.sent[-1]
@@ -322,8 +314,7 @@ def test_an_answer_goes_back_the_way_the_question_came() -> None:
     assert send.message == ContactAck(7, Grant.GIVEN, node.contact.base_digest)
 
 
-def test_when_it_last_granted_is_remembered_also_of_one_that_just_went() -> None:
-    """The quiet time is told from it; a refusal is no grant."""
+def test_last_grant_is_remembered_after_a_member_departs() -> None:
     node = Asking("a b c")
     node.contact.asked(node_of("b"), ContactPing(1, 0), None, Grant.GIVEN, 1.0)
     node.contact.asked(node_of("b"), ContactPing(2, 0), None, Grant.UNREACHABLE, 2.0)
@@ -334,7 +325,7 @@ def test_when_it_last_granted_is_remembered_also_of_one_that_just_went() -> None
     assert node.contact.given == {}
 
 
-def test_the_arbiters_word_is_contact_as_long_as_it_holds() -> None:
+def test_arbiter_lease_gives_contact_while_it_is_held() -> None:
     node = Asking(strategy="lease-majority")
     node.contact.arbiter_until = 7.0
     assert node.until(1.0) == 7.0
@@ -343,7 +334,7 @@ def test_the_arbiters_word_is_contact_as_long_as_it_holds() -> None:
     assert node.until(6.01) == 6.0 + CONTACT_S
 
 
-def test_with_a_lease_anything_less_than_all_needs_the_lease() -> None:
+def test_lease_majority_needs_all_grants_or_the_lease() -> None:
     node = Asking(strategy="lease-majority")
     node.round(0.0)
     node.answer("b c d", 0.01)
@@ -352,7 +343,7 @@ def test_with_a_lease_anything_less_than_all_needs_the_lease() -> None:
     assert node.until(0.02) == CONTACT_S
 
 
-def test_unwanted_it_asks_nobody_and_wanted_again_at_once() -> None:
+def test_pings_stop_when_unwanted_and_resume_at_once() -> None:
     node = Asking()
     node.round(0.0)
     node.contact.ask(0.1, wanted=False, all_members=False)
@@ -361,8 +352,7 @@ def test_unwanted_it_asks_nobody_and_wanted_again_at_once() -> None:
     assert node.contact.deadline == 5.0
 
 
-def test_who_has_answered_since_is_known_also_if_it_refused() -> None:
-    """It is with us, whatever it grants."""
+def test_member_that_refuses_is_still_known() -> None:
     node = Asking()
     node.round(0.0)
     node.answer("b", 0.1)

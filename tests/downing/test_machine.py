@@ -1,7 +1,7 @@
-"""The resolver of one node, rule by rule: when it wins, loses, waits, stops others and ends itself.
+"""The downing machine of one node: when it wins, loses, waits, stops others and exits.
 
-Pictures as in `tests.downing.pictures`; the part with `a` (or `me`) is the side of the resolver.
-Default settings: a view is decided on after 5 s, a grant is valid for 2.5 s.
+Views are drawn as in `tests.downing.pictures`, and the machine runs on `a` or `me`. By default a
+view must be stable for 5 s, and a grant lasts 2.5 s.
 """
 
 from __future__ import annotations
@@ -50,11 +50,11 @@ LEASE = "lease-majority"
 GRACE_S = 2.2 * 1.02  # for the cleanup of cancelled handlers, with the margin for clocks
 
 
-# when a side wins
+# winning
 
 
-def test_a_view_is_decided_on_when_it_was_stable_for_long_enough() -> None:
-    """I-88: not a moment before; and it names whom and why."""
+def test_decision_waits_for_a_stable_view() -> None:
+    """Covers I-88."""
     side = Driven("a b c d e")
     side.see("a b c | d e")
     side.go(4.99)
@@ -67,8 +67,8 @@ def test_a_view_is_decided_on_when_it_was_stable_for_long_enough() -> None:
     assert "3 of 5 members reachable" in decided.explain
 
 
-def test_each_change_begins_the_wait_anew() -> None:
-    """I-88: members that cross the threshold one by one are decided on together."""
+def test_each_view_change_restarts_the_wait() -> None:
+    """Covers I-88."""
     side = Driven("a b c d e")
     side.see("a b c d | e")
     side.go(4.0)
@@ -80,8 +80,8 @@ def test_each_change_begins_the_wait_anew() -> None:
     assert len(side.of(MarkDown)) == 1
 
 
-def test_the_same_split_is_decided_again_after_a_heal() -> None:
-    """I-91: nothing is remembered of a split that healed."""
+def test_same_partition_is_decided_again_after_healing() -> None:
+    """Covers I-91."""
     side = Driven("a b c d e")
     for _ in range(3):
         side.see("a b c | d e")
@@ -94,8 +94,8 @@ def test_the_same_split_is_decided_again_after_a_heal() -> None:
     assert side.marked == "d e"
 
 
-def test_nobody_wins_while_one_is_neither_unreachable_nor_heard() -> None:
-    """Review F2: reachable only means not yet accused."""
+def test_no_side_wins_while_a_member_is_unknown() -> None:
+    """A reachable member may only be unreported so far."""
     side = Driven("a b c d e")
     side.silent = {"d"}
     side.see("a b c d | e")
@@ -108,8 +108,7 @@ def test_nobody_wins_while_one_is_neither_unreachable_nor_heard() -> None:
     assert side.marked == "e"
 
 
-def test_an_answer_to_a_ping_from_before_the_change_makes_nobody_known() -> None:
-    """It proves nothing of now."""
+def test_reply_to_a_ping_from_before_the_change_does_not_count() -> None:
     side = Driven("a b c d e", wanted=True)
     side.late = {"d"}
     side.go(0.6)
@@ -123,7 +122,6 @@ def test_an_answer_to_a_ping_from_before_the_change_makes_nobody_known() -> None
 
 
 def test_only_the_leader_of_a_side_decides() -> None:
-    """The others promise, and wait."""
     side = Driven("a b c d e", me="b")
     side.see("a b c | d e")
     side.go(10.0)
@@ -133,9 +131,8 @@ def test_only_the_leader_of_a_side_decides() -> None:
     assert "a:25520 decides" in side.machine.explain(side.now)
 
 
-def test_who_knows_of_no_view_that_all_agreed_on_never_wins() -> None:
-    """It has just come up and knows of no electorate: it ends, and does not stand in the way of
-    those that know one. What others saw agreed it takes over."""
+def test_member_without_a_base_never_wins() -> None:
+    """It exits so that it does not block the others, unless it can adopt their base."""
     side = Driven("a b c d e", agreed=False)
     side.see("a b c | d e", digest=5)
     side.go(4.9)
@@ -155,8 +152,8 @@ def test_who_knows_of_no_view_that_all_agreed_on_never_wins() -> None:
 # the joint count
 
 
-def test_d6_a_view_that_shrank_is_counted_with_those_it_lost() -> None:
-    """D6: 2 of the 4 that are left, the lowest among them, are 2 of the 5 that all agreed on."""
+def test_shrunken_view_is_also_counted_in_the_base() -> None:
+    """2 of the remaining 4 are only 2 of the 5 in the base."""
     side = Driven("a b c d e", me="b")
     side.see("b d | c e ax", leader="b")
     side.go(5.1)
@@ -166,8 +163,8 @@ def test_d6_a_view_that_shrank_is_counted_with_those_it_lost() -> None:
     assert "too few of the 5 members" in side.ended.reason
 
 
-def test_d7_an_action_of_the_leader_alone_shrinks_nobody() -> None:
-    """D7, lc3: a moved c to exiting and nobody heard of it; 1 of 2 by its view, 1 of 3 in truth."""
+def test_unconfirmed_leader_action_does_not_shrink_the_electorate() -> None:
+    """Only a knows that c is exiting: it has 1 of 2 in its view, but 1 of 3 in the base."""
     side = Driven("a b c-")
     side.see("a | b c!")
     side.go(5.1)
@@ -176,17 +173,17 @@ def test_d7_an_action_of_the_leader_alone_shrinks_nobody() -> None:
     assert "too few of the 3 members" in side.ended.reason
 
 
-def test_d7_the_other_side_counts_the_leaver_and_wins() -> None:
-    """b and c, which is leaving: 2 of 3, in the view and in the base."""
+def test_other_side_counts_the_leaver_and_wins() -> None:
+    """b and the leaving c are 2 of 3 in both the view and the base."""
     side = Driven("a b c-", me="b")
     side.see("b c- | a")
     side.go(5.1)
-    assert side.marked == ""  # c may have left already, as a sees it: then 1 of 2 without a
+    assert side.marked == ""  # in a's view c may have left, which makes b 1 of 2 without a
     assert side.ended is not None
 
 
-def test_d8_new_processes_at_the_old_addresses_are_no_majority_of_the_old_ones() -> None:
-    """D8: a, woken, has admitted one new peer, and the old ones are gone."""
+def test_restarted_processes_do_not_count_for_their_predecessors() -> None:
+    """After a pause, a has admitted one new peer and the old ones are gone."""
     side = Driven("a b c", wanted=True)
     side.go(1.0)
     assert side.contact_s > 0
@@ -199,12 +196,11 @@ def test_d8_new_processes_at_the_old_addresses_are_no_majority_of_the_old_ones()
     assert side.contact_s <= 0, "a and d are 2 of 2, but 1 of the 3 that all agreed on"
 
 
-def test_l1_a_base_that_another_one_saw_is_adopted() -> None:
-    """L1: agreement that one has heard of holds for all who hold those members."""
+def test_base_seen_by_a_peer_is_adopted() -> None:
     side = Driven("a b c", wanted=True)
     side.see("a b c d e", digest=77)
     side.see("a b | c d e", digest=77)
-    side.hear("b", ContactPing(1, 76))  # of other members: no word about ours
+    side.hear("b", ContactPing(1, 76))  # the digest of another member list
     assert "3 members" not in side.machine.explain(side.now)
     adopted = Driven("a b c")
     adopted.see("a b c d e", digest=77)
@@ -215,11 +211,10 @@ def test_l1_a_base_that_another_one_saw_is_adopted() -> None:
     assert "2 of 5" in adopted.ended.reason
 
 
-# when a side loses
+# losing
 
 
-def test_who_loses_ends_by_its_own_timer() -> None:
-    """Exit 10, with the strategy, the counts and the view in the reason."""
+def test_losing_member_exits_by_its_own_timer() -> None:
     side = Driven("a b c d e", me="b")
     side.see("a b | c d e")
     side.go(4.99)
@@ -231,8 +226,8 @@ def test_who_loses_ends_by_its_own_timer() -> None:
         assert words in side.ended.reason
 
 
-def test_the_unknown_count_as_lost_for_who_asks_whether_it_loses() -> None:
-    """Review F2: 3 of 5 by the records, but c answers nothing: 2 of 5 may be all there is."""
+def test_unknown_members_count_as_lost_when_checking_for_a_loss() -> None:
+    """The records show 3 of 5, but c is silent."""
     side = Driven("a b c d e")
     side.silent = {"c"}
     side.see("a b c | d e")
@@ -242,7 +237,7 @@ def test_the_unknown_count_as_lost_for_who_asks_whether_it_loses() -> None:
     assert "no reply from c" in side.ended.reason
 
 
-def test_who_may_lose_waits_anew_when_the_unknown_one_answers() -> None:
+def test_reply_from_an_unknown_member_resets_the_exit_timer() -> None:
     side = Driven("a b c d e")
     side.silent = {"c"}
     side.see("a b c | d e")
@@ -255,8 +250,7 @@ def test_who_may_lose_waits_anew_when_the_unknown_one_answers() -> None:
     assert side.marked == "d e"
 
 
-def test_a_heal_restarts_the_losing() -> None:
-    """Also one that nobody but the view has noticed."""
+def test_healing_resets_the_exit_timer() -> None:
     side = Driven("a b c d e")
     side.see("a b | c d e")
     side.go(4.8)
@@ -269,8 +263,7 @@ def test_a_heal_restarts_the_losing() -> None:
     assert side.ended is not None
 
 
-def test_h9_a_joining_one_goes_with_its_side() -> None:
-    """H9: it would wait for ever."""
+def test_joining_member_exits_with_its_side() -> None:
     side = Driven("a b c d?", me="d")
     side.see("d? | a b c")
     side.go(5.1)
@@ -278,11 +271,11 @@ def test_h9_a_joining_one_goes_with_its_side() -> None:
     assert side.ended.code == 10
 
 
-# own pauses
+# pauses of this process
 
 
-def test_a_short_pause_of_our_own_extends_the_wait() -> None:
-    """I-87, review F22: what we did not hear while we slept says nothing of others."""
+def test_short_pause_extends_the_wait() -> None:
+    """Covers I-87."""
     side = Driven("a b c d e")
     side.see("a b c | d e")
     side.go(3.0)
@@ -294,8 +287,7 @@ def test_a_short_pause_of_our_own_extends_the_wait() -> None:
     assert side.marked == "d e"
 
 
-def test_a_long_pause_restarts_it_for_winners_and_losers() -> None:
-    """Review F22."""
+def test_long_pause_restarts_the_wait_on_both_sides() -> None:
     for picture in ("a b c | d e", "a b | c d e"):
         side = Driven("a b c d e")
         side.see(picture)
@@ -309,8 +301,8 @@ def test_a_long_pause_restarts_it_for_winners_and_losers() -> None:
         assert side.marked == "d e" or side.ended is not None
 
 
-def test_short_pauses_again_and_again_do_not_keep_it_from_deciding() -> None:
-    """Review F22: a handler that blocks 0.6 s every 4 s delays, it does not prevent."""
+def test_repeated_short_pauses_only_delay_the_decision() -> None:
+    """A handler blocks for 0.6 s every 4 s."""
     side = Driven("a b c d e")
     side.see("a b c | d e")
     for _ in range(3):
@@ -337,8 +329,8 @@ def test_own_pauses_do_not_count_as_unsettled() -> None:
 # promise rounds, as the decider
 
 
-def test_it_waits_until_the_last_grants_are_over() -> None:
-    """`quiet_s`: c granted e half a second ago, so two more seconds and the grace period."""
+def test_decider_waits_for_the_last_grants_to_expire() -> None:
+    """c granted e contact 0.5 s ago, which leaves 2 s and the grace period."""
     side = Driven("a b c d e")
     side.quiet_s = {"c": 0.5}
     side.see("a b c | d e")
@@ -348,8 +340,7 @@ def test_it_waits_until_the_last_grants_are_over() -> None:
     assert side.marked == "d e"
 
 
-def test_it_waits_for_the_promise_of_all_that_it_reaches() -> None:
-    """Also of one whose vote is not needed, and it says for whom."""
+def test_decider_waits_for_the_promise_of_every_reachable_member() -> None:
     side = Driven("a b c d e")
     side.see("a b c d | e")
     side.go(4.9)
@@ -362,8 +353,7 @@ def test_it_waits_for_the_promise_of_all_that_it_reaches() -> None:
     assert side.marked == "e"
 
 
-def test_a_heal_after_a_promise_saves_nobody() -> None:
-    """A promise is for ever: who was promised about is told to stop, and gets no grant."""
+def test_healing_after_a_promise_does_not_save_the_subject() -> None:
     side = Driven("a b c d e")
     side.quiet_s = {"c": 0.5}
     side.see("a b c | d e")
@@ -381,8 +371,7 @@ def test_a_heal_after_a_promise_saves_nobody() -> None:
     assert {each.cause for each in side.of(MarkDown)} == {Cause.LEFT}
 
 
-def test_one_more_that_falls_silent_while_a_round_runs_does_not_stop_it() -> None:
-    """Who was promised about goes when the promises are old enough; the other has its own wait."""
+def test_further_silent_member_does_not_stop_a_round() -> None:
     side = Driven("a b c d e")
     side.quiet_s = {"c": 0.0}
     side.see("a b c d | e")
@@ -398,7 +387,7 @@ def test_one_more_that_falls_silent_while_a_round_runs_does_not_stop_it() -> Non
 
 
 def last_heard(side: Driven, names: str) -> None:
-    """These answer one round of pings, though they are unreachable, and never again."""
+    """Let these unreachable members answer exactly one round of pings."""
     for name in names.split():
         ping = side.sent(ContactPing, to=name)[-1]
         side.hear(name, ContactAck(ping.seq, Grant.UNREACHABLE, ping.base_digest))
@@ -406,10 +395,10 @@ def last_heard(side: Driven, names: str) -> None:
 
 @pytest.mark.parametrize("names", ["d", "d e"])
 @pytest.mark.parametrize(("heard_s", "marked_s"), [(1.0, 5.01), (4.9, 7.5)])
-def test_the_unreachable_that_answered_once_are_not_waited_for(
+def test_unreachable_member_that_replied_once_is_not_awaited(
     names: str, heard_s: float, marked_s: float
 ) -> None:
-    """I-88: their second silence changes no view, so nothing but time can end that wait."""
+    """I-88: Its renewed silence changes no view, so only time ends the wait."""
     side = Driven("a b c d e")
     side.see("a b c | d e")
     side.go(heard_s)
@@ -418,8 +407,7 @@ def test_the_unreachable_that_answered_once_are_not_waited_for(
     assert side.marked == "d e"
 
 
-def test_the_unreachable_that_answered_once_keep_no_side_alive() -> None:
-    """D7: two of the five agreed on can down nobody, so they must not stay either."""
+def test_unreachable_member_that_replied_once_keeps_no_side_alive() -> None:
     side = Driven("a b c d e")
     side.see("a b | c d")
     side.go(3.0)
@@ -441,7 +429,7 @@ def proposed(me: str = "b", by: str = "a", about: str = "e") -> Driven:
     return side
 
 
-def test_a_promiser_tells_how_long_it_was_silent_and_refuses_ever_after() -> None:
+def test_promise_reports_the_last_grant_and_is_permanent() -> None:
     side = Driven("a b c d e", me="b")
     side.hear("e", ContactPing(1, 0))
     side.go(1.0)
@@ -458,8 +446,7 @@ def test_a_promiser_tells_how_long_it_was_silent_and_refuses_ever_after() -> Non
     assert [ack.grant for ack in side.sent(ContactAck, "e")] == [Grant.GIVEN] + [Grant.PROMISED] * 3
 
 
-def test_a_ping_is_granted_by_what_the_view_says_of_the_asker() -> None:
-    """D4: only who counts us as a member gives us contact."""
+def test_grant_depends_on_the_askers_status_in_the_view() -> None:
     side = Driven("a b c d e", me="b")
     side.see("a b c d | e")
     for name in ("c", "e", "z"):
@@ -469,19 +456,18 @@ def test_a_ping_is_granted_by_what_the_view_says_of_the_asker() -> None:
 
 
 @pytest.mark.parametrize("by", ["c", "d"])
-def test_nobody_promises_to_one_that_does_not_lead(by: str) -> None:
+def test_proposal_of_a_non_leader_is_ignored(by: str) -> None:
     side = proposed(by=by)
     assert side.sent(PromiseDown) == []
     assert side.machine.ignored["proposal of one that does not lead"] == 1
 
 
-def test_the_next_one_leads_when_those_before_it_are_the_subjects() -> None:
+def test_next_member_leads_when_all_lower_ones_are_subjects() -> None:
     side = proposed(me="c", by="b", about="a e")
     assert len(side.sent(PromiseDown, "b")) == 1
 
 
-def test_one_that_was_promised_about_decides_nothing() -> None:
-    """A doomed decider: its proposals, orders and verdicts are no more heeded."""
+def test_doomed_member_decides_nothing() -> None:
     side = proposed(me="c", by="b", about="a e")
     side.see("a b c d | e")
     side.hear("a", ProposeDown(1, (node_of("d"),)))
@@ -490,8 +476,8 @@ def test_one_that_was_promised_about_decides_nothing() -> None:
     assert not side.has_ended
 
 
-def test_the_next_decider_completes_what_one_before_began() -> None:
-    """a died after it had our promise about e: no new wait for e."""
+def test_next_decider_completes_the_previous_decision() -> None:
+    """a crashed after our promise about e, so the wait does not restart."""
     side = proposed()
     side.forget()
     side.see("b c d | a e")
@@ -502,7 +488,7 @@ def test_the_next_decider_completes_what_one_before_began() -> None:
     assert side.marked == "e a"
 
 
-def test_a_promise_that_is_not_carried_out_is_told_to_the_leader() -> None:
+def test_open_promise_is_repeated_to_the_leader() -> None:
     side = proposed(me="c")
     side.forget()
     side.go(3.5)
@@ -511,8 +497,7 @@ def test_a_promise_that_is_not_carried_out_is_told_to_the_leader() -> None:
     assert all(each.round == 0 for each in told)
 
 
-def test_a_reminder_of_one_alone_dooms_nobody_that_is_in_good_standing() -> None:
-    """One liar, or one that is wrong, downs nobody; two do."""
+def test_single_reminder_does_not_doom_a_healthy_member() -> None:
     side = Driven("a b c d e")
     reminder = PromiseDown(0, ((node_of("e"), 3.0),))
     side.hear("b", reminder)
@@ -529,7 +514,7 @@ def test_a_reminder_of_one_alone_dooms_nobody_that_is_in_good_standing() -> None
 
 
 @pytest.mark.parametrize("doubt", ["unreachable", "suspect"])
-def test_one_reminder_is_enough_where_there_is_doubt(doubt: str) -> None:
+def test_single_reminder_dooms_a_suspected_member(doubt: str) -> None:
     side = Driven("a b c d e")
     side.quiet_s = {"d": 0.1}
     if doubt == "unreachable":
@@ -540,7 +525,7 @@ def test_one_reminder_is_enough_where_there_is_doubt(doubt: str) -> None:
     assert side.machine.doomed == {node_of("e")}
 
 
-def test_what_one_says_that_is_down_or_no_member_is_ignored() -> None:
+def test_promise_of_a_down_member_or_non_member_is_ignored() -> None:
     side = Driven("a b c d e")
     side.hear("z", PromiseDown(0, ((node_of("e"), 3.0),)))
     side.hear("z", OrderDown(node_of("e")))
@@ -554,10 +539,10 @@ def test_what_one_says_that_is_down_or_no_member_is_ignored() -> None:
     assert sum(side.machine.ignored.values()) == 7
 
 
-# being told
+# stop orders
 
 
-def test_who_is_told_to_stop_by_its_leader_ends_and_says_when_nothing_runs() -> None:
+def test_stop_order_of_the_leader_causes_an_exit_and_a_confirmation() -> None:
     side = Driven("a b c d e", me="e")
     side.hear("a", StopOrder(True, "an operator ordered it"))
     assert side.ended is not None
@@ -570,8 +555,7 @@ def test_who_is_told_to_stop_by_its_leader_ends_and_says_when_nothing_runs() -> 
     assert len({exit_.reason for _, exit_ in side.effects if exit_ is side.ended}) == 1
 
 
-def test_a_stop_order_of_one_that_does_not_lead_is_not_enough() -> None:
-    """It may lead its side by now; then two others have promised and say so."""
+def test_stop_order_of_a_non_leader_needs_two_confirming_promises() -> None:
     side = Driven("a b c d e", me="e", wanted=True)
     side.grants = {"c": Grant.PROMISED}
     side.hear("b", StopOrder(False, "your side lost"))
@@ -584,7 +568,7 @@ def test_a_stop_order_of_one_that_does_not_lead_is_not_enough() -> None:
     assert side.ended.code == 10
 
 
-def test_two_refusals_alone_end_nobody_that_can_live_without_them() -> None:
+def test_two_refusals_do_not_stop_a_member_that_survives_without_them() -> None:
     side = Driven("a b c d e", me="e", wanted=True)
     side.grants = {"c": Grant.PROMISED, "d": Grant.PROMISED}
     side.go(10.0)
@@ -595,8 +579,8 @@ def test_two_refusals_alone_end_nobody_that_can_live_without_them() -> None:
     assert side.ended.code == 10
 
 
-def test_who_has_promised_about_the_decider_is_not_waited_for() -> None:
-    """I-88: it answers pings, and never a proposal; the others are a side without it."""
+def test_member_that_promised_to_down_the_decider_is_not_awaited() -> None:
+    """I-88: It answers pings but ignores proposals."""
     side = Driven("a b c d e")
     side.grants = {"b": Grant.PROMISED}
     side.see("a b c d | e")
@@ -605,8 +589,8 @@ def test_who_has_promised_about_the_decider_is_not_waited_for() -> None:
     assert not side.has_ended
 
 
-def test_a_decider_that_needs_one_who_has_promised_about_it_ends() -> None:
-    """I-88: it wins by the count, and can neither act nor down anybody."""
+def test_decider_exits_if_it_needs_a_member_that_promised_to_down_it() -> None:
+    """Covers I-88."""
     side = Driven("a b c")
     side.grants = {"b": Grant.PROMISED}
     side.see("a b | c")
@@ -617,8 +601,8 @@ def test_a_decider_that_needs_one_who_has_promised_about_it_ends() -> None:
     assert side.has_ended
 
 
-def test_who_is_refused_for_good_waits_for_no_lease_that_nobody_asks() -> None:
-    """I-96: contact takes all members then; only in a split can the lease stand in for one."""
+def test_refused_member_does_not_wait_for_a_lease_outside_a_partition() -> None:
+    """I-96: The lease replaces a missing grant only during a partition."""
     whole, split = (Driven("a b c", strategy=LEASE, wanted=True) for _ in range(2))
     split.see("a b | c")
     for side in (whole, split):
@@ -628,7 +612,7 @@ def test_who_is_refused_for_good_waits_for_no_lease_that_nobody_asks() -> None:
     assert not split.has_ended
 
 
-def test_a_refusal_ends_nobody_while_the_base_is_about_to_shrink() -> None:
+def test_refusal_causes_no_exit_while_the_base_is_about_to_shrink() -> None:
     side = Driven("a b c d e", me="c", wanted=True)
     side.grants = {"b": Grant.PROMISED}
     side.see("a b c dx ex")
@@ -636,7 +620,7 @@ def test_a_refusal_ends_nobody_while_the_base_is_about_to_shrink() -> None:
     assert not side.has_ended
 
 
-# crashes that are proven
+# proven crashes
 
 
 def prove(side: Driven, names: str) -> None:
@@ -662,10 +646,10 @@ def prove(side: Driven, names: str) -> None:
         ("down-all", "b c", False),
     ],
 )
-def test_a_side_that_died_unheard_may_have_downed_us(
+def test_member_exits_if_a_silent_crashed_side_may_have_downed_it(
     lapse: str, strategy: str, dead: str, were_a_side: bool
 ) -> None:
-    """I-88: the proof tells that they ended, not what they decided before."""
+    """Covers I-88."""
     side = Driven("a b c", strategy=strategy, wanted=lapse != "never asked")
     side.go(1.0)
     side.silent = set(dead.split())
@@ -682,7 +666,7 @@ def test_a_side_that_died_unheard_may_have_downed_us(
     assert (side.contact_s > 0) is not side.has_ended
 
 
-def test_an_answer_from_before_a_pause_says_nothing_of_the_pause() -> None:
+def test_grant_from_before_a_pause_is_no_evidence_after_it() -> None:
     side = Driven("a b c", wanted=True)
     side.late = {"b", "c"}
     side.go(0.6)
@@ -704,15 +688,15 @@ def test_members_that_are_all_leaving_down_no_other_member(picture: str, marked:
     assert side.marked == marked
 
 
-def test_under_a_lease_those_of_the_role_are_not_enough_for_contact() -> None:
-    """I-96: a side without the role asks for the lease as well, and may get it."""
+def test_lease_majority_needs_grants_from_members_of_all_roles() -> None:
+    """I-96: A side without the role may acquire the lease too."""
     side = Driven("a* b* c", strategy=f"{LEASE}:role=core", wanted=True)
     side.see("a* b* | c")
     side.go(3.0)
     assert side.contact_s <= 0
 
 
-def test_who_loses_by_the_joint_count_does_not_say_that_it_lives() -> None:
+def test_loss_by_the_joint_count_is_not_reported_as_survival() -> None:
     side = Driven("a b c", me="b")
     side.see("ax b | c")
     side.go(6.0)
@@ -721,10 +705,10 @@ def test_who_loses_by_the_joint_count_does_not_say_that_it_lives() -> None:
     assert "too few of the 3 members" in decided.explain
 
 
-# orders of an operator
+# manual downing
 
 
-def test_at_level_none_an_unreachable_member_goes_by_order_alone() -> None:
+def test_level_none_downs_an_unreachable_member_on_the_order_alone() -> None:
     side = Driven("a b c", strategy="none")
     side.see("a b | c")
     side.go(60.0)
@@ -735,7 +719,7 @@ def test_at_level_none_an_unreachable_member_goes_by_order_alone() -> None:
     assert side.of(MarkDown)[0].cause is Cause.ORDERED
 
 
-def test_at_level_none_a_reachable_member_is_told_and_waited_for() -> None:
+def test_level_none_waits_for_a_reachable_member_to_stop() -> None:
     side = Driven("a b c", strategy="none")
     side.order("c")
     side.go(3.0)
@@ -747,7 +731,7 @@ def test_at_level_none_a_reachable_member_is_told_and_waited_for() -> None:
     assert side.of(MarkDown)[0].cause is Cause.LEFT
 
 
-def test_at_level_none_one_that_does_not_stop_is_downed_after_its_time() -> None:
+def test_level_none_downs_a_member_that_does_not_stop_in_time() -> None:
     side = Driven("a b c", strategy="none")
     side.order("c")
     side.go(19.9)
@@ -757,8 +741,8 @@ def test_at_level_none_one_that_does_not_stop_is_downed_after_its_time() -> None
     assert side.of(MarkDown)[0].cause is Cause.ORDERED
 
 
-def test_with_a_strategy_an_order_takes_promises_and_their_quiet_time() -> None:
-    """H6: the host that hears nothing has had grants until now."""
+def test_order_under_a_strategy_waits_for_promises_and_grants() -> None:
+    """The subject has received grants until now."""
     side = Driven("a b c d e")
     side.quiet_s = {"b": 0.1, "c": 0.1, "d": 0.1}
     side.order("e")
@@ -769,7 +753,7 @@ def test_with_a_strategy_an_order_takes_promises_and_their_quiet_time() -> None:
     assert side.of(MarkDown)[0].cause is Cause.ORDERED
 
 
-def test_with_a_strategy_one_that_stops_is_not_waited_for() -> None:
+def test_order_completes_as_soon_as_the_subject_has_stopped() -> None:
     side = Driven("a b c d e")
     side.quiet_s = dict.fromkeys("bcd", 0.1)
     side.stopping = {"e"}
@@ -779,7 +763,7 @@ def test_with_a_strategy_one_that_stops_is_not_waited_for() -> None:
     assert side.of(MarkDown)[0].cause is Cause.LEFT
 
 
-def test_who_does_not_lead_passes_the_order_on_until_it_is_done() -> None:
+def test_non_leader_forwards_an_order_until_it_is_done() -> None:
     side = Driven("a b c d e", me="b")
     side.order("e")
     side.go(1.0)
@@ -792,8 +776,8 @@ def test_who_does_not_lead_passes_the_order_on_until_it_is_done() -> None:
 
 
 @pytest.mark.parametrize("subject", ["a", "b"])
-def test_who_leads_no_more_passes_on_the_order_it_began(subject: str) -> None:
-    """It has promised already, and its reminder alone moves nobody."""
+def test_former_leader_forwards_the_order_it_began(subject: str) -> None:
+    """Its reminder alone would not doom the subject."""
     side = Driven("a b c d e", me="e")
     side.see("a b c d | e")
     side.order(subject)
@@ -807,7 +791,7 @@ def test_who_leads_no_more_passes_on_the_order_it_began(subject: str) -> None:
     assert side.sent(OrderDown) == []
 
 
-def test_an_order_that_cannot_be_carried_out_is_dropped_after_a_minute() -> None:
+def test_unfinished_order_expires_after_a_minute() -> None:
     side = Driven("a b c d e")
     side.silent = {"b"}
     side.order("e")
@@ -821,8 +805,7 @@ def test_an_order_that_cannot_be_carried_out_is_dropped_after_a_minute() -> None
     assert side.marked == ""
 
 
-def test_the_leader_itself_ends_by_order() -> None:
-    """Its own operator's, or one that comes from another member."""
+def test_leader_exits_when_it_is_ordered_down() -> None:
     own = Driven("a b c")
     own.order("a")
     sent = Driven("a b c")
@@ -832,10 +815,10 @@ def test_the_leader_itself_ends_by_order() -> None:
         assert side.ended.code == 11
 
 
-# contact, as far as the machine tells it
+# contact
 
 
-def test_contact_is_told_when_it_comes_and_goes() -> None:
+def test_gain_and_loss_of_contact_are_published() -> None:
     side = Driven("a b c d e", wanted=True)
     side.go(1.0)
     assert [fact.held for fact in side.of(ContactChanged)] == [True]
@@ -846,8 +829,7 @@ def test_contact_is_told_when_it_comes_and_goes() -> None:
     assert "no grant from b:25520" in side.of(ContactChanged)[-1].explain
 
 
-def test_a_leaver_has_no_voice_of_its_own() -> None:
-    """By its own view it may be gone already: it needs a majority of others."""
+def test_leaving_member_needs_a_majority_of_other_members() -> None:
     leaver = Driven("a b c-", me="c", wanted=True)
     leaver.silent = {"a"}
     leaver.go(3.0)
@@ -857,7 +839,7 @@ def test_a_leaver_has_no_voice_of_its_own() -> None:
     assert leaver.contact_s > 0
 
 
-def test_at_level_none_everybody_acts() -> None:
+def test_level_none_always_has_contact() -> None:
     side = Driven("a b c", strategy="none", wanted=True)
     side.see("a | b c")
     side.go(60.0)
@@ -866,8 +848,8 @@ def test_at_level_none_everybody_acts() -> None:
     assert not side.has_ended
 
 
-def test_h8_below_its_quorum_nobody_goes_down_but_nothing_acts() -> None:
-    """H8, I-90: a cluster that boots is not killed."""
+def test_cluster_below_its_quorum_is_suspended_but_not_downed() -> None:
+    """Covers I-90."""
     side = Driven("a b", strategy="static-quorum:quorum_size=3", wanted=True)
     side.go(60.0)
     assert not side.has_ended
@@ -875,8 +857,7 @@ def test_h8_below_its_quorum_nobody_goes_down_but_nothing_acts() -> None:
     assert "static-quorum" in side.of(DowningDoubted)[0].warnings[0]
 
 
-def test_h8_without_a_referee_the_majority_counts() -> None:
-    """H8: the referee has left for good."""
+def test_majority_decides_after_the_referee_has_left() -> None:
     side = Driven("b c d", me="b", strategy="keep-referee:referee=a:25520", wanted=True)
     side.go(1.0)
     assert side.contact_s > 0
@@ -885,11 +866,11 @@ def test_h8_without_a_referee_the_majority_counts() -> None:
     assert side.marked == "d"
 
 
-# the alarm
+# unsettled views
 
 
-def test_a_view_that_never_settles_is_told_once() -> None:
-    """I-89: an alarm; nobody is downed for it."""
+def test_unsettled_view_is_reported_once() -> None:
+    """Covers I-89."""
     side = Driven("a b c d e")
     for step in range(40):
         side.see("a b c d | e" if step % 2 else "a b c | d e")
@@ -900,7 +881,7 @@ def test_a_view_that_never_settles_is_told_once() -> None:
     assert side.marked == ""
 
 
-def test_an_unsettled_view_downs_everything_where_that_was_asked_for() -> None:
+def test_unsettled_view_downs_all_members_if_configured() -> None:
     side = Driven("a b c d e", down_all_when_unstable_s=7.0)
     for step in range(12):
         side.see("a b c d | e" if step % 2 else "a b c | d e")
@@ -913,8 +894,7 @@ def test_an_unsettled_view_downs_everything_where_that_was_asked_for() -> None:
     assert side.of(DowningDecided)[-1].kind == "down-all"
 
 
-def test_a_link_that_comes_and_goes_is_a_view_that_never_settles() -> None:
-    """A heal that does not last begins nothing anew; one that does, does."""
+def test_flapping_link_counts_as_unsettled() -> None:
     side = Driven("a b")
     for _ in range(9):
         side.see("a | b")
@@ -932,8 +912,8 @@ def test_a_link_that_comes_and_goes_is_a_view_that_never_settles() -> None:
     assert len(side.of(DowningUnsettled)) == 1
 
 
-def test_h9_each_member_marked_down_begins_the_unsettled_time_anew() -> None:
-    """H9: three crashes 5 s apart are decided one by one; that is progress."""
+def test_downing_a_member_restarts_the_unsettled_timer() -> None:
+    """Three crashes 5 s apart are decided one by one."""
     side = Driven("a b c d e", down_all_when_unstable_s=3.0)
     side.see("a b c d | e")
     side.go(5.1)
@@ -950,15 +930,15 @@ def test_h9_each_member_marked_down_begins_the_unsettled_time_anew() -> None:
 
 
 def leased(picture: str = "a b | c d e", me: str = "a") -> Driven:
-    """A side under lease-majority whose leader has asked."""
+    """A side under lease-majority whose leader has requested the lease."""
     side = Driven("a b c d e", me=me, strategy=LEASE, wanted=True)
     side.see(picture)
     side.go(5.01)
     return side
 
 
-def test_i96_one_contender_a_side_and_the_minority_asks_later() -> None:
-    """I-96."""
+def test_only_the_leader_requests_the_lease_and_a_minority_waits() -> None:
+    """Covers I-96."""
     assert leased("a b c | d e").of(AskArbiter)
     assert leased("a b c | d e", me="b").of(AskArbiter) == []
     minority = leased()
@@ -967,7 +947,7 @@ def test_i96_one_contender_a_side_and_the_minority_asks_later() -> None:
     assert len(minority.of(AskArbiter)) == 1
 
 
-def test_granted_a_minority_lives_and_acts_while_the_lease_is_held() -> None:
+def test_minority_with_the_lease_survives_while_it_is_held() -> None:
     side = leased()
     side.go(2.0)
     side.handle(ArbiterGranted(side.of(AskArbiter)[-1].attempt, side.now + 4.0))
@@ -979,8 +959,8 @@ def test_granted_a_minority_lives_and_acts_while_the_lease_is_held() -> None:
     assert side.contact_s < 3.0, "the lease alone says that it may act: b is 1 of 4 others"
 
 
-def test_denied_the_whole_side_ends_and_is_told() -> None:
-    """I-96: the followers adopt the verdict of their contender."""
+def test_denied_lease_makes_the_whole_side_exit() -> None:
+    """Covers I-96."""
     side = leased()
     side.go(2.0)
     side.handle(ArbiterDenied(side.of(AskArbiter)[-1].attempt, "c:25520"))
@@ -995,8 +975,7 @@ def test_denied_the_whole_side_ends_and_is_told() -> None:
     assert follower.ended.code == 10
 
 
-def test_unknown_nobody_acts_nobody_ends_and_it_is_asked_again() -> None:
-    """Review F19."""
+def test_unavailable_store_suspends_the_side_and_is_retried() -> None:
     side = leased("a b c | d e")
     for round_ in range(1, 40):
         (ask,) = side.of(AskArbiter)[round_ - 1 :]
@@ -1008,8 +987,7 @@ def test_unknown_nobody_acts_nobody_ends_and_it_is_asked_again() -> None:
     assert "store does not reply (timed out)" in side.machine.explain(side.now)
 
 
-def test_f19_unknown_does_not_escalate() -> None:
-    """Review F19: escalation does not count while the arbiter does not answer."""
+def test_unavailable_store_does_not_count_as_unstable() -> None:
     side = Driven("a b c d e", strategy=LEASE, down_all_when_unstable_s=3.0)
     side.see("a b c | d e")
     side.go(5.01)
@@ -1019,8 +997,7 @@ def test_f19_unknown_does_not_escalate() -> None:
     assert not side.has_ended
 
 
-def test_a_contender_that_leads_no_more_rests() -> None:
-    """It asks no more, and has nothing to do until the next change."""
+def test_former_leader_stops_requesting_the_lease() -> None:
     side = leased("b c d | a e", me="b")
     side.handle(ArbiterUnknown(side.of(AskArbiter)[-1].attempt, "timed out"))
     side.see("a b c d | e")
@@ -1028,7 +1005,7 @@ def test_a_contender_that_leads_no_more_rests() -> None:
     assert len(side.of(AskArbiter)) == 1
 
 
-def test_an_answer_that_comes_late_is_for_nothing() -> None:
+def test_late_reply_of_the_arbiter_is_ignored() -> None:
     side = leased("a b c | d e")
     attempt = side.of(AskArbiter)[-1].attempt
     side.see("a b c d e")
@@ -1041,8 +1018,8 @@ def test_an_answer_that_comes_late_is_for_nothing() -> None:
     assert side.machine.ignored["late answer of the arbiter"] == 1
 
 
-def test_i97_the_lease_is_given_back_a_while_after_all_is_well() -> None:
-    """I-97."""
+def test_lease_is_released_some_time_after_the_partition() -> None:
+    """Covers I-97."""
     side = leased("a b c | d e")
     side.handle(ArbiterGranted(side.of(AskArbiter)[-1].attempt, side.now + 1e6))
     side.go(0.1)
@@ -1071,8 +1048,8 @@ def test_a_pending_release_of_the_lease_leaves_no_deadline_in_the_past(event: st
     assert len(side.of(ReleaseArbiter)) == (event == "store outage")
 
 
-def test_i97_a_hold_that_is_lost_is_no_authority() -> None:
-    """I-97: it is validated while it is used."""
+def test_losing_the_arbiter_lease_ends_contact() -> None:
+    """Covers I-97."""
     side = leased("a b c | d e")
     side.quiet_s = {"b": 0.0}
     side.handle(ArbiterGranted(side.of(AskArbiter)[-1].attempt, side.now + 10.0))
@@ -1084,7 +1061,7 @@ def test_i97_a_hold_that_is_lost_is_no_authority() -> None:
     assert side.marked == ""
 
 
-def test_it_is_watched_while_somebody_is_unreachable() -> None:
+def test_arbiter_is_watched_while_a_member_is_unreachable() -> None:
     side = Driven("a b c d e", strategy=LEASE)
     side.see("a b c d | e")
     side.see("a b c | d e")
@@ -1092,7 +1069,7 @@ def test_it_is_watched_while_somebody_is_unreachable() -> None:
     assert [order.wanted for order in side.of(WatchArbiter)] == [True, False]
 
 
-# the door
+# arbitrary input
 
 STEPS = st.lists(
     st.one_of(
@@ -1116,7 +1093,7 @@ STEPS = st.lists(
 
 
 def play(steps: list[tuple[str, object]], me: str, strategy: str) -> Driven:
-    """These events, one after another."""
+    """Apply these events in order."""
     side = Driven("a b c d e", me=me, strategy=strategy)
     for kind, what in steps:
         match kind, what:
@@ -1150,15 +1127,14 @@ def play(steps: list[tuple[str, object]], me: str, strategy: str) -> Driven:
                     "unknown": ArbiterUnknown(attempt, "no answer"),
                     "over": ArbiterExtended(side.now - 1.0),
                 }[what])  # fmt: skip
-        # A deadline that stays in the past would spin for ever: `go` would have told.
+        # `go` fails on a deadline that stays in the past.
         side.go(0.0)
         assert side.machine.deadline > side.now
         side.machine.state(side.now)
     return side
 
 
-def test_whatever_happens_it_comes_to_rest_and_ends_only_once(how_many: HowMany) -> None:
-    """A tick at the deadline always makes progress, and equal events give equal effects."""
+def test_random_events_are_deterministic_and_cause_at_most_one_exit(how_many: HowMany) -> None:
 
     @hypothesis_settings(max_examples=how_many(short=60, long=3000))
     @given(STEPS, st.sampled_from("ac"), st.sampled_from(["keep-majority", LEASE, "none"]))
@@ -1172,7 +1148,7 @@ def test_whatever_happens_it_comes_to_rest_and_ends_only_once(how_many: HowMany)
     check()
 
 
-def test_a_tick_before_anything_is_known_does_nothing() -> None:
+def test_tick_before_the_first_view_does_nothing() -> None:
     side = Driven("a b c")
     side.forget()
     assert side.machine.tick(side.now) == []

@@ -1,7 +1,4 @@
-"""Promises and rounds: who has to promise, when it is old enough, what is told of it.
-
-Default settings: whoever was quiet for 2.55 s (2.5 s and two clocks' margin) needs no waiting.
-"""
+"""Promises and rounds: which members must promise, and when a promise takes effect."""
 
 from __future__ import annotations
 
@@ -23,34 +20,34 @@ A, B, C, D, E = (node_of(name) for name in "abcde")
 
 
 def always(promisers: Collection[NodeId]) -> bool:
-    """As if any set would survive."""
+    """Treat every set as a surviving side."""
     return True
 
 
 class Asked:
-    """A round of `a` about `e`, or others."""
+    """A round of `a`, by default about `e`."""
 
     def __init__(self, *subjects: NodeId) -> None:
         self.sent: list[Send] = []
         self.round = Round(3, frozenset(subjects or (E,)), SETTINGS, self.sent.append)
 
     def ask(self, *members: NodeId, now: float = 0.0, helpers: tuple[NodeId, ...] = ()) -> None:
-        """Those of the side, and those that answer."""
+        """Send the proposal to the side."""
         self.round.ask(members, list(helpers), now)
 
     def promise(self, sender: NodeId, quiet_s: float, now: float, *about: NodeId) -> bool:
-        """It promises."""
+        """Deliver a promise."""
         return self.round.promised(sender, [(node, quiet_s) for node in about or (E,)], now)
 
     def marked(self, now: float, own_at: float = 0.0) -> list[NodeId]:
-        """Whom it may mark, when anybody would survive."""
+        """The members that may be marked down, if every set survives."""
         return self.round.may_mark(dict.fromkeys(self.round.subjects, own_at), always, now)
 
 
 # a round
 
 
-def test_all_that_are_asked_have_to_promise() -> None:
+def test_every_asked_member_must_promise() -> None:
     asked = Asked()
     asked.ask(B, C, D)
     assert [send.to for send in asked.sent] == [B, C, D]
@@ -64,8 +61,7 @@ def test_all_that_are_asked_have_to_promise() -> None:
     assert asked.marked(0.1) == [E]
 
 
-def test_what_is_missing_to_the_quiet_time_is_waited_for() -> None:
-    """From the instant the promise came, by our clock: never too early."""
+def test_remaining_quiet_time_counts_from_the_arrival_of_the_promise() -> None:
     asked = Asked()
     asked.ask(B)
     asked.promise(B, 1.0, 5.0)
@@ -76,7 +72,7 @@ def test_what_is_missing_to_the_quiet_time_is_waited_for() -> None:
     assert asked.marked(ready_at + 0.001) == [E]
 
 
-def test_our_own_last_grant_is_waited_for_too() -> None:
+def test_deciders_own_last_grant_is_awaited() -> None:
     asked = Asked()
     asked.ask(B)
     asked.promise(B, 10.0, 0.0)
@@ -84,8 +80,7 @@ def test_our_own_last_grant_is_waited_for_too() -> None:
     assert asked.marked(1.5, own_at=1.5) == [E]
 
 
-def test_a_second_promise_does_not_shorten_the_wait_nor_lengthen_it() -> None:
-    """It is for ever; the first one tells when it began."""
+def test_repeated_promise_does_not_change_the_wait() -> None:
     asked = Asked()
     asked.ask(B)
     asked.promise(B, 0.5, 0.0)
@@ -95,7 +90,7 @@ def test_a_second_promise_does_not_shorten_the_wait_nor_lengthen_it() -> None:
     assert asked.marked(QUIET_S - 0.49) == [E]
 
 
-def test_who_promised_have_to_survive() -> None:
+def test_promisers_must_be_a_surviving_side() -> None:
     asked = Asked()
     asked.ask(B, C)
     asked.promise(B, 10.0, 0.0)
@@ -110,8 +105,7 @@ def test_who_promised_have_to_survive() -> None:
     assert seen == [{B, C}]
 
 
-def test_a_subject_that_is_reachable_promises_about_the_others_alone() -> None:
-    """Two are downed that are both heard: neither has to promise about itself."""
+def test_reachable_subject_need_not_promise_about_itself() -> None:
     asked = Asked(D, E)
     asked.ask(B, D, E)
     asked.promise(B, 10.0, 0.0, D, E)
@@ -123,7 +117,7 @@ def test_a_subject_that_is_reachable_promises_about_the_others_alone() -> None:
 
 
 @pytest.mark.parametrize("quiet_s", [-1.0, -math.inf, math.nan])
-def test_a_quiet_time_that_is_none_is_no_promise(quiet_s: float) -> None:
+def test_invalid_quiet_time_is_not_a_promise(quiet_s: float) -> None:
     asked = Asked()
     asked.ask(B)
     asked.promise(B, quiet_s, 0.0)
@@ -131,7 +125,7 @@ def test_a_quiet_time_that_is_none_is_no_promise(quiet_s: float) -> None:
     assert asked.marked(100.0) == []
 
 
-def test_promises_about_others_and_of_others_change_nothing() -> None:
+def test_unrelated_promises_change_nothing() -> None:
     asked = Asked()
     asked.ask(B)
     assert asked.promise(B, 10.0, 0.0, D)
@@ -140,7 +134,7 @@ def test_promises_about_others_and_of_others_change_nothing() -> None:
     assert asked.marked(0.0) == []
 
 
-def test_whoever_joins_the_side_has_to_promise_and_who_goes_need_not() -> None:
+def test_required_promises_follow_changes_of_the_side() -> None:
     asked = Asked()
     asked.ask(B, C)
     asked.promise(B, 10.0, 0.0)
@@ -150,8 +144,7 @@ def test_whoever_joins_the_side_has_to_promise_and_who_goes_need_not() -> None:
     assert asked.marked(0.2) == [E]
 
 
-def test_silent_ones_are_asked_again_then_through_others() -> None:
-    """A decider that reaches some only through others."""
+def test_proposal_is_repeated_and_then_relayed() -> None:
     asked = Asked()
     asked.ask(B, C, D, helpers=(B, C))
     asked.promise(B, 10.0, 0.0)
@@ -169,18 +162,17 @@ def test_silent_ones_are_asked_again_then_through_others() -> None:
     assert asked.round.due(0.5) == math.inf
 
 
-def test_a_pair_s_survivor_needs_nobody() -> None:
-    """Alone on its side, with the lowest address: its own quiet time is all."""
+def test_survivor_of_two_needs_only_its_own_promise() -> None:
     asked = Asked(B)
     asked.ask()
     assert asked.marked(1.0, own_at=2.0) == []
     assert asked.marked(2.0, own_at=2.0) == [B]
 
 
-# promises of our own
+# this member's promises
 
 
-def test_a_promise_is_old_enough_when_the_last_grant_is_over() -> None:
+def test_promise_takes_effect_when_the_last_grant_expires() -> None:
     promises = Promises(SETTINGS)
     promises.promise([D, E], {E: 9.0}, now=10.0)
     assert promises.made == {D: 10.0, E: 9.0 + QUIET_S}
@@ -195,7 +187,7 @@ def test_a_promise_is_made_once() -> None:
     assert promises.made == {E: 1.0}
 
 
-def test_it_is_told_how_long_no_grant_was_given_up_to_a_bound() -> None:
+def test_reported_quiet_time_is_bounded() -> None:
     promises = Promises(SETTINGS)
     promises.promise([D, E], {E: 9.0}, now=10.0)
     told = promises.as_told(4, [C, D, E], {E: 9.0}, now=10.5)
@@ -203,7 +195,7 @@ def test_it_is_told_how_long_no_grant_was_given_up_to_a_bound() -> None:
     assert dict(told.promises) == {D: 2 * QUIET_S, E: 1.5}
 
 
-def test_what_was_not_promised_is_not_told() -> None:
+def test_only_promised_subjects_are_reported() -> None:
     assert Promises(SETTINGS).as_told(4, [D, E], {}, now=1.0).promises == ()
 
 

@@ -1,4 +1,4 @@
-"""What holds of every strategy, over random clusters and splits."""
+"""Properties of every strategy, over random clusters and partitions."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def splits(draw: st.DrawFn) -> list[list[Member]]:
 
 @st.composite
 def views(draw: st.DrawFn) -> PartitionView:
-    """Any records whatever, of anybody about anybody."""
+    """Arbitrary reachability records."""
     members = draw(clusters())
     nodes = st.sampled_from([member.id for member in members])
     self_id = draw(nodes)
@@ -93,14 +93,14 @@ def ids(members: Iterable[Member]) -> frozenset[NodeId]:
 
 
 def subsets(members: tuple[Member, ...]) -> Iterable[frozenset[NodeId]]:
-    """Every set of them."""
+    """All subsets."""
     for size in range(len(members) + 1):
         for chosen in itertools.combinations(members, size):
             yield ids(chosen)
 
 
 def voters_of(strategy: Strategy, electorate: tuple[Member, ...]) -> frozenset[NodeId]:
-    """Those of the role; all where a lease decides, for which any member may ask."""
+    """The voters with the role, or all voters under lease-majority."""
     role = "" if isinstance(strategy, LeaseMajority) else getattr(strategy, "role", "")
     return ids(counted(electorate, role))
 
@@ -109,7 +109,6 @@ def voters_of(strategy: Strategy, electorate: tuple[Member, ...]) -> frozenset[N
 def test_two_surviving_sets_share_a_counted_member(
     strategy: Strategy, electorate: tuple[Member, ...]
 ) -> None:
-    """A set and all the rest of the counted never survive both."""
     voters = voters_of(strategy, electorate)
     for present in subsets(electorate):
         if strategy.survives(electorate, present):
@@ -118,10 +117,9 @@ def test_two_surviving_sets_share_a_counted_member(
 
 
 @given(strategies(), clusters())
-def test_more_members_never_make_a_set_die(
+def test_adding_members_never_makes_a_set_lose(
     strategy: Strategy, electorate: tuple[Member, ...]
 ) -> None:
-    """So the best set is all that there is; who is not counted changes nothing."""
     voters = voters_of(strategy, electorate)
     for present in subsets(electorate):
         lives = strategy.survives(electorate, present)
@@ -133,10 +131,10 @@ def test_more_members_never_make_a_set_die(
 
 
 @given(strategies(), clusters())
-def test_only_the_whole_survives_where_a_lease_or_nothing_decides(
+def test_lease_majority_and_down_all_need_every_voter(
     strategy: Strategy, electorate: tuple[Member, ...]
 ) -> None:
-    """The whole survives under all strategies but a quorum that is missed or outgrown."""
+    """Every voter together survives, except outside the bounds of a static quorum."""
     voters = voters_of(strategy, electorate)
     fits = not isinstance(strategy, StaticQuorum) or (
         strategy.quorum_size <= len(voters) <= strategy.members_max
@@ -148,10 +146,9 @@ def test_only_the_whole_survives_where_a_lease_or_nothing_decides(
 
 
 @given(strategies(), splits())
-def test_of_a_clean_split_at_most_one_part_lives(
+def test_at_most_one_side_of_a_clean_partition_survives(
     strategy: Strategy, parts: list[list[Member]]
 ) -> None:
-    """And with a lease at most as many as are granted it."""
     kinds = [strategy.decide(view).kind for view in views_of_parts(parts) if view.unreachable]
     if isinstance(strategy, LeaseMajority):
         assert set(kinds) <= {ProposalKind.ACQUIRE_AND_DOWN_UNREACHABLE}
@@ -160,10 +157,10 @@ def test_of_a_clean_split_at_most_one_part_lives(
 
 
 @given(strategies(roles=st.just("")), splits(), st.data())
-def test_of_a_split_seen_late_by_one_part_at_most_one_lives(
+def test_at_most_one_side_survives_when_views_lag(
     strategy: Strategy, parts: list[list[Member]], data: st.DataObject
 ) -> None:
-    """The leader's part may know of members that left or came up in the very last moment."""
+    """Only the leader's side knows of the last status changes."""
     before = tuple(member for part in parts for member in part)
     voters = [member for member in before if member.status in (Status.UP, Status.LEAVING)]
     if isinstance(strategy, LeaseMajority) or not voters:
@@ -183,15 +180,16 @@ def test_of_a_split_seen_late_by_one_part_at_most_one_lives(
 
 
 def moved_on(member: Member) -> Member:
-    """The next status that a leader gives it, as the youngest."""
+    """Advance the member to its next status."""
     status = AHEAD.get(member.status, member.status)
     number = member.up_number or 8
     return Member(member.id, roles=member.roles, status=status, up_number=number)
 
 
 @given(strategies(), splits())
-def test_who_decides_to_live_would_survive(strategy: Strategy, parts: list[list[Member]]) -> None:
-    """The careful answer to a view never claims more than the plain count."""
+def test_deciding_to_survive_implies_survives(
+    strategy: Strategy, parts: list[list[Member]]
+) -> None:
     for view in views_of_parts(parts):
         if not view.unreachable:
             continue
@@ -204,10 +202,9 @@ def test_who_decides_to_live_would_survive(strategy: Strategy, parts: list[list[
 
 
 @given(strategies(), splits())
-def test_a_side_goes_down_as_a_whole_whatever_the_role(
+def test_side_is_downed_as_a_whole_regardless_of_role(
     strategy: Strategy, parts: list[list[Member]]
 ) -> None:
-    """Role narrows who is counted, never who is downed."""
     for view in views_of_parts(parts):
         proposal = strategy.decide(view)
         here, there = view.downable - view.unreachable, view.downable & view.unreachable
@@ -223,7 +220,6 @@ def test_a_side_goes_down_as_a_whole_whatever_the_role(
 def test_a_decision_does_not_depend_on_any_order(
     strategy: Strategy, view: PartitionView, rng: random.Random
 ) -> None:
-    """Members and records in another order, and the same again: equal to the last word."""
     members, records = list(view.members), list(view.records)
     rng.shuffle(members)
     rng.shuffle(records)
@@ -234,10 +230,9 @@ def test_a_decision_does_not_depend_on_any_order(
 
 
 @given(strategies(), views())
-def test_a_decision_downs_only_who_can_be_and_self_last(
+def test_decision_downs_only_downable_members_and_self_last(
     strategy: Strategy, view: PartitionView
 ) -> None:
-    """Whatever the records say; and so does the answer to a denied lease."""
     proposal = strategy.decide(view)
     for each in (proposal, strategy.reverse(view, proposal)):
         assert set(each.downed) <= view.downable
@@ -250,6 +245,5 @@ def test_a_decision_downs_only_who_can_be_and_self_last(
 
 
 @given(strategies())
-def test_the_canonical_form_reads_back(strategy: Strategy) -> None:
-    """Two members compare it when one joins."""
+def test_canonical_form_round_trips(strategy: Strategy) -> None:
     assert parse(str(strategy)) == strategy

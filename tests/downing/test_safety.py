@@ -1,7 +1,7 @@
-"""The safety property of downing: whoever is marked down has had no contact since, by true time.
+"""The safety property of downing: a member that is marked down has no contact from then on.
 
-Several resolvers on a small network (`tests.downing.net`), their clocks within 1 %, with cuts,
-pauses, crashes, leaves, orders, and with records of reachability that may say anything.
+The machines run on `tests.downing.net` with clock drift of up to 1 %, partitions, pauses, crashes,
+leaves, orders and arbitrary reachability records.
 """
 
 from __future__ import annotations
@@ -30,8 +30,7 @@ Step = tuple[float, str, str, str]
 
 
 class Schedule:
-    """What happens to one small cluster, drawn from a seed; `str` says all that is needed to play
-    it again."""
+    """The seeded faults of one small cluster. `str` gives enough to reproduce the run."""
 
     def __init__(self, seed: int) -> None:
         dice = self.dice = random.Random(f"schedule {seed}")
@@ -54,7 +53,7 @@ class Schedule:
         self.until_s = at_s + 3.5
 
     def play(self) -> tuple[Breach | None, Net]:
-        """Run it; returns the first breach, if any."""
+        """Run the schedule and return the first violation, if any."""
         net = Net(
             self.names,
             self.steps,
@@ -100,7 +99,7 @@ class Schedule:
         self.steps.append((at_s, "pause", who, str(self.dice.choice([2, 6, 15, 30]))))
 
     def _nap(self, at_s: float) -> None:
-        """One is ordered down that falls asleep with answers on their way to it."""
+        """Order a member down that pauses while grants are on their way to it."""
         name = self.dice.choice(self.names)
         by = self.dice.choice([other for other in self.names if other != name])
         self.steps.append((at_s, "pause", name, "9"))
@@ -114,7 +113,7 @@ class Schedule:
         self.steps.append((at_s, "leave", self.dice.choice(self.names), ""))
 
     def _leader_cut(self, at_s: float) -> None:
-        """A cut falls on an action of the leader."""
+        """Partition the cluster during a leader action."""
         self.steps.append((at_s, "leave", self.dice.choice(self.names[1:]), ""))
         cut_at_s = at_s + self.dice.uniform(0.1, 0.4)
         self._cut(cut_at_s, self.names[0], self.names[1:], 0.5)
@@ -130,7 +129,7 @@ class Schedule:
 
 
 def first_breach(seeds: range) -> str:
-    """The schedule of the first one that breaks the rule, and how; empty when none does."""
+    """Describe the first violation and its schedule, or return an empty string."""
     for seed in seeds:
         schedule = Schedule(seed)
         breach, _ = schedule.play()
@@ -140,9 +139,8 @@ def first_breach(seeds: range) -> str:
 
 
 @pytest.mark.slow
-def test_nobody_is_marked_down_who_may_still_act(how_many: HowMany) -> None:
-    """I-88, I-89: by true time, at any clock rate within 1 %, whatever the detector
-    says; and it is no empty word: in a good part of the runs somebody is marked down."""
+def test_member_marked_down_has_no_contact(how_many: HowMany) -> None:
+    """I-88, I-89: A good share of the runs must mark a member down, or nothing was tested."""
     count = how_many(short=200, long=10_000)
     marked = 0
     for seed in range(count):
@@ -155,7 +153,7 @@ def test_nobody_is_marked_down_who_may_still_act(how_many: HowMany) -> None:
 
 @contextlib.contextmanager
 def patched(owner: type, name: str, make: Callable[..., object]) -> Iterator[None]:
-    """With one method made out of the present one."""
+    """Replace a method with a wrapper of it."""
     before = vars(owner)[name]
     setattr(owner, name, make(before))
     try:
@@ -165,7 +163,7 @@ def patched(owner: type, name: str, make: Callable[..., object]) -> Iterator[Non
 
 
 def from_the_ack() -> AbstractContextManager[None]:
-    """A grant is counted from the instant its answer came."""
+    """Fault: a grant counts from the arrival of the reply."""
 
     def make(answered: Callable[..., bool]) -> Callable[..., bool]:
         def late(self: Contact, sender: NodeId, ack: ContactAck, now: float) -> bool:
@@ -179,7 +177,7 @@ def from_the_ack() -> AbstractContextManager[None]:
 
 
 def grants_after_a_promise() -> AbstractContextManager[None]:
-    """Who has promised grants on."""
+    """Fault: a member keeps granting after its promise."""
 
     def make(on_ping: Callable[..., None]) -> Callable[..., None]:
         def forgetful(self: DowningMachine, *args: object) -> None:
@@ -202,7 +200,6 @@ FAULTS: dict[str, Callable[[], AbstractContextManager[None]]] = {
 
 
 @pytest.mark.parametrize("fault", [slow(name) if name == "no joint" else name for name in FAULTS])
-def test_a_planted_fault_is_found(fault: str) -> None:
-    """What would not be found without one of the rules does not guard it."""
+def test_injected_fault_is_detected(fault: str) -> None:
     with FAULTS[fault]():
         assert first_breach(range(1000))

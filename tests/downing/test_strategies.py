@@ -1,4 +1,4 @@
-"""Each strategy as a table of pictures, its words on the command line, its warnings."""
+"""The decisions, text form and warnings of each strategy."""
 
 from __future__ import annotations
 
@@ -38,19 +38,20 @@ CORE = "core"
         ("b | a", "die | live"),
         ("a b | c d | e f", "die | die | die"),
         ("a | b c d | e", "die | live | die"),
-        ("a? b c | d", "live | die"),  # a joining one does not count, but lives with its side
-        ("b c d | a e f?", "all | die"),  # f may be up over there: a tie, and a is the lowest
-        ("a b | c? d?", "live | die"),  # even if both are up over there, a is the lowest
+        ("a? b c | d", "live | die"),  # a joining member does not count, but survives with its side
+        # f may be up on the other side: a tie, and a is the lowest
+        ("b c d | a e f?", "all | die"),
+        ("a b | c? d?", "live | die"),  # even if both are up on the other side, a is the lowest
         ("a- b | c d", "all | die"),  # a may have left already
         ("a- c d | b e", "all | die"),  # and then it is a tie, with b as the lowest
         ("a- b c | d", "live | die"),
-        ("a! b | c d", "die | live"),  # an exiting one has no voice any more
+        ("a! b | c d", "die | live"),  # an exiting member does not vote
         ("ax b c | d", "live | die"),
-        ("a- | b-", "all | die"),  # nobody is sure to stay
+        ("a- | b-", "all | die"),  # all members may leave
     ],
 )
 def test_keep_majority(picture: str, outcome: str) -> None:
-    """I-92: the side with more counted members; of two halves exactly one."""
+    """Covers I-92."""
     assert verdicts(KeepMajority(), picture) == outcome
 
 
@@ -61,15 +62,15 @@ def test_keep_majority(picture: str, outcome: str) -> None:
         ("a b | c d e", "die | live"),
         ("a b | c d", "die | die"),
         ("a b c | d e f", "all | all"),  # both have three: too many members for this quorum
-        ("a b c? | d e", "die | die"),  # a joining one is no voice
-        ("a b c- | d e", "live | die"),  # a leaving one is
-        ("a b c! | d e", "die | die"),  # an exiting one is none any more
+        ("a b c? | d e", "die | die"),  # a joining member does not vote
+        ("a b c- | d e", "live | die"),  # a leaving member votes
+        ("a b c! | d e", "die | die"),  # an exiting member does not vote
         ("a b | c", "die | die"),  # below the quorum one failure ends the rest
         ("a b c | d | e", "live | die | die"),
     ],
 )
 def test_static_quorum(picture: str, outcome: str) -> None:
-    """Three of at most five."""
+    """The quorum is three of at most five."""
     assert verdicts(StaticQuorum(3), picture) == outcome
 
 
@@ -79,19 +80,20 @@ def test_static_quorum(picture: str, outcome: str) -> None:
         ("a b | c d e", "live | die", "live | die"),
         ("c d e | a b", "die | live", "die | live"),
         ("a | b c d", "die | live", "live | die"),
-        ("a | b", "live | die", "live | die"),  # of two the oldest, alone or not
+        ("a | b", "live | die", "live | die"),  # the older of two survives, even alone
         ("a | b c", "die | live", "live | die"),
         ("a | b | c", "die | die | die", "live | die | die"),
         ("a! b c | d e", "live | die", "live | die"),  # b is the oldest now
-        ("a- b | c d e", "all | die", "live | die"),  # there b may be the oldest, and alone
-        ("a- c d | b e", "all | die", "all | die"),  # there b may be the oldest
+        # in the other view b may be the oldest, and alone
+        ("a- b | c d e", "all | die", "live | die"),
+        ("a- c d | b e", "all | die", "all | die"),  # in the other view b may be the oldest
         ("a b- | c d e", "all | die", "live | die"),  # a may be alone
-        ("a b? | c d e", "die | all", "live | die"),  # b may be up, so a not alone
-        ("a? b | c d e", "die | all", "live | die"),  # a joining one is the youngest
+        ("a b? | c d e", "die | all", "live | die"),  # b may be up, so a may not be alone
+        ("a? b | c d e", "die | all", "live | die"),  # a joining member is the youngest
     ],
 )
 def test_keep_oldest(picture: str, alone_goes: str, alone_stays: str) -> None:
-    """I-93: the oldest one's side, unless it is alone (if so told)."""
+    """Covers I-93."""
     assert verdicts(KeepOldest(), picture) == alone_goes
     assert verdicts(KeepOldest(down_if_alone=False), picture) == alone_stays
 
@@ -102,9 +104,9 @@ def test_keep_oldest(picture: str, alone_goes: str, alone_stays: str) -> None:
         ("c | a b d e", "live | die"),
         ("a b d e | c", "die | live"),
         ("a b | d e", "live | die"),  # no referee: keep-majority
-        ("a b d | c?", "all | die"),  # there c may be up, and rule alone
+        ("a b d | c?", "all | die"),  # in the other view c may be up and decide
         ("a b d c? | e", "live | die"),
-        ("c- d | a b e", "all | die"),  # there c may have left, and the majority rule
+        ("c- d | a b e", "all | die"),  # in the other view c may have left, so the majority decides
         ("c- a b | d e", "live | die"),  # this is the majority anyway
         ("c! d | a b e", "die | live"),
         ("cx d | a b e", "die | live"),
@@ -112,7 +114,7 @@ def test_keep_oldest(picture: str, alone_goes: str, alone_stays: str) -> None:
     ],
 )
 def test_keep_referee(picture: str, outcome: str) -> None:
-    """I-95: the side of c; the majority, never a default, when c is not counted."""
+    """I-95: The referee is c. The majority decides while c is not counted."""
     assert verdicts(KeepReferee("c:25520"), picture) == outcome
 
 
@@ -124,18 +126,16 @@ def test_keep_referee(picture: str, outcome: str) -> None:
         ("b c | a d e", ["minority", "none"]),
         ("a? b | c d?", ["none", "minority"]),
         ("a b | c d | e", ["minority", "minority", "minority"]),
-        ("a? | b?", ["none", "none"]),  # nobody is counted: nobody is a minority
+        ("a? | b?", ["none", "none"]),  # without voters there is no minority
     ],
 )
 def test_lease_majority(picture: str, delays: list[str]) -> None:
-    """Every side asks the lease; a minority does so later."""
     proposals = [LeaseMajority().decide(view) for view in views_of(picture)]
     assert {proposal.kind for proposal in proposals} == {ProposalKind.ACQUIRE_AND_DOWN_UNREACHABLE}
     assert [proposal.delay for proposal in proposals] == delays
 
 
-def test_a_denied_lease_is_the_reverse() -> None:
-    """Granted: the other side goes. Denied: this one, self last."""
+def test_denied_lease_reverses_the_decision() -> None:
     (view, _) = views_of("a b? c! | d e")
     granted = LeaseMajority().decide(view)
     assert granted.kind.asks_lease
@@ -146,7 +146,6 @@ def test_a_denied_lease_is_the_reverse() -> None:
 
 @pytest.mark.parametrize("picture", ["a b c | d e", "a | b c", "a | b | c"])
 def test_down_all(picture: str) -> None:
-    """Whoever asks."""
     assert set(verdicts(DownAll(), picture).split(" | ")) == {"all"}
 
 
@@ -154,8 +153,8 @@ def test_down_all(picture: str) -> None:
     ("strategy", "picture", "outcome"),
     [
         (KeepMajority(CORE), "a* b c d | e* f*", "die | live"),
-        (KeepMajority(CORE), "a b* | c* d e", "live | die"),  # the lowest of the counted
-        (KeepMajority(CORE), "a b c | d", "all | all"),  # nobody has the role
+        (KeepMajority(CORE), "a b* | c* d e", "live | die"),  # the lowest voter
+        (KeepMajority(CORE), "a b c | d", "all | all"),  # no member has the role
         (KeepMajority(CORE), "a c*- d* | b*", "all | die"),
         (StaticQuorum(2, CORE), "a* b* | c d e f g", "live | die"),
         (KeepOldest(role=CORE), "a b | c* d*", "die | live"),
@@ -165,8 +164,9 @@ def test_down_all(picture: str) -> None:
         (KeepReferee("c:25520", CORE), "c* d | a* b*", "live | die"),
     ],
 )
-def test_a_role_narrows_who_is_counted(strategy: Strategy, picture: str, outcome: str) -> None:
-    """`*` has the role; the whole side goes down all the same."""
+def test_role_limits_which_members_are_counted(
+    strategy: Strategy, picture: str, outcome: str
+) -> None:
     assert verdicts(strategy, picture) == outcome
     for view in views_of(picture):
         proposal = strategy.decide(view)
@@ -174,15 +174,13 @@ def test_a_role_narrows_who_is_counted(strategy: Strategy, picture: str, outcome
         assert frozenset(proposal.downed) in (here, there, view.downable)
 
 
-def test_only_who_can_be_downed_is_downed_and_self_is_the_last() -> None:
-    """Joining ones go with their side; exiting and down ones are left alone."""
+def test_only_downable_members_are_downed_and_self_is_last() -> None:
     (view, _) = views_of("b c? d~ e! ax | f g h i")
     proposal = KeepMajority().decide(view)
     assert (proposal.kind, names_of(proposal.downed)) == ("down-reachable", "c d b")
 
 
-def test_a_split_of_one_gone_member_downs_nobody() -> None:
-    """Who is unreachable and down already is not downed again."""
+def test_member_that_is_already_down_is_not_downed_again() -> None:
     (view, _) = views_of("a b | cx")
     assert KeepMajority().decide(view).downed == ()
 
@@ -190,8 +188,8 @@ def test_a_split_of_one_gone_member_downs_nobody() -> None:
 @pytest.mark.parametrize(
     "text", ["static-quorum:quorum_size=9", "keep-majority:role=x", "down-all"]
 )
-def test_nobody_goes_while_nobody_is_unreachable(text: str) -> None:
-    """I-90: a cluster that starts, below its quorum or without the role, is left alone."""
+def test_no_member_is_downed_while_all_are_reachable(text: str) -> None:
+    """Covers I-90."""
     strategy = parse(text)
     assert strategy is not None
     (view,) = views_of("a b c?")
@@ -213,28 +211,28 @@ def a_view(records: str, *, seen: str, names: str = "a b c d e") -> PartitionVie
     ("records", "seen", "indirect", "decision", "downed"),
     [
         ("b>c c>b", "abcde", "b c", "down-indirectly-connected", "b c"),
-        ("b>c", "abcde", "b c", "down-indirectly-connected", "b c"),  # c heard it all the same
+        ("b>c", "abcde", "b c", "down-indirectly-connected", "b c"),  # c has seen the state anyway
         ("b>c", "abde", "", "down-unreachable", "c"),
         ("b>c c>b a>d a>e", "abc", "b c", "down-indirectly-connected", "b c d e"),
-        ("c>d d>c b>a b>e", "", "c d", "down-indirectly-connected", "c d e"),  # who says it of us
+        # a report about this member
+        ("c>d d>c b>a b>e", "", "c d", "down-indirectly-connected", "c d e"),
         ("b>c c>b a>c a>d", "ab", "b c", "down-indirectly-connected", "b c d"),
-        # A link fails over there, and who failed is not heard here: it can not be set aside.
+        # A link fails on the other side, between members that are not heard here.
         ("d>e a>d a>e", "abc", "d", "down-all", "b c d e a"),
         ("d>e a>d a>e c>b b>c", "abc", "b c d", "down-all", "b c d e a"),
     ],
 )
-def test_members_that_hear_each_other_only_through_others_go(
+def test_indirectly_connected_members_are_downed(
     records: str, seen: str, indirect: str, decision: str, downed: str
 ) -> None:
-    """A failing link takes both its ends; a split beside it is decided apart."""
+    """A simultaneous partition is decided separately."""
     view = a_view(records, seen=seen)
     proposal = KeepMajority().decide(view)
     assert names_of(tuple(sorted(view.indirectly_connected))) == indirect
     assert (proposal.decision, names_of(proposal.downed)) == (decision, downed)
 
 
-def test_the_lease_is_asked_once_for_links_and_split_together() -> None:
-    """Denied: the indirectly connected and all that is reachable."""
+def test_one_lease_request_covers_failed_links_and_partition() -> None:
     view = a_view("b>c c>b a>d a>e", seen="abc")
     proposal = LeaseMajority().decide(view)
     assert proposal.kind is ProposalKind.ACQUIRE_AND_DOWN_INDIRECTLY_CONNECTED
@@ -263,15 +261,13 @@ def test_the_lease_is_asked_once_for_links_and_split_together() -> None:
         (LeaseMajority(), "b | a c", "1 of 3 members reachable, a minority; the lease decides"),
     ],
 )
-def test_a_decision_says_why_with_its_counts(strategy: Strategy, picture: str, why: str) -> None:
-    """One line for people: strategy, counts, outcome."""
+def test_decision_explains_itself_with_counts(strategy: Strategy, picture: str, why: str) -> None:
     proposal = strategy.decide(views_of(picture)[0])
     assert why in proposal.why
     assert proposal.why.startswith(f"{strategy.name}: ")
 
 
-def test_two_processes_of_the_referees_address_count_as_the_younger() -> None:
-    """The older process of one address is gone, whatever its record says."""
+def test_younger_process_at_the_referees_address_is_the_referee() -> None:
     old, new = node_of("c"), node_of("c")._replace(uid=2)
     members = [
         Member(old, status=Status.UP, up_number=1),
@@ -284,7 +280,7 @@ def test_two_processes_of_the_referees_address_count_as_the_younger() -> None:
 
 
 def test_a_member_without_a_number_is_the_youngest() -> None:
-    """I-94: age is the join order; equal numbers are decided by the address."""
+    """Covers I-94."""
     members = [
         Member(node_of("a"), status=Status.UP),
         Member(node_of("b"), status=Status.UP, up_number=7),
@@ -329,15 +325,13 @@ def test_a_member_without_a_number_is_the_youngest() -> None:
         ("down-all", DownAll(), "down-all"),
     ],
 )
-def test_a_strategy_is_read_and_written(text: str, strategy: Strategy, form: str) -> None:
-    """Two members agree when the canonical forms are the same."""
+def test_strategy_is_parsed_and_formatted(text: str, strategy: Strategy, form: str) -> None:
     assert parse(text) == strategy
     assert str(strategy) == form
     assert parse(form) == strategy
 
 
-def test_no_strategy_is_a_choice_too() -> None:
-    """`none`: nobody is downed by a strategy."""
+def test_none_parses_as_no_strategy() -> None:
     assert parse("none") is None
 
 
@@ -370,14 +364,12 @@ def test_no_strategy_is_a_choice_too() -> None:
         ("lease-majority:release_after_s=soon", "release_after_s='soon' is invalid"),
     ],
 )
-def test_a_mistake_is_named_with_its_mend(text: str, message: str) -> None:
-    """What is wrong, and what is allowed."""
+def test_parse_error_names_the_problem_and_the_fix(text: str, message: str) -> None:
     with pytest.raises(ValueError, match=re.escape(message)):
         parse(text)
 
 
-def test_settings_that_can_not_work_are_refused_in_code_too() -> None:
-    """The constructors refuse what `parse` does."""
+def test_constructors_reject_invalid_parameters() -> None:
     for build in (
         lambda: StaticQuorum(0),
         lambda: KeepMajority("a,b"),
@@ -411,11 +403,10 @@ def test_settings_that_can_not_work_are_refused_in_code_too() -> None:
         ("lease-majority", "a b", []),
         ("down-all", "a b", []),
         ("none", "a b", []),
-        ("static-quorum:quorum_size=3", "a?", []),  # nobody is up yet
+        ("static-quorum:quorum_size=3", "a?", []),  # no member is up yet
     ],
 )
-def test_an_operator_is_warned(text: str, picture: str, said: list[str]) -> None:
-    """Quorum too small or not reached, even halves, no referee, no role."""
+def test_unsuitable_strategy_causes_a_warning(text: str, picture: str, said: list[str]) -> None:
     (members,) = parts_of(picture)
     lines = warnings(parse(text), members)
     assert all(any(words in line for line in lines) for words in said)
@@ -423,7 +414,6 @@ def test_an_operator_is_warned(text: str, picture: str, said: list[str]) -> None
 
 
 def test_every_strategy_has_its_table_here() -> None:
-    """A new strategy needs one."""
     assert set(STRATEGIES) == {
         "keep-majority",
         "static-quorum",

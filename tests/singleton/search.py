@@ -1,14 +1,10 @@
-"""Exhaustive search over a few real `SingletonMachine`s: every order of everything that may happen.
+"""Search exhaustively through all event orders of a few real `SingletonMachine`s.
 
-The channel is unordered and repeats: what was sent once can be delivered at any time and any number
-of times, or never. Views are an adversary's: a node is shown any of its variants, `flips_max`
-times in all. Questions of more than `rounds_max` rounds of a node are lost. Time stands still, so
-no silence ever runs into the hand-over timeout; each scene is therefore to be safe without
-exception. The oracle is the order book of the instances, not what a
-machine says of itself.
-
-Machines are deterministic, so each (state of a node, event) is computed once and the search itself
-runs on small numbers.
+A sent message can be delivered at any time, any number of times, or never. Nodes switch between
+their view variants `flips_max` times in total. Requests after round `rounds_max` are lost. Time
+does not advance, so no hand-over times out and every scene must be safe. Instances are tracked
+through the machines' effects, not their states. Machines are deterministic, so each (node state,
+event) pair is computed once and then numbered.
 """
 
 from __future__ import annotations
@@ -42,19 +38,19 @@ from singleton.state import Context, State
 from tests.singleton.worlds import TYPE, node
 
 Event = tuple[str, int]
-"""What can happen at a node: ("deliver", message), ("view", variant), ("started", 0), …"""
+"""An event at a node, such as ("deliver", message), ("view", variant) or ("started", 0)."""
 
 
 LONG_AGO = -2 * RECORDS_SPREAD_S
-"""When those that have called `start` did so: everybody's record was seen by all since then."""
+"""The time of the initial `start` calls, early enough for all records to have spread."""
 
 
 @dataclass(frozen=True, slots=True)
 class Scene:
-    """What is searched. `views` are the variants of each node, the first is its first view.
+    """A scenario to search. Each node begins with the first of its `views`.
 
-    A node of `hosted_by` runs the instance at the beginning. Those of `leavers` may leave, once.
-    With `deaths` an instance may end by itself. `settings` are those of nodes that differ.
+    `hosted_by` runs the instance at first, and `leavers` may leave. With `deaths`, an instance may
+    terminate by itself. `settings` overrides the defaults by node.
     """
 
     views: dict[str, tuple[MembershipView, ...]]
@@ -63,20 +59,20 @@ class Scene:
     hosted_by: str = ""
     leavers: str = ""
     deaths: bool = False
-    claims_lapse: bool = True  # what was heard of a host may be forgotten at any time
-    forward_only: bool = False  # views are shown in their order, some may be left out
-    late: str = ""  # these call `start` at any time, the others have called it
+    claims_lapse: bool = True  # claims may expire at any time
+    forward_only: bool = False  # views appear in order, but may be skipped
+    late: str = ""  # these nodes call `start` during the search
     make: type[SingletonMachine] = SingletonMachine
     settings: dict[str, SingletonSettings] = field(default_factory=dict)
 
     def settings_of(self, name: str) -> SingletonSettings:
-        """With which a node calls `start`."""
+        """The settings that a node passes to `start`."""
         return self.settings.get(name, SingletonSettings())
 
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """The result: how many states there were, and the way to the first violation, if any."""
+    """The number of states, and the path to the first violation, if any."""
 
     state_count: int
     started_count: int  # states with a running instance: none would mean an empty search
@@ -85,7 +81,7 @@ class Found:
 
 @dataclass(slots=True)
 class _Node:
-    """One state of one node. `live` is the attempt whose instance exists, by the order book."""
+    """One state of one node. `live` is the attempt whose instance exists."""
 
     machine: SingletonMachine
     variant: int
@@ -110,7 +106,7 @@ class _Search:
     # one node
 
     def first(self, index: int) -> tuple[int, int]:
-        """The first state of a node, and the messages it sends on its way there."""
+        """Return the initial state of a node and the messages that it has sent."""
         name = self.names[index]
         settings = self.scene.settings_of(name)
         machine = self.scene.make(TYPE, node(name), settings, random.Random(1))
@@ -128,7 +124,7 @@ class _Search:
         return self.number(index, state), sent
 
     def apply(self, index: int, state: _Node, effects: list[object]) -> int:
-        """Enter effects into the order book; returns the set of messages sent."""
+        """Apply effects to the node's state. Return the sent messages as a bit set."""
         sent = 0
         me = node(self.names[index])
         for effect in effects:
@@ -140,7 +136,7 @@ class _Search:
                     assert state.live == effect.attempt, "stopped what does not live"
                     state.stopping = True
                 case Send(message=HandOverAsk(round=late)) if late > self.scene.rounds_max:
-                    pass  # the channel swallows the questions of further rounds
+                    pass  # requests of later rounds are lost
                 case Send(to=to, message=message) if to in self.to_node:
                     key = (me, to, message)
                     if key not in self.messages:
@@ -166,7 +162,7 @@ class _Search:
         return known[key]
 
     def step(self, index: int, number: int, event: Event) -> tuple[int, int] | None:
-        """The state after `event` and what was sent; None when it may not happen there."""
+        """Return the next state and the sent messages, or None if `event` is impossible."""
         memo = self.memo[index]
         if (number, event) not in memo:
             memo[number, event] = self._compute(index, number, event)
@@ -241,7 +237,7 @@ class _Search:
                     yield index, ("view", variant)
 
     def run(self, states_max: int) -> Found:
-        """Breadth first, so that the way to a violation is as short as can be."""
+        """Search breadth first, to find the shortest path to a violation."""
         begin, sent = [], 0
         for index in range(len(self.names)):
             number, first_sent = self.first(index)
@@ -258,7 +254,7 @@ class _Search:
             live = [self.nodes[i][number].live for i, number in enumerate(numbers)]
             started_count += any(live)
             if sum(1 for attempt in live if attempt) > 1:
-                return Found(len(came_from), started_count, self._way(came_from, here))
+                return Found(len(came_from), started_count, self._path(came_from, here))
             for index, event in self.events(flips, sent):
                 step = self.step(index, numbers[index], event)
                 if step is None:
@@ -272,7 +268,7 @@ class _Search:
             assert len(came_from) <= states_max, "the scene is too large to search"
         return Found(len(came_from), started_count)
 
-    def _way(
+    def _path(
         self,
         came_from: dict[tuple[int, ...], tuple[tuple[int, ...], tuple[int, Event]] | None],
         end: tuple[int, ...],
@@ -341,5 +337,5 @@ def _copied(owner: Any, copies: dict[int, Any]) -> Any:
 
 
 def holds(machine: SingletonMachine) -> bool:
-    """True when the machine says that it holds the office."""
+    """True if the machine is in a hosting state."""
     return machine.state in (State.STARTING, State.RUNNING)

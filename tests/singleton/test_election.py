@@ -1,7 +1,4 @@
-"""Who may host, who does, who is asked; and settings that cannot work.
-
-Guards I-34, I-35, I-37, I-38.
-"""
+"""Eligibility, election, the ask set and invalid settings. Covers I-34, I-35, I-37 and I-38."""
 
 from __future__ import annotations
 
@@ -37,7 +34,7 @@ def host(
     withdrawn: tuple[NodeId, ...] = (),
     me: str = "c",
 ) -> NodeId | None:
-    """Who is elected by the view of `me`."""
+    """The member that the view of `me` elects."""
     reach = in_reach(view(me, members, unreachable=unreachable))
     candidates = eligible(reach, TYPE, holders=holders, withdrawn=withdrawn)
     found = elected(candidates, holders)
@@ -49,10 +46,10 @@ def host(
     [
         (A, {}),  # the oldest
         (B, {"unreachable": "a"}),
-        (C, {"unreachable": "a b c"}),  # what others say of us does not bind us
+        (C, {"unreachable": "a b c"}),  # reports about this member do not exclude it
         (B, {"withdrawn": (A,)}),
         (C, {"holders": (C,)}),  # a running host is not displaced
-        (B, {"holders": (C, B)}),  # of two hosts the older
+        (B, {"holders": (C, B)}),  # the older of two hosts
         (A, {"holders": (C,), "withdrawn": (C,)}),
         (B, {"holders": (A, B), "unreachable": "a"}),
         (A, {"holders": (C,), "unreachable": "c", "me": "a"}),
@@ -62,23 +59,23 @@ def test_elected(expected: NodeId | None, case: dict[str, Any]) -> None:
     assert host(ALIKE, **case) == expected
 
 
-def test_of_those_with_the_role_the_oldest() -> None:
-    """I-35: not "the oldest if it has it"; whoever lacks it does not show the type."""
+def test_oldest_member_with_the_role_is_elected() -> None:
+    """Covers I-35."""
     assert host(WORKERS) == B
     assert host(WORKERS, unreachable="b c", me="a") is None
     assert host(WORKERS, holders=(C,)) == C
 
 
 @pytest.mark.parametrize("holder", [A, B, C])
-def test_of_those_that_were_started_with_different_roles_one_is_elected(holder: NodeId) -> None:
-    """I-43: whatever ours is, or two that name different ones would act side by side."""
+def test_one_member_is_elected_when_roles_differ(holder: NodeId) -> None:
+    """Covers I-43."""
     roles = [member("a", **WORKER), member("b"), member("c", **WORKER)]
     for me in "abc":
         assert host(roles, me=me) == A
         assert host(roles, me=me, holders=(holder,)) == holder
 
 
-def test_age_decides_and_not_the_address() -> None:
+def test_age_decides_rather_than_address() -> None:
     assert host([member("a", 3), member("b", 2), member("c", 2)]) == B
 
 
@@ -87,17 +84,17 @@ def test_only_members_that_are_up_are_elected(status: Status) -> None:
     assert host([member("a", status=status), member("b")]) == B
 
 
-def test_a_member_without_an_age_takes_part_in_no_election() -> None:
+def test_member_without_an_up_number_is_not_elected() -> None:
     assert host([member("a", 0), member("b")]) == B
 
 
-def test_only_members_that_host_the_type_are_elected_but_a_host_is_one() -> None:
+def test_only_hosts_and_members_that_offer_the_type_are_elected() -> None:
     members = [replace(member("a"), types=("singleton:other",)), member("b")]
     assert host(members) == B
     assert host(members, holders=(A,)) == A
 
 
-def test_what_a_record_says_of_a_type() -> None:
+def test_record_label_round_trips() -> None:
     for terms in ("", "worker", "worker;1;2;15"):
         for reaches_store in (True, False):
             label = hosted_type(TYPE, terms, reaches_store=reaches_store)
@@ -111,13 +108,13 @@ def test_what_a_record_says_of_a_type() -> None:
     [
         ("x x x", (), "a b c"),
         ("x y x", (), "a c"),
-        ("x y y", (B,), "b c"),  # a holder's are valid, whoever is older
+        ("x y y", (B,), "b c"),  # the host's configuration wins over an older member's
         ("x y y", (A, B), "a"),
         ("- y x", (), "b"),
-        ("- y x", (A,), "a b"),  # what a holder's record does not show yet is no difference
+        ("- y x", (A,), "a b"),  # a host whose record lags does not count as different
     ],
 )
-def test_who_has_other_terms_is_not_eligible(
+def test_member_with_a_different_configuration_is_not_eligible(
     terms: str, holders: tuple[NodeId, ...], expected: str
 ) -> None:
     members = [
@@ -151,11 +148,11 @@ def test_who_has_other_terms_is_not_eligible(
         ),
     ],
 )
-def test_what_differs_is_named(ours: str, theirs: str, words: str) -> None:
+def test_configuration_differences_are_named(ours: str, theirs: str, words: str) -> None:
     assert differing(ours, theirs) == words
 
 
-def test_everybody_whose_instance_may_be_alive_is_asked() -> None:
+def test_every_member_that_may_run_an_instance_is_asked() -> None:
     members = [
         member("a"),
         member("b", types=()),
@@ -168,7 +165,7 @@ def test_everybody_whose_instance_may_be_alive_is_asked() -> None:
     seen = view("a", members, unreachable="b g")
     assert peers_to_ask(seen, TYPE, None, [node("z")]) == {node(name) for name in "bcdgz"}
     assert peers_to_ask(seen, "other", "worker", []) == set()
-    # b may not host under this role; the others show that they host under another one.
+    # b lacks this role, and the others offer the type under another one.
     assert peers_to_ask(seen, TYPE, "worker", []) == {node(name) for name in "cdg"}
 
 
@@ -187,13 +184,13 @@ def test_everybody_whose_instance_may_be_alive_is_asked() -> None:
         ("lease_ttl_s", 0.0),
     ],
 )
-def test_settings_that_cannot_work_are_refused_by_name(field: str, value: float) -> None:
+def test_invalid_setting_is_rejected_by_name(field: str, value: float) -> None:
     wrong: dict[str, Any] = {field: value}
     with pytest.raises(ValueError, match=f"{field}={value}"):
         SingletonSettings(**wrong)
 
 
-def test_what_becomes_of_a_lost_lease_has_two_answers() -> None:
+def test_on_lease_lost_accepts_two_values() -> None:
     with pytest.raises(ValueError, match="on_lease_lost='go on' must be 'stop' or 'drain'"):
         SingletonSettings(on_lease_lost="go on")
 
@@ -207,10 +204,8 @@ def test_what_becomes_of_a_lost_lease_has_two_answers() -> None:
         ((), {TYPE}),
     ],
 )
-def test_what_a_member_hosts_is_news_for_those_types_alone(
-    types: tuple[str, ...], names: set[str]
-) -> None:
-    """I-34: with any other change beside it, it is news for all."""
+def test_record_change_affects_only_its_types(types: tuple[str, ...], names: set[str]) -> None:
+    """I-34: Any other change affects all types."""
     before, b = view("a", "a b"), member("b", types=types, record_version=7)
     after = view("a", [member("a"), b])
     assert concerned(before, after) == names

@@ -1,8 +1,7 @@
-"""The hand-over rule by exhaustive search, and the search itself by planted faults.
+"""Check the hand-over by exhaustive search, and the search by injected faults.
 
-Guards I-26, I-27, I-38, I-39, I-42, I-45, I-48 and BC-001: never two instances at once unless a
-`UniquenessNotProven` said so, whatever the order, the repetition and the loss of messages and
-whatever the views.
+Covers I-26, I-27, I-38, I-39, I-42, I-45 and I-48: two instances never run at once without a
+`UniquenessNotProven`, for any views and any order, repetition or loss of messages.
 """
 
 from __future__ import annotations
@@ -95,7 +94,7 @@ CASES = [slow(scene) if name in SLOW else scene for name, scene in SCENES.items(
 
 @pytest.mark.parametrize("scene", CASES, ids=SCENES.keys())
 def test_never_two_instances(scene: Scene) -> None:
-    """I-26: in no reachable state do two instances exist."""
+    """Covers I-26."""
     found = search(scene)
     assert found.violation == ()
     assert found.state_count > 1000, "the scene reaches next to nothing"
@@ -105,12 +104,11 @@ def test_never_two_instances(scene: Scene) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("scene", LARGE_SCENES.values(), ids=LARGE_SCENES.keys())
 def test_never_two_instances_in_larger_scenes(scene: Scene) -> None:
-    """The same, with more changes of view."""
     assert search(scene, states_max=20_000_000).violation == ()
 
 
 class CandidateAnswers(SingletonMachine):
-    """A candidate tells the truth about the past instead of giving a promise."""
+    """A candidate replies `NONE` without keeping the promise."""
 
     def _answer_ask(self, asker: Member, ask: HandOverAsk, now: float) -> None:
         if self.state is State.ASKING:
@@ -120,7 +118,7 @@ class CandidateAnswers(SingletonMachine):
 
 
 class PromisesWithoutVoiding(SingletonMachine):
-    """A candidate answers an older one, but keeps the answers it has."""
+    """A candidate yields to an older one, but keeps its replies."""
 
     def _fire(self, trigger: Trigger, now: float) -> None:
         if trigger is not Trigger.ROUND_VOID:
@@ -128,14 +126,14 @@ class PromisesWithoutVoiding(SingletonMachine):
 
 
 class AnyRoundWillDo(SingletonMachine):
-    """An answer to an earlier round is taken for one to this."""
+    """A reply to an earlier round counts for the current one."""
 
     def _on_answer(self, sender: NodeId, answer: HandOverAnswer, now: float) -> None:
         super()._on_answer(sender, replace(answer, round=self._round.number), now)
 
 
 class ConfirmsWhileStopping(SingletonMachine):
-    """I-27: "stopped" said when the stop was only ordered."""
+    """I-27: `NONE` is sent while the instance is still stopping."""
 
     def _answer_ask(self, asker: Member, ask: HandOverAsk, now: float) -> None:
         if self.state is State.STOPPING:
@@ -145,7 +143,7 @@ class ConfirmsWhileStopping(SingletonMachine):
 
 
 class HostSaysNone(SingletonMachine):
-    """A host that starts its instance does not count it yet."""
+    """A host replies `NONE` while its instance is starting."""
 
     def _answer_ask(self, asker: Member, ask: HandOverAsk, now: float) -> None:
         if self.state is State.STARTING:
@@ -155,7 +153,7 @@ class HostSaysNone(SingletonMachine):
 
 
 class ForgetsWhomItPromised(SingletonMachine):
-    """Members that our view does not show as up are answered, though we would not ask them."""
+    """Members that are not up in our view get a reply, although we would not ask them."""
 
     def _remember_early(self, sender: NodeId, ask: HandOverAsk, now: float) -> None:
         self._answer(sender, ask.round, AnswerKind.NONE)
@@ -206,13 +204,12 @@ FAULTS = {
 
 
 @pytest.mark.parametrize(("fault", "scene"), FAULTS.values(), ids=FAULTS.keys())
-def test_the_search_finds_a_planted_fault(fault: type[SingletonMachine], scene: str) -> None:
-    """A search that finds nothing proves nothing unless it finds what is there."""
+def test_search_finds_an_injected_fault(fault: type[SingletonMachine], scene: str) -> None:
     found = search(replace(SCENES[scene], make=fault))
     assert 2 <= len(found.violation) <= 14, found.violation
 
 
-def test_the_search_finds_that_records_lag(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_search_finds_a_fault_caused_by_stale_records(monkeypatch: pytest.MonkeyPatch) -> None:
     """Asking only members whose record shows the type lets two late starters miss each other."""
 
     def only_hosting(

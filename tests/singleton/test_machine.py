@@ -1,6 +1,6 @@
-"""Every transition of the manager, every event that changes nothing, and what it says meanwhile.
+"""The transitions, ignored events and explanations of the singleton manager.
 
-Guards I-27, I-30 to I-33, I-39, I-41 to I-43, I-45, I-46.
+Covers I-27, I-30 to I-33, I-39, I-41 to I-43, I-45 and I-46.
 """
 
 from __future__ import annotations
@@ -97,7 +97,7 @@ ALL_WELL = view("b")
 
 
 class Recorder(SingletonMachine):
-    """Keeps what moved it."""
+    """A manager that records its transitions."""
 
     def __init__(self, settings: SingletonSettings) -> None:
         super().__init__(TYPE, B, settings, random.Random(1))
@@ -110,7 +110,7 @@ class Recorder(SingletonMachine):
 
 
 def in_state(state: State, settings: SingletonSettings | None = None) -> Recorder:
-    """Node b in this state; a is cut off, unless b stands by or stops for it."""
+    """Node b in `state`. Member a is unreachable, unless b is on standby or stopping for it."""
     settings = settings or (LEASED if state in (S.ACQUIRING, S.RELEASING) else SingletonSettings())
     made = Recorder(settings)
     made.handle(StartRequested(TYPE, settings), 0.0)
@@ -136,7 +136,7 @@ def in_state(state: State, settings: SingletonSettings | None = None) -> Recorde
 
 
 def at(made: SingletonMachine) -> State:
-    """Its state now (a call, for the sake of the type checker's memory)."""
+    """The current state, read through a call so that mypy does not narrow it."""
     return made.state
 
 
@@ -218,8 +218,7 @@ ROWS: dict[tuple[State, Trigger], Callable[[Recorder], None]] = {
 }
 
 
-def test_the_rows_are_the_table() -> None:
-    """A transition without a test, or a test without a transition, is a mistake."""
+def test_rows_match_the_transition_table() -> None:
     assert ROWS.keys() == TRANSITIONS.keys()
 
 
@@ -265,7 +264,7 @@ IGNORED = {
 @pytest.mark.parametrize("state", State)
 @pytest.mark.parametrize("event", IGNORED.values(), ids=IGNORED.keys())
 def test_ignored(state: State, event: object) -> None:
-    """I-42, I-43: what is late, foreign or not asked for changes nothing, and is counted."""
+    """I-42, I-43: Late, foreign and unsolicited input is counted and changes nothing."""
     made = in_state(state)
     before = (made.state, made.host, made.attempt, made.deadline, made.explain(0.0))
     counted = made.ignored.total()
@@ -284,17 +283,17 @@ def test_a_trigger_that_is_not_in_the_table_changes_nothing(state: State) -> Non
             assert made.ignored.total() == 1
 
 
-# the questions
+# hand-over requests
 
 
-def test_alone_in_a_cluster_that_knows_nobody_else_it_hosts_at_once() -> None:
+def test_single_member_hosts_at_once() -> None:
     made, effects = machine("a", view("a", "a"))
     assert started(effects) == [1]
     assert at(made) is S.STARTING
 
 
-def test_everybody_is_asked_whatever_their_record_shows() -> None:
-    """I-38, I-41: members that do not host, or are unreachable, are asked too; joiners are not."""
+def test_all_members_are_asked_regardless_of_their_records() -> None:
+    """I-38, I-41: This includes unreachable members, but not joining ones."""
     members = [
         member("a"),
         member("b", types=()),
@@ -311,30 +310,30 @@ WORK = SingletonSettings(role="worker", terms="worker")
 
 
 def worker_since(started_at: float, *others: Member) -> tuple[SingletonMachine, list[object]]:
-    """The manager of b, started with role `worker` then, in a view that comes at 20.0."""
+    """The manager of b, started with the role `worker`, after a view at 20 s."""
     made = Recorder(WORK)
     made.handle(StartRequested(TYPE, WORK), started_at)
     effects = made.handle(view("b", [member("b", **WORKER), *others]), 20.0)
     return made, effects
 
 
-def test_who_may_not_host_under_the_role_is_asked_only_at_first() -> None:
-    """I-35: its record does not show yet what was started there with another role."""
+def test_member_without_the_role_is_asked_only_shortly_after_the_start() -> None:
+    """Covers I-35."""
     others = (member("a", types=()), member("c", **WORKER))
     assert asks(worker_since(0.0, *others)[1]) == {C: 1}
     assert asks(worker_since(15.0, *others)[1]) == {A: 1, C: 1}
 
 
-def test_who_asks_is_asked_in_its_turn_whatever_its_role() -> None:
-    """I-38, I-43: an answer is a promise, kept by asking whom it was given."""
+def test_asker_is_asked_in_turn_regardless_of_its_role() -> None:
+    """Covers I-38, I-43."""
     made, _ = worker_since(0.0, member("a", types=()), member("c", **WORKER))
     effects = made.handle(ask_from("a"), 20.0)
     assert answers(effects) == {A: AnswerKind.NONE}
     assert asks(effects) == {A: 2, C: 2}
 
 
-def test_a_host_refuses_whoever_asks_and_says_that_it_hosts() -> None:
-    """I-43: or one that was started with another role would wait for what never comes."""
+def test_host_refuses_every_asker_and_names_itself() -> None:
+    """Covers I-43."""
     made, _ = worker_since(0.0)
     made.handle(InstanceStarted(TYPE, 1), 20.0)
     made.handle(view("b", [member("b", **WORKER), member("a")]), 20.0)
@@ -346,8 +345,8 @@ def test_a_host_refuses_whoever_asks_and_says_that_it_hosts() -> None:
     assert (answer.kind, answer.who) == (AnswerKind.REFUSED, B)
 
 
-def test_a_proxy_refuses_nobody_and_finds_a_host_under_another_role() -> None:
-    """I-35: its own role is none that anybody has to have."""
+def test_proxy_answers_all_and_finds_a_host_with_another_role() -> None:
+    """Covers I-35."""
     members = [member("a"), member("b", types=())]
     made = Recorder(SingletonSettings(role="nobody's"))
     made.handle(view("b", members), 0.0)
@@ -356,15 +355,15 @@ def test_a_proxy_refuses_nobody_and_finds_a_host_under_another_role() -> None:
     assert made.host == A
 
 
-def test_without_the_role_it_never_hosts() -> None:
-    """Its record does not show the type: `node.control.core` sees to that."""
+def test_member_without_the_role_never_hosts() -> None:
+    """`node.control.core` keeps the type out of its record."""
     made, effects = machine("a", view("a", [member("a", types=())]), settings=WORK)
     assert asks(effects) == {}
     assert made.explain(0.0) == "no reachable member with role 'worker' hosts this type"
 
 
-def test_questions_are_repeated_to_those_that_owe_an_answer() -> None:
-    """I-39: one lost frame costs half a second, not the whole wait."""
+def test_unanswered_requests_are_repeated() -> None:
+    """Covers I-39."""
     made, _ = machine("a", view("a"))
     made.handle(answer_from("b", NONE), 0.1)
     assert made.deadline == 0.5
@@ -373,7 +372,7 @@ def test_questions_are_repeated_to_those_that_owe_an_answer() -> None:
     assert asks(made.tick(1.0)) == {C: 1}
 
 
-def test_an_answer_twice_is_an_answer() -> None:
+def test_duplicate_reply_is_harmless() -> None:
     made, _ = machine("a", view("a"))
     made.handle(answer_from("b", NONE), 0.0)
     assert started(made.handle(answer_from("b", NONE), 0.0)) == []
@@ -381,15 +380,14 @@ def test_an_answer_twice_is_an_answer() -> None:
 
 
 def test_a_member_that_comes_up_meanwhile_is_asked_too() -> None:
-    """I-45: the ask set is computed again before the start."""
+    """Covers I-45."""
     made, _ = machine("a", view("a", "a b"))
     assert asks(made.handle(view("a", "a b c"), 0.0)) == {C: 1}
     assert started(made.handle(answer_from("b", NONE), 0.0)) == []
     assert started(made.handle(answer_from("c", NONE), 0.0)) == [1]
 
 
-def test_only_silence_runs_into_the_timeout() -> None:
-    """Busy, refusing and stopping peers are waited for; silent ones are named."""
+def test_only_silence_causes_a_timeout() -> None:
     for kind in (AnswerKind.BUSY, AnswerKind.REFUSED):
         made, _ = machine("b", view("b", unreachable="a"))
         made.handle(answer_from("c", NONE), 0.0)
@@ -401,8 +399,8 @@ def test_only_silence_runs_into_the_timeout() -> None:
         assert unproven(effects) == [(A,)]
 
 
-def test_silence_is_named_and_the_deadline_is_exact() -> None:
-    """I-36."""
+def test_timeout_is_exact_and_names_the_silent_peers() -> None:
+    """Covers I-36."""
     made, _ = machine("b", view("b", "a b c d", unreachable="a d"))
     made.handle(answer_from("c", NONE), 0.1)
     now = 0.0
@@ -415,8 +413,8 @@ def test_silence_is_named_and_the_deadline_is_exact() -> None:
     assert started(effects) == [1]
 
 
-def test_stopping_renews_the_wait_and_only_silence_ends_it() -> None:
-    """I-26: who says that it is stopping still acts."""
+def test_stopping_reply_restarts_the_timeout() -> None:
+    """Covers I-26."""
     made, _ = machine("b", view("b", unreachable="a"))
     made.handle(answer_from("c", NONE), 0.0)
     for tenth in range(5, 605, 5):
@@ -428,7 +426,7 @@ def test_stopping_renews_the_wait_and_only_silence_ends_it() -> None:
 
 
 def test_a_proven_crash_ends_the_wait_at_once() -> None:
-    """I-40."""
+    """Covers I-40."""
     made, _ = machine("b", view("b", unreachable="a"))
     made.handle(answer_from("c", NONE), 0.0)
     effects = made.handle(view("b", "b c", gone={A: Cause.CRASHED}), 2.0)
@@ -444,8 +442,8 @@ def test_a_member_down_with_proof_is_not_asked_either() -> None:
 
 
 @pytest.mark.parametrize("cause", [Cause.DOWNED, Cause.ORDERED, Cause.SUPERSEDED, Cause.NONE])
-def test_who_went_without_proof_is_asked_until_it_answers(cause: Cause) -> None:
-    """I-40."""
+def test_member_removed_without_proof_is_asked_until_it_replies(cause: Cause) -> None:
+    """Covers I-40."""
     made, _ = machine("b", view("b"))
     effects = made.handle(view("b", "b c", gone={A: cause}), 1.0)
     assert asks(effects) == {A: 1, C: 1}
@@ -453,7 +451,7 @@ def test_who_went_without_proof_is_asked_until_it_answers(cause: Cause) -> None:
     assert started(made.handle(answer_from("a", NONE), 1.5)) == [1]
 
 
-def test_who_went_without_proof_is_forgotten_in_time() -> None:
+def test_member_removed_without_proof_is_eventually_forgotten() -> None:
     made, _ = machine("b", view("b", "a b c d"))
     made.handle(view("b", "a b d", gone={C: Cause.DOWNED}), 1.0)
     assert asks(made.handle(view("b", "b d", gone={C: Cause.DOWNED, A: Cause.LEFT}), 31.0)) == {
@@ -461,20 +459,19 @@ def test_who_went_without_proof_is_forgotten_in_time() -> None:
     }
 
 
-def test_who_never_was_up_is_not_asked_when_it_goes() -> None:
+def test_removed_member_that_was_never_up_is_not_asked() -> None:
     made, _ = machine("a", view("a", "a b"))
     effects = made.handle(view("a", "a b", gone={C: Cause.NEVER_UP}), 0.0)
     assert asks(effects) == {}
 
 
-def test_one_that_went_before_we_looked_is_asked() -> None:
-    """A tombstone does not tell what ran there."""
+def test_member_removed_before_our_first_view_is_asked() -> None:
+    """A tombstone does not show what ran there."""
     _, effects = machine("b", view("b", "b", gone={A: Cause.DOWNED}))
     assert asks(effects) == {A: 1}
 
 
-def test_a_pause_voids_the_round() -> None:
-    """What others answered before we slept proves nothing; our own silence is not theirs."""
+def test_pause_starts_a_new_round() -> None:
     made, _ = machine("a", view("a"))
     made.handle(answer_from("b", NONE), 0.1)
     effects = made.handle(Paused(60.0), 60.1)
@@ -485,15 +482,15 @@ def test_a_pause_voids_the_round() -> None:
     assert started(made.handle(answer_from("c", NONE, to_round=2), 60.2)) == [1]
 
 
-def test_silence_is_not_renewed_by_a_void_round() -> None:
-    """An older candidate that asks again and again must not keep a silent peer waited for."""
+def test_new_round_does_not_restart_the_timeout() -> None:
+    """Otherwise an older candidate could extend the wait indefinitely."""
     made, _ = machine("b", view("b", "a b c", unreachable="a"))
     made.handle(ask_from("a"), 9.0)
     made.handle(answer_from("a", NONE, to_round=2), 9.1)
     assert unproven(made.tick(10.0)) == [(C,)]
 
 
-# the answers
+# replies
 
 
 @pytest.mark.parametrize(
@@ -510,13 +507,13 @@ def test_silence_is_not_renewed_by_a_void_round() -> None:
     ],
 )
 def test_answers(state: State, from_older: AnswerKind, from_younger: AnswerKind) -> None:
-    """Nobody is displaced by a question, and every state answers (I-41)."""
+    """Covers I-41."""
     assert answers(in_state(state).handle(ask_from("a"), 0.0)) == {A: from_older}
     assert answers(in_state(state).handle(ask_from("c"), 0.0)) == {C: from_younger}
 
 
-def test_an_older_candidate_is_answered_after_our_round_is_void() -> None:
-    """The promise. The same question again voids nothing more."""
+def test_older_candidate_gets_its_reply_after_we_start_a_new_round() -> None:
+    """A repeated request starts no further round."""
     made = in_state(S.ASKING)
     made.handle(answer_from("a", NONE), 0.0)
     effects = made.handle(ask_from("a"), 0.0)
@@ -528,8 +525,8 @@ def test_an_older_candidate_is_answered_after_our_round_is_void() -> None:
     assert asks(made.handle(ask_from("a", in_round=2), 0.0)) == {A: 3, C: 3}
 
 
-def test_a_double_up_number_is_decided_by_the_id() -> None:
-    """Two leaders in a split gave one number twice."""
+def test_equal_up_numbers_are_ordered_by_id() -> None:
+    """Two leaders in a partition can assign the same number."""
     members = [member("a", 2), member("b", 2), member("c")]
     made = in_state(S.STANDBY)
     made.handle(view("b", members, unreachable="a"), 0.0)
@@ -537,14 +534,13 @@ def test_a_double_up_number_is_decided_by_the_id() -> None:
     assert answers(made.handle(ask_from("c", number=2), 0.0)) == {C: AnswerKind.BUSY}
 
 
-def test_the_smaller_of_two_numbers_counts() -> None:
-    """A member that was numbered twice knows the smaller number first or last."""
+def test_smaller_of_two_up_numbers_counts() -> None:
     made = in_state(S.ASKING)
     assert answers(made.handle(ask_from("c", number=1), 0.0)) == {C: NONE}
 
 
-def test_one_that_waits_is_told_the_instant_the_instance_has_terminated() -> None:
-    """I-27: not when the stop was ordered."""
+def test_waiting_candidate_is_notified_when_the_instance_terminates() -> None:
+    """Covers I-27."""
     made = in_state(S.STOPPING)
     assert answers(made.handle(ask_from("c", in_round=4), 0.0)) == {C: AnswerKind.STOPPING}
     effects = made.handle(InstanceStopped(TYPE, 1), 3.0)
@@ -561,7 +557,7 @@ def test_an_instance_that_fails_while_it_stops_has_stopped() -> None:
     assert at(made) is S.STANDBY
 
 
-def test_a_question_of_one_that_is_down_is_not_answered() -> None:
+def test_request_of_a_down_member_is_not_answered() -> None:
     made = in_state(S.STANDBY)
     members = [member("a"), member("b"), member("c", status=Status.DOWN, cause=Cause.DOWNED)]
     made.handle(view("b", members), 0.0)
@@ -571,8 +567,7 @@ def test_a_question_of_one_that_is_down_is_not_answered() -> None:
     assert made.ignored["asked by one that is down"] == 2
 
 
-def test_an_early_question_is_answered_as_soon_as_the_view_follows() -> None:
-    """The successor was ahead of our view; nobody waits for a repetition."""
+def test_early_request_is_answered_when_the_view_catches_up() -> None:
     made, _ = machine("a", view("a", "a b"))
     assert answers(made.handle(ask_from("c"), 0.0)) == {}
     joining = [member("a"), member("b"), member("c", status=Status.JOINING, up_number=0)]
@@ -581,7 +576,7 @@ def test_an_early_question_is_answered_as_soon_as_the_view_follows() -> None:
     assert answers(made.handle(view("a", "a b c"), 0.3)) == {}
 
 
-def test_early_questions_are_bounded_and_do_not_last() -> None:
+def test_early_requests_are_bounded_and_expire() -> None:
     made, _ = machine("a", view("a", "a b"))
     for number in range(100):
         made.handle(PeerMessage(NodeId("10.1.0.1", number + 1, 1), HandOverAsk(TYPE, 1, 9)), 0.0)
@@ -592,7 +587,7 @@ def test_early_questions_are_bounded_and_do_not_last() -> None:
     assert answers(made.handle(view("a", "a b c"), 4.0)) == {}
 
 
-def test_a_message_that_was_overtaken_changes_nothing() -> None:
+def test_overtaken_message_changes_nothing() -> None:
     made = in_state(S.STANDBY)
     made.handle(notice_from("a", NoticeKind.WITHDRAWN, sent_in=5), 0.0)
     assert at(made) is S.ASKING
@@ -624,14 +619,14 @@ def test_former_members_are_bounded() -> None:
     assert made.ignored["too many former members"] == 1
 
 
-def test_without_a_view_nobody_is_answered() -> None:
+def test_no_request_is_answered_without_a_view() -> None:
     made, _ = machine("a")
     assert made.handle(ask_from("b"), 0.0) == []
     assert made.explain(0.0) == "not a member of a cluster yet"
 
 
 def test_a_node_without_a_manager_answers_members_it_would_ask_itself() -> None:
-    """I-41, and the promise without memory."""
+    """Covers I-41."""
     joining = [member("a"), member("b", status=Status.JOINING, up_number=0)]
     assert answers(answer_unhosted(ask_from("b"), view("a", "a b"))) == {B: NONE}
     assert answer_unhosted(ask_from("b"), view("a", joining)) == []
@@ -640,8 +635,7 @@ def test_a_node_without_a_manager_answers_members_it_would_ask_itself() -> None:
     assert answer_unhosted(answer_from("b", NONE), view("a", "a b")) == []
 
 
-def test_before_start_it_only_answers_and_routes() -> None:
-    """A node with a proxy and no instance of its own."""
+def test_manager_only_replies_and_routes_before_start() -> None:
     made = SingletonMachine(TYPE, A, SingletonSettings(), random.Random(1))
     seen = view("a", [member("a", types=()), member("b"), member("c")])
     assert routes(made.handle(seen, 0.0)) == [B]
@@ -679,8 +673,8 @@ def test_the_history_of_an_instance() -> None:
     ]
 
 
-def test_an_instance_that_ends_by_itself_is_restarted_with_a_growing_backoff() -> None:
-    """I-31, I-32: at least a second, twice as long each time, and the office is held meanwhile."""
+def test_terminated_instance_restarts_with_growing_backoff() -> None:
+    """Covers I-31, I-32."""
     made = in_state(S.RUNNING)
     now, waits = 0.0, []
     for attempt in range(1, 9):
@@ -698,7 +692,7 @@ def test_an_instance_that_ends_by_itself_is_restarted_with_a_growing_backoff() -
         assert least <= wait_s <= 1.1 * least
 
 
-def test_one_that_ran_for_long_begins_with_the_shortest_backoff_again() -> None:
+def test_long_run_resets_the_backoff() -> None:
     made = in_state(S.RUNNING)
     for attempt in range(1, 4):
         made.handle(InstanceFailed(TYPE, attempt), 0.0)
@@ -708,7 +702,7 @@ def test_one_that_ran_for_long_begins_with_the_shortest_backoff_again() -> None:
     assert 41.0 <= made._instance.restart_at <= 41.1
 
 
-def test_an_unordered_stop_is_an_end_by_itself() -> None:
+def test_unrequested_stop_counts_as_termination() -> None:
     made = in_state(S.RUNNING)
     made.handle(InstanceStopped(TYPE, 1, "it stopped itself"), 0.0)
     assert at(made) is S.STARTING
@@ -717,8 +711,8 @@ def test_an_unordered_stop_is_an_end_by_itself() -> None:
     )
 
 
-def test_during_the_backoff_there_is_nothing_to_stop() -> None:
-    """I-30, I-46: it stands down at once, and no instance starts later."""
+def test_host_stands_down_at_once_during_the_backoff() -> None:
+    """Covers I-30, I-46."""
     made = in_state(S.RUNNING)
     made.handle(InstanceFailed(TYPE, 1), 0.0)
     made.handle(ALL_WELL, 0.0)
@@ -728,8 +722,8 @@ def test_during_the_backoff_there_is_nothing_to_stop() -> None:
     assert started(made.tick(100.0)) == []
 
 
-def test_without_restart_the_tenure_ends_and_the_next_one_is_told() -> None:
-    """I-31: the office does not stay with a node that holds nothing."""
+def test_host_without_restart_withdraws_and_notifies_its_successor() -> None:
+    """Covers I-31."""
     made = in_state(S.RUNNING, ONE_SHOT)
     effects = made.handle(InstanceFailed(TYPE, 1, "done"), 0.0)
     assert at(made) is S.LATCHED
@@ -739,7 +733,7 @@ def test_without_restart_the_tenure_ends_and_the_next_one_is_told() -> None:
     assert "its instance terminated by itself: done" in made.explain(0.0)
 
 
-def test_an_instance_that_still_starts_is_stopped_too() -> None:
+def test_starting_instance_can_be_stopped() -> None:
     made = in_state(S.STARTING)
     effects = made.handle(LeaveStarted(), 0.0)
     assert StopInstance(TYPE, 1, StopCause.LEAVING, "this node is leaving") in effects
@@ -747,8 +741,8 @@ def test_an_instance_that_still_starts_is_stopped_too() -> None:
     assert SingletonReleased(TYPE) in made.handle(InstanceStopped(TYPE, 1), 0.0)
 
 
-def test_no_start_while_the_former_instance_stops() -> None:
-    """I-46: a fast flap ends in the same instance number only after the stop."""
+def test_no_start_while_the_previous_instance_is_stopping() -> None:
+    """Covers I-46."""
     made = in_state(S.STOPPING)
     made.handle(view("b", unreachable="a"), 0.0)
     assert at(made) is S.STOPPING
@@ -757,11 +751,11 @@ def test_no_start_while_the_former_instance_stops() -> None:
     assert asks(effects) == {A: made._round.number, C: made._round.number}
 
 
-# the user and the end
+# stop and leave
 
 
-def test_stop_is_a_latch_that_no_view_opens() -> None:
-    """I-33."""
+def test_stop_outlasts_view_changes() -> None:
+    """Covers I-33."""
     made = in_state(S.LATCHED)
     for seen in (A_CUT_OFF, view("b", "b c", gone={A: Cause.CRASHED}), view("b", "b")):
         assert started(made.handle(seen, 1.0)) == []
@@ -771,8 +765,8 @@ def test_stop_is_a_latch_that_no_view_opens() -> None:
     assert "stopped by the user" in made.explain(100.0)
 
 
-def test_start_after_stop_asks_like_anybody() -> None:
-    """I-60."""
+def test_start_after_stop_repeats_the_hand_over() -> None:
+    """Covers I-60."""
     made = in_state(S.LATCHED)
     made.handle(A_CUT_OFF, 0.0)
     effects = made.handle(START, 1.0)
@@ -780,7 +774,7 @@ def test_start_after_stop_asks_like_anybody() -> None:
     assert set(asks(effects)) == {A, C}
 
 
-def test_nothing_is_started_on_a_node_that_leaves() -> None:
+def test_leaving_node_starts_nothing() -> None:
     made = in_state(S.STANDBY)
     assert SingletonReleased(TYPE) in made.handle(LeaveStarted(), 0.0)
     made.handle(START, 0.0)
@@ -788,21 +782,20 @@ def test_nothing_is_started_on_a_node_that_leaves() -> None:
     assert made.ignored["start while leaving"] == 1
 
 
-def test_release_is_told_once() -> None:
+def test_release_is_emitted_once() -> None:
     made = in_state(S.LATCHED)
     effects = made.handle(LeaveStarted(), 0.0) + made.handle(LeaveStarted(), 0.0)
     effects += made.handle(view("b", "b"), 0.0)
     assert effects.count(SingletonReleased(TYPE)) == 1
 
 
-def test_a_leave_asks_for_no_change_of_the_record() -> None:
-    """The member record goes with the process; only a stop by the user takes the type out."""
+def test_leave_does_not_change_the_member_record() -> None:
     assert WithdrawType(TYPE) not in in_state(S.RUNNING).handle(LeaveStarted(), 0.0)
     assert WithdrawType(TYPE) in in_state(S.RUNNING).handle(STOP, 0.0)
 
 
-def test_a_younger_host_stands_down_for_one_that_membership_does_not_trust_yet() -> None:
-    """After a heal: it says itself that it hosts, so it is heard. Nobody answers that for ever."""
+def test_younger_host_stands_down_for_a_host_that_is_still_unreachable() -> None:
+    """After a partition heals, the notice alone is enough."""
     made = in_state(S.RUNNING)
     effects = made.handle(notice_from("a", NoticeKind.HOLDS), 1.0)
     assert at(made) is S.STOPPING
@@ -813,8 +806,7 @@ def test_a_younger_host_stands_down_for_one_that_membership_does_not_trust_yet()
     assert at(made) is S.RUNNING, "for a younger one it does not"
 
 
-def test_who_may_host_beside_us_is_told_again_and_again_that_we_do() -> None:
-    """It may be back by now, and an older host answers: no view has to change for that."""
+def test_possible_second_host_is_notified_repeatedly() -> None:
     made = in_state(S.ASKING)
     made.handle(answer_from("c", NONE), 0.0)
     assert unproven(made.tick(10.0)) == [(A,)]
@@ -833,8 +825,7 @@ def of(kind: type, effects: list[object]) -> list[object]:
     return [effect for effect in effects if isinstance(effect, kind)]
 
 
-def test_the_lease_is_asked_for_after_the_members_and_before_the_start() -> None:
-    """Hand-over before acquire, and no instance without the lease."""
+def test_lease_is_requested_after_the_hand_over_and_before_the_start() -> None:
     made = in_state(S.ASKING, LEASED)
     made.handle(answer_from("a", NONE), 0.0)
     effects = made.handle(answer_from("c", NONE), 0.0)
@@ -850,8 +841,8 @@ def test_the_lease_is_asked_for_after_the_members_and_before_the_start() -> None
     assert of(StartInstance, made.handle(GRANTED, 2.0)) == [StartInstance(TYPE, 1)]
 
 
-def test_who_comes_up_while_the_lease_is_asked_for_is_asked_before_the_start() -> None:
-    """I-45: the answers must still cover everybody when it is granted."""
+def test_member_that_comes_up_during_the_lease_request_is_asked() -> None:
+    """Covers I-45."""
     made = in_state(S.ACQUIRING)
     grown = view("b", "a b c d", unreachable="a")
     assert asks(made.handle(grown, 1.0)) == {node("d"): 1}
@@ -859,8 +850,8 @@ def test_who_comes_up_while_the_lease_is_asked_for_is_asked_before_the_start() -
     assert of(StartInstance, made.handle(answer_from("d", NONE), 1.0)) == [StartInstance(TYPE, 1)]
 
 
-def test_a_candidate_that_is_not_needed_any_more_drops_the_lease() -> None:
-    """I-3, I-45: and a win that comes late starts nothing."""
+def test_candidate_that_loses_the_election_drops_the_lease() -> None:
+    """I-3, I-45: A late grant starts nothing."""
     for event in (ALL_WELL, ask_from("a"), Paused(9.0)):
         made = in_state(S.ACQUIRING)
         assert of(DropLease, made.handle(event, 1.0)) == [DropLease(TYPE)]
@@ -871,8 +862,8 @@ def test_a_candidate_that_is_not_needed_any_more_drops_the_lease() -> None:
         assert of(WantLease, wanted) == ([] if event is ALL_WELL else [WantLease(TYPE)])
 
 
-def test_a_lost_lease_stops_the_instance_and_is_asked_for_when_it_has_stopped() -> None:
-    """I-29: after the retry interval, and after everybody was asked again."""
+def test_lost_lease_stops_the_instance_and_is_requested_again_later() -> None:
+    """Covers I-29."""
     made = in_state(S.RUNNING, LEASED)
     effects = made.handle(LOST, 1.0)
     (stop,) = of(StopInstance, effects)
@@ -890,7 +881,7 @@ def test_a_lost_lease_stops_the_instance_and_is_asked_for_when_it_has_stopped() 
 
 
 def test_the_lease_is_released_after_the_instance_and_before_the_answer() -> None:
-    """I-28: whoever asks is told when the store has confirmed."""
+    """Covers I-28."""
     made = in_state(S.RUNNING, LEASED)
     made.handle(ALL_WELL, 1.0)
     assert of(DropLease, made.handle(notice_from("a", NoticeKind.HOLDS), 1.0)) == []
@@ -901,8 +892,7 @@ def test_the_lease_is_released_after_the_instance_and_before_the_answer() -> Non
     assert answers(made.handle(RELEASED, 2.1)) == {C: NONE}
 
 
-def test_a_store_that_does_not_confirm_holds_nobody_up() -> None:
-    """The next one has to get the lease anyway."""
+def test_unconfirmed_release_does_not_block_the_successor() -> None:
     made = in_state(S.RELEASING)
     made.handle(ask_from("c"), 0.0)
     assert made.deadline == LEASED.release_wait_s
@@ -913,8 +903,8 @@ def test_a_store_that_does_not_confirm_holds_nobody_up() -> None:
     assert of(WantLease, made.handle(RELEASED, 20.0)) == [WantLease(TYPE)]
 
 
-def test_an_instance_that_ended_for_good_gives_its_lease_back() -> None:
-    """I-31: never renewed over a dead child."""
+def test_lease_is_released_when_the_instance_is_not_restarted() -> None:
+    """Covers I-31."""
     made = in_state(S.RUNNING, replace(ONE_SHOT, leased=True))
     assert of(DropLease, made.handle(ENDED, 1.0)) == [DropLease(TYPE)]
     made.handle(RELEASED, 1.0)
@@ -929,8 +919,8 @@ def test_the_lease_is_kept_while_an_instance_is_restarted() -> None:
     assert of(WantLease, effects) == []
 
 
-def test_who_may_host_watches_the_lease_from_the_start() -> None:
-    """So that a takeover comes at its end, not a ttl later."""
+def test_eligible_member_watches_the_lease_from_the_start() -> None:
+    """It can then take over at expiry instead of one ttl later."""
     made = Recorder(LEASED)
     assert WatchLease(TYPE, True) in made.handle(StartRequested(TYPE, LEASED), 0.0)
     assert WatchLease(TYPE, False) in made.handle(STOP, 0.0)
@@ -941,7 +931,7 @@ def test_who_may_host_watches_the_lease_from_the_start() -> None:
 
 
 def events_of(effects: list[object]) -> list[tuple[str, str]]:
-    """The lines of the history."""
+    """The history events."""
     return [
         (effect.fact.event.value, effect.fact.detail)
         for effect in effects
@@ -949,8 +939,7 @@ def events_of(effects: list[object]) -> list[tuple[str, str]]:
     ]
 
 
-def test_at_risk_no_new_message_comes_in_until_it_is_renewed() -> None:
-    """The instance goes on with what it has; what comes waits in the proxies."""
+def test_lease_at_risk_holds_back_new_messages_until_renewal() -> None:
     made = in_state(S.RUNNING, LEASED)
     effects = made.handle(AT_RISK, 1.0)
     assert routes(effects) == [None]
@@ -963,7 +952,7 @@ def test_at_risk_no_new_message_comes_in_until_it_is_renewed() -> None:
     assert events_of(effects) == [("resumed", "")]
 
 
-def test_a_loss_ends_the_risk_with_the_instance() -> None:
+def test_lease_loss_ends_the_risk_and_the_instance() -> None:
     made = in_state(S.RUNNING, LEASED)
     made.handle(AT_RISK, 1.0)
     assert events_of(made.handle(LOST, 2.0)) == [("stopping", "its lease was lost: a has taken it")]
@@ -974,7 +963,7 @@ def test_a_loss_ends_the_risk_with_the_instance() -> None:
     assert routes(made.handle(InstanceStarted(TYPE, 2), 9.0)) == [B]
 
 
-def test_an_instance_that_starts_at_risk_takes_nothing_in_yet() -> None:
+def test_instance_that_starts_at_risk_gets_no_messages_yet() -> None:
     made = in_state(S.STARTING, LEASED)
     made.handle(AT_RISK, 1.0)
     assert routes(made.handle(InstanceStarted(TYPE, 1), 1.0)) == []
@@ -990,10 +979,10 @@ def test_an_instance_that_starts_at_risk_takes_nothing_in_yet() -> None:
         ("drain", DRAIN_LATE_MAX_S + 0.01, False),
     ],
 )
-def test_after_a_loss_the_mailbox_is_handled_only_where_that_is_wanted(
+def test_mailbox_is_drained_after_a_loss_only_if_configured(
     on_lease_lost: str, late_s: float, unguarded: bool
 ) -> None:
-    """Never after a deadline that passed over a process which stood still."""
+    """It is never drained after a pause of the process."""
     made = in_state(S.RUNNING, replace(LEASED, on_lease_lost=on_lease_lost))
     lost = LeaseTold(TYPE, LeaseLost("lease", "no renewal", late_s))
     (stop,) = of(StopInstance, made.handle(lost, 1.0))
@@ -1008,11 +997,10 @@ def test_other_stops_are_never_unguarded() -> None:
     assert not stop.unguarded
 
 
-# a store that answers others
+# unfit members
 
 
-def test_who_does_not_reach_the_store_for_a_ttl_lets_another_one_host() -> None:
-    """Unfit: while the records say that the store does answer somebody else who may host."""
+def test_member_without_the_store_for_a_ttl_becomes_unfit() -> None:
     made = in_state(S.ACQUIRING)
     made.handle(SILENT, 1.0)
     assert made.deadline <= LEASED.lease_ttl_s
@@ -1026,18 +1014,17 @@ def test_who_does_not_reach_the_store_for_a_ttl_lets_another_one_host() -> None:
     assert "not hosted here for now: the lease store has not replied" in made.explain(16.0)
 
 
-def test_what_others_look_at_is_waited_for_first() -> None:
-    """Where the store fails everybody, each learns it with its own next look."""
+def test_unfitness_waits_for_the_peers_next_poll() -> None:
     made = in_state(S.ACQUIRING, replace(LEASED, lease_ttl_s=3.0))
     made.handle(SILENT, 1.0)
     made.tick(8.9)
     assert at(made) is S.ACQUIRING
-    made.tick(9.0)  # 1 s + acquire_retry_interval_s + the timeout of a look + 1 s
+    made.tick(9.0)  # 1 s + acquire_retry_interval_s + the poll timeout + 1 s
     assert at(made) is S.LATCHED
 
 
 @pytest.mark.parametrize("why", ["none well", "unreachable", "answers", "not hosting"])
-def test_who_is_no_worse_off_than_the_others_goes_on(why: str) -> None:
+def test_member_stays_fit_when_the_store_fails_for_all(why: str) -> None:
     made = in_state(S.ACQUIRING)
     made.handle(SILENT, 1.0)
     silent = hosted_type(TYPE, reaches_store=False)
@@ -1056,7 +1043,7 @@ def test_who_is_no_worse_off_than_the_others_goes_on(why: str) -> None:
     assert at(made) is S.ACQUIRING
 
 
-def test_fit_again_it_may_host_again() -> None:
+def test_member_may_host_again_when_the_store_replies() -> None:
     made = in_state(S.ACQUIRING)
     misses_the_store(made)
     made.handle(RELEASED, 20.0)
@@ -1066,7 +1053,7 @@ def test_fit_again_it_may_host_again() -> None:
 
 
 @pytest.mark.parametrize("event", [STOP, LeaveStarted()])
-def test_who_is_stopped_while_it_is_unfit_stays_stopped(event: object) -> None:
+def test_member_stopped_while_unfit_stays_stopped(event: object) -> None:
     made = in_state(S.ACQUIRING)
     misses_the_store(made)
     made.handle(RELEASED, 20.0)
@@ -1076,7 +1063,6 @@ def test_who_is_stopped_while_it_is_unfit_stays_stopped(event: object) -> None:
 
 
 def test_the_record_shows_whether_the_store_answers() -> None:
-    """It does not before its first answer."""
     made = Recorder(LEASED)
     silent = OfferType(TYPE, hosted_type(TYPE, reaches_store=False), None)
     well = OfferType(TYPE, hosted_type(TYPE), None)
@@ -1086,15 +1072,14 @@ def test_the_record_shows_whether_the_store_answers() -> None:
     assert of(OfferType, Recorder(SingletonSettings()).handle(START, 0.0)) == [well]
 
 
-# terms
+# configuration
 
 
 def under(terms: str) -> tuple[str, ...]:
     return (hosted_type(TYPE, terms),)
 
 
-def test_who_has_other_terms_than_the_oldest_does_not_host_and_says_so() -> None:
-    """Two stores exclude nobody from each other."""
+def test_member_configured_unlike_the_oldest_does_not_host_and_reports_it() -> None:
     ours = terms_of(None, store="sqlite:b", lease="x", ttl_s=15.0)
     theirs = terms_of(None, store="sqlite:a", lease="x", ttl_s=20.0)
     made = Recorder(replace(LEASED, terms=ours))
@@ -1111,8 +1096,8 @@ def test_who_has_other_terms_than_the_oldest_does_not_host_and_says_so() -> None
     assert at(made) is not S.STANDBY, "then it is the oldest, and its terms are valid"
 
 
-def test_whoever_was_started_wrongly_does_not_take_over_from_those_started_alike() -> None:
-    """The host dies: b is older than c, but c was started as the host was."""
+def test_misconfigured_member_does_not_take_over() -> None:
+    """b is older than c, but only c has the crashed host's configuration."""
     right, wrong = under("x;1;1;15"), under("")
     for me, state in (("b", S.STANDBY), ("c", S.ASKING)):
         settings = replace(LEASED, terms="" if me == "b" else "x;1;1;15")
@@ -1130,7 +1115,7 @@ def test_whoever_was_started_wrongly_does_not_take_over_from_those_started_alike
         assert at(made) is not S.STANDBY, "where nobody has those terms any more"
 
 
-def test_the_terms_of_a_running_host_are_valid_also_for_older_members() -> None:
+def test_hosts_configuration_also_binds_older_members() -> None:
     made = in_state(S.RUNNING)
     older = [member("a", types=under("other")), member("b"), member("c")]
     effects = made.handle(view("b", older), 1.0)
@@ -1139,7 +1124,7 @@ def test_the_terms_of_a_running_host_are_valid_also_for_older_members() -> None:
     assert made.host == B
 
 
-# words
+# explanations
 
 
 @pytest.mark.parametrize(
@@ -1170,7 +1155,7 @@ def test_explain(state: State, words: str) -> None:
     assert in_state(state).explain(3.0) == words
 
 
-def test_explain_names_what_each_peer_said() -> None:
+def test_explain_names_each_peers_reply() -> None:
     made, _ = machine("d", view("d", "a b c d e", unreachable="a b c"))
     made.handle(answer_from("a", AnswerKind.STOPPING), 1.0)
     made.handle(answer_from("b", AnswerKind.BUSY, who=B), 1.0)

@@ -1,7 +1,6 @@
-"""Random faults over random views, with time: what the exhaustive search leaves out.
+"""Random faults and views with advancing time, which the exhaustive search omits.
 
-Guards S4, S5, I-26, I-31 and I-38: two instances only where a warning named the other, and one
-host in the end.
+Covers I-26, I-31 and I-38: two instances run only after a warning, and one host remains.
 """
 
 from __future__ import annotations
@@ -23,13 +22,13 @@ FAULT_S, CALM_S = 60.0, 30.0
 
 
 class Chaos:
-    """One run: faults for a minute, then true views and whole links."""
+    """One run: a minute of faults, followed by correct views and working links."""
 
     def __init__(self, seed: int) -> None:
         self.rng = random.Random(seed)
         self.mover = random.Random(
             f"moves {seed}"
-        )  # of its own, so that old seeds stay what they are
+        )  # a separate generator, so that existing seeds keep their runs
         self.names = "a b c d"[: self.rng.choice((3, 5, 7))].split()
         self.troupe = Troupe(
             " ".join(self.names),
@@ -41,14 +40,14 @@ class Chaos:
         self.stopped: set[str] = set()
 
     def run(self) -> Troupe:
-        """Faults, then calm."""
+        """Inject faults, then let the cluster recover."""
         troupe, rng = self.troupe, self.rng
         for name in self.names:
             troupe.at(rng.uniform(0.0, 3.0), troupe.show, name)
         while troupe.now < FAULT_S:
             troupe.run_for(rng.choice((0.01, 0.2, 1.0, 6.0)))
             rng.choice((self.cut, self.cut, self.heal, self.look, self.look, self.rare))()
-        troupe.run_for(12.0)  # stops that were ordered end
+        troupe.run_for(12.0)  # let pending stops finish
         troupe.heal()
         for name in sorted(self.stopped):
             troupe.tell(name, StartRequested(TYPE, SingletonSettings()))
@@ -72,7 +71,7 @@ class Chaos:
         self.troupe.heal()
 
     def look(self) -> None:
-        """A node is shown whom it cannot reach: what its links say, or nonsense."""
+        """Give a node a view that matches its links, or a random one."""
         name = self.rng.choice(self.names)
         others = [each for each in self.names if each != name]
         if self.rng.random() < 0.7:
@@ -85,7 +84,7 @@ class Chaos:
             self.troupe.show(name, seen, unreachable=" ".join(lost), gone=gone)
 
     def rare(self) -> None:
-        """A crash, a leave, a pause, the user, an instance that dies, an order to move it."""
+        """Inject a crash, leave, pause, stop, start, instance failure or move."""
         if self.mover.random() < 0.3:
             one, other = self.mover.sample(self.names, 2)
             self.troupe.tell(one, MoveRequested(TYPE, node(other)))
@@ -134,13 +133,13 @@ def check(seed: int) -> bool:
     return overlapped
 
 
-def test_a_lost_notice_of_a_member_that_hosts_again_is_not_for_ever() -> None:
-    """Found with 5,000 seeds: stopped by the user and started again behind a broken link."""
+def test_restarted_type_recovers_from_a_lost_notice() -> None:
+    """The user stops and starts the type behind a failed link."""
     check(4673)
 
 
 def test_two_instances_only_with_a_warning_and_one_in_the_end(how_many: HowMany) -> None:
-    """Random schedules; some of them must overlap, or nothing was tested."""
+    """Some runs must overlap, or nothing was tested."""
     count = how_many(short=150, long=5_000)
     overlaps = sum(check(seed) for seed in range(count))
     assert overlaps >= count // 50

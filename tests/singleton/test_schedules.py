@@ -1,7 +1,6 @@
-"""Schedules that broke other clusters, or an earlier draft of this one.
+"""Schedules that are known to break singleton protocols.
 
-Guards S4, S5, S6 (as far as level none goes), I-26, I-34 to I-38, I-40, I-48; the names of the
-schedules are those of the design review (F…) and of the collected bugs (BC-…).
+Covers I-26, I-34 to I-38, I-40 and I-48.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ from tests.singleton.worlds import TYPE, A, B, C, member, node
 
 
 def with_a_hosting(names: str = "a b c", *, stop_s: float = 0.5) -> Troupe:
-    """The oldest hosts; a second later nothing is under way."""
+    """A settled cluster in which the oldest member hosts."""
     troupe = Troupe(names, stop_s=stop_s)
     troupe.show(names)
     troupe.run_for(1.0)
@@ -38,7 +37,6 @@ def leave(troupe: Troupe, name: str) -> None:
 
 @pytest.mark.parametrize("reversed_start", [False, True])
 def test_two_candidates_that_ask_each_other(reversed_start: bool) -> None:
-    """Both believe they are elected, neither runs anything, each asks the other."""
     troupe = Troupe("a b", members=[member("a"), member("b")])
     order = [("a", "a b", ""), ("b", "a b", "a")]
     for name, members, unreachable in reversed(order) if reversed_start else order:
@@ -50,7 +48,7 @@ def test_two_candidates_that_ask_each_other(reversed_start: bool) -> None:
 
 
 def test_start_called_on_all_nodes_before_their_records_show_it() -> None:
-    """Each sees only itself host the type, so each believes itself elected."""
+    """Each node sees only itself offer the type, and so considers itself elected."""
     troupe = Troupe("a b c")
     for name in "abc":
         others = [altered(each, types=()) for each in "abc" if each != name]
@@ -63,8 +61,8 @@ def test_start_called_on_all_nodes_before_their_records_show_it() -> None:
     assert set(troupe.hosts.values()) == {A}
 
 
-def test_a_candidate_that_was_promised_to_keeps_its_promise() -> None:
-    """c answers the older b after voiding its round, and starts nothing on the old answers."""
+def test_candidate_keeps_its_promise() -> None:
+    """c yields to the older b, and does not start on its old replies."""
     troupe = Troupe("a b c", delay_s=0.1)
     troupe.show("c", unreachable="a b")
     troupe.run_for(0.15)
@@ -78,14 +76,14 @@ def test_a_candidate_that_was_promised_to_keeps_its_promise() -> None:
 # Downed, but reachable
 
 
-def test_a_downed_host_that_still_runs_is_waited_for() -> None:
-    """`node down a` at b, before a has heard of it: a refuses, then stops, then says so."""
+def test_downed_host_that_still_runs_is_awaited() -> None:
+    """b downs a before a hears of it. a refuses, then stops, then replies `NONE`."""
     troupe = with_a_hosting(stop_s=2.0)
     troupe.show("b c", changed=[altered("a", status=Status.DOWN, cause=Cause.DOWNED)])
     troupe.run_for(0.3)
     assert troupe.running == "a"
     assert "10.0.0.1:25520 refuses" in troupe.nodes["b"].explain(troupe.now)
-    leave(troupe, "a")  # it heard the verdict: ordered end
+    leave(troupe, "a")  # a learns that it was downed
     troupe.run_for(1.0)
     troupe.show("b c", "b c", gone={"a": Cause.DOWNED})
     assert "10.0.0.1:25520 has been stopping its instance" in troupe.nodes["b"].explain(troupe.now)
@@ -97,8 +95,7 @@ def test_a_downed_host_that_still_runs_is_waited_for() -> None:
     assert present.started_at - former.ended_at <= 0.05
 
 
-def test_a_downed_host_that_never_answers_is_hosted_over_with_a_warning() -> None:
-    """An operator's word is no proof."""
+def test_silent_downed_host_is_replaced_with_a_warning() -> None:
     troupe = with_a_hosting()
     troupe.cut("a", "b c")
     troupe.show("b c", "b c", gone={"a": Cause.DOWNED})
@@ -113,7 +110,6 @@ def test_a_downed_host_that_never_answers_is_hosted_over_with_a_warning() -> Non
 
 
 def test_a_graceful_move_takes_the_stop_and_about_a_round_trip() -> None:
-    """Nobody's view says yet that a leaves, and no repetition is needed."""
     troupe = with_a_hosting(stop_s=0.4)
     leave(troupe, "a")
     troupe.run_for(1.0)
@@ -126,7 +122,7 @@ def test_a_graceful_move_takes_the_stop_and_about_a_round_trip() -> None:
 
 
 def test_a_graceful_move_of_an_instance_that_stops_at_once() -> None:
-    """`leave_gap_ms`: the answers of the others are not there yet, so one round trip more."""
+    """The other replies are still outstanding, which costs one more round trip."""
     troupe = with_a_hosting(stop_s=0.0)
     leave(troupe, "a")
     troupe.run_for(1.0)
@@ -134,8 +130,8 @@ def test_a_graceful_move_of_an_instance_that_stops_at_once() -> None:
     assert 0 < present.started_at - former.ended_at <= 3 * troupe.delay_s + troupe.start_s
 
 
-def test_a_lost_word_of_the_leaver_costs_a_gossip_round_not_the_timeout() -> None:
-    """I-39."""
+def test_lost_leave_notice_costs_a_gossip_round_instead_of_the_timeout() -> None:
+    """Covers I-39."""
     troupe = with_a_hosting(stop_s=0.4)
     troupe.cut("a", "b c")
     leave(troupe, "a")
@@ -149,7 +145,7 @@ def test_a_lost_word_of_the_leaver_costs_a_gossip_round_not_the_timeout() -> Non
 
 @pytest.mark.parametrize("order", ["a b c", "c b a", "b a c", "b c a"])
 def test_several_oldest_leave_at_once(order: str) -> None:
-    """Nobody answers for another's instance; the fourth hosts when a has stopped."""
+    """The fourth member hosts once a has stopped."""
     troupe = with_a_hosting("a b c d", stop_s=5.0)
     for delay, name in enumerate(order.split()):
         troupe.at(0.02 * delay, leave, troupe, name)
@@ -168,7 +164,6 @@ def test_several_oldest_leave_at_once(order: str) -> None:
 
 
 def test_the_successor_leaves_before_it_has_started() -> None:
-    """b was told first, and goes too."""
     troupe = with_a_hosting(stop_s=1.0)
     leave(troupe, "a")
     troupe.run_for(0.5)
@@ -178,8 +173,8 @@ def test_the_successor_leaves_before_it_has_started() -> None:
     assert troupe.overlap_s == 0.0
 
 
-def test_a_leaver_that_left_is_proof() -> None:
-    """I-40: it stopped before it announced."""
+def test_completed_leave_proves_that_the_instance_stopped() -> None:
+    """Covers I-40."""
     troupe = with_a_hosting(stop_s=0.1)
     troupe.cut("a", "b c")
     leave(troupe, "a")
@@ -201,7 +196,6 @@ def test_a_leaver_that_crashes_while_it_stops() -> None:
 
 
 def test_the_oldest_leaves_while_a_partition_is_undecided() -> None:
-    """BC-014 at level none: its end is bounded, and its successor waits for the other side."""
     troupe = with_a_hosting("a b c d e", stop_s=0.5)
     troupe.cut("a b", "c d e")
     troupe.show("a b", unreachable="c d e")
@@ -218,8 +212,8 @@ def test_the_oldest_leaves_while_a_partition_is_undecided() -> None:
     assert [name for name, _ in troupe.warnings] == ["c", "b"], "both halves host, and say so"
 
 
-def test_the_user_stops_it_here_and_the_next_one_hosts() -> None:
-    """I-60, I-61: stop concerns this node; start brings it back into the election."""
+def test_next_member_hosts_after_the_user_stops_the_type() -> None:
+    """Covers I-60, I-61."""
     troupe = with_a_hosting(stop_s=0.1)
     troupe.tell("a", StopRequested(TYPE))
     troupe.run_for(0.2)
@@ -236,8 +230,7 @@ def test_the_user_stops_it_here_and_the_next_one_hosts() -> None:
 # crash, partition, pause
 
 
-def test_a_proven_crash_moves_it_at_once() -> None:
-    """BC-004, in both orders of the news."""
+def test_proven_crash_moves_the_singleton_at_once() -> None:
     for first_removed in (False, True):
         troupe = with_a_hosting()
         troupe.crash("a")
@@ -251,8 +244,8 @@ def test_a_proven_crash_moves_it_at_once() -> None:
         assert troupe.warnings == []
 
 
-def test_an_unproven_crash_runs_the_timeout_and_is_named() -> None:
-    """I-36: even alone in its view a node waits for whom it knows (I-37)."""
+def test_unproven_crash_waits_for_the_timeout_and_is_reported() -> None:
+    """Covers I-36, I-37."""
     troupe = with_a_hosting("a b")
     troupe.crash("a")
     troupe.show("b", unreachable="a")
@@ -265,7 +258,6 @@ def test_an_unproven_crash_runs_the_timeout_and_is_named() -> None:
 
 
 def test_both_halves_host_after_the_timeout_and_the_younger_stands_down_after_the_heal() -> None:
-    """S4, BC-011 at level none: shown, not hidden; over within 3 s."""
     troupe = with_a_hosting("a b c d e")
     troupe.cut("a b", "c d e")
     troupe.show("a b", unreachable="c d e")
@@ -285,22 +277,21 @@ def test_both_halves_host_after_the_timeout_and_the_younger_stands_down_after_th
 
 
 def test_the_younger_host_stands_down_although_the_first_notices_are_lost() -> None:
-    """Level none: within 3 s, by the notices that are repeated while an older member is there."""
+    """The repeated notices resolve it within 3 s."""
     troupe = with_a_hosting("a b", stop_s=0.1)
     troupe.cut("a", "b")
     troupe.show("a", unreachable="b")
     troupe.show("b", unreachable="a")
     troupe.run_for(15.0)
     assert troupe.running == "a b"
-    troupe.show("a b")  # reachable again by everybody's word, but the next frames are lost
+    troupe.show("a b")  # all views show the members as reachable, but the next frames are lost
     troupe.run_for(0.9)
     troupe.heal()
     troupe.run_for(2.0)
     assert troupe.running == "a"
 
 
-def test_the_younger_host_keeps_it_when_the_older_member_comes_back_without_an_instance() -> None:
-    """A running host is not displaced: a was never host, it only was away."""
+def test_returning_older_member_does_not_displace_the_host() -> None:
     troupe = Troupe("a b c")
     troupe.show("b c", unreachable="a")
     troupe.cut("a", "b c")
@@ -328,10 +319,10 @@ def test_a_younger_host_that_crashes_gives_way_to_the_older_member() -> None:
     assert troupe.running == "a"
 
 
-def test_a_paused_host_that_was_hosted_over_finds_the_other_at_once() -> None:
-    """The older of two goes on; here it is the one that slept."""
+def test_paused_host_finds_its_replacement_at_once() -> None:
+    """The older host continues, which here is the paused one."""
     troupe = with_a_hosting("a b c", stop_s=0.1)
-    troupe.cut("a", "b c")  # it sleeps: nothing goes in or out
+    troupe.cut("a", "b c")  # a is paused, so no message passes
     troupe.show("b c", unreachable="a")
     troupe.run_for(12.0)
     assert troupe.running == "a b"
@@ -343,7 +334,6 @@ def test_a_paused_host_that_was_hosted_over_finds_the_other_at_once() -> None:
 
 
 def test_a_short_pause_of_the_host_moves_nothing() -> None:
-    """A pause of 3 s: suspected, unreachable for a while, back; its instance ran all along."""
     troupe = with_a_hosting()
     troupe.cut("a", "b c")
     troupe.run_for(2.0)
@@ -357,8 +347,8 @@ def test_a_short_pause_of_the_host_moves_nothing() -> None:
     assert set(troupe.hosts.values()) == {A}
 
 
-def test_one_sided_loss_moves_nothing() -> None:
-    """I-36: b holds a for unreachable, but a answers."""
+def test_one_way_loss_moves_nothing() -> None:
+    """I-36: b considers a unreachable, but a replies."""
     troupe = with_a_hosting()
     troupe.show("b", unreachable="a")
     troupe.run_for(60.0)
@@ -368,7 +358,6 @@ def test_one_sided_loss_moves_nothing() -> None:
 
 
 def test_flapping_links_end_in_one_host() -> None:
-    """Each wait is bound to a process and ends by itself."""
     troupe = with_a_hosting("a b c", stop_s=0.05)
     for flap in range(20):
         troupe.at(0.7 * flap, troupe.show, "b c", unreachable="a" if flap % 2 else "")
@@ -387,7 +376,7 @@ def test_flapping_links_end_in_one_host() -> None:
 
 
 def test_a_member_that_comes_up_moves_nothing() -> None:
-    """I-34: whatever its address, a newcomer is the youngest."""
+    """Covers I-34."""
     x: dict[str, Any] = {"roles": ("x",), "types": (hosted_type(TYPE, "x"),)}
     settings = SingletonSettings(role="x", terms="x")
     first, host, late = member("a", 1, types=()), member("c", 2, **x), member("b", 3, **x)
@@ -406,7 +395,7 @@ def test_a_member_that_comes_up_moves_nothing() -> None:
 
 
 def test_the_oldest_starts_the_type_late() -> None:
-    """I-34: the older newcomer asks, is refused, and sends its messages to the host."""
+    """I-34: The older member asks, is refused, and routes to the host."""
     troupe = Troupe("a b c")
     troupe.show("a b c", changed=[altered("a", types=())])
     troupe.run_for(1.0)
@@ -421,8 +410,8 @@ def test_the_oldest_starts_the_type_late() -> None:
     assert troupe.overlap_s == 0.0
 
 
-def test_an_instance_that_dies_stays_where_it_was() -> None:
-    """I-31: also on a host that is not the oldest."""
+def test_failed_instance_restarts_on_the_same_member() -> None:
+    """Covers I-31."""
     troupe = Troupe("a b")
     troupe.show("a b", changed=[altered("a", types=())])
     troupe.run_for(0.5)
@@ -434,7 +423,7 @@ def test_an_instance_that_dies_stays_where_it_was() -> None:
 
 
 def test_a_restarted_process_is_another_member() -> None:
-    """What the old process was asked, promised or said does not concern the new one."""
+    """Requests and promises of the old process do not apply to it."""
     troupe = with_a_hosting("a b")
     troupe.crash("a")
     newcomer = member("A", 11)

@@ -1,7 +1,6 @@
-"""A few managers in virtual time, with views set by hand: what the schedules are played on.
+"""Run several managers in virtual time, with views that the test sets.
 
-Messages take `delay_s` on each link and are lost on a cut one; instances take `start_s` and
-`stop_s`. `tenures` is the order book: who ran an instance from when to when.
+Messages take `delay_s`, and instances take `start_s` and `stop_s`. `tenures` records each instance.
 """
 
 from __future__ import annotations
@@ -24,10 +23,9 @@ from tests.singleton.worlds import TYPE, machine, member, node, view
 
 @dataclass(slots=True)
 class Tenure:
-    """One instance: from its start order until it has terminated.
+    """One instance, from `StartInstance` until it terminates.
 
-    `unproven` are the peers that were silent when its node took the office; an instance that is
-    restarted continues that office.
+    `unproven` are the peers that were silent when its node began hosting.
     """
 
     name: str
@@ -38,7 +36,7 @@ class Tenure:
 
 
 class Troupe:
-    """Nodes by letters. All are shown all others as up until `show` says otherwise."""
+    """Nodes named by letters. All see each other as up until `show` changes that."""
 
     def __init__(
         self,
@@ -68,7 +66,7 @@ class Troupe:
             self.nodes[name], effects = machine(name, settings=settings)
             self._perform(name, effects)
 
-    # what the test does
+    # inputs
 
     def show(
         self,
@@ -89,7 +87,7 @@ class Troupe:
             self.tell(name, self.views[name])
 
     def tell(self, name: str, event: object) -> None:
-        """Hand a fact to a node."""
+        """Deliver an event to a node."""
         if name not in self._dead:
             self._perform(name, self.nodes[name].handle(event, self.now))
 
@@ -99,30 +97,30 @@ class Troupe:
             self._cut |= {(a, b), (b, a)}
 
     def heal(self) -> None:
-        """All links are whole."""
+        """Restore all links."""
         self._cut.clear()
 
     def end_instance(self, name: str) -> None:
-        """The instance of a node ends by itself, if it runs."""
+        """Terminate the node's instance, if it has one."""
         for tenure in self.tenures:
             if tenure.name == name and tenure.started_at <= self.now < tenure.ended_at:
                 tenure.ended_at = self.now
                 self.tell(name, InstanceFailed(TYPE, self.nodes[name].attempt, "boom"))
 
     def crash(self, name: str) -> None:
-        """The process is gone, its instance with it."""
+        """Crash a process and its instance."""
         self._dead.add(name)
         for tenure in self.tenures:
             if tenure.name == name:
                 tenure.ended_at = min(tenure.ended_at, self.now)
 
     def at(self, delay_s: float, act: Callable[..., Any], *args: Any, **named: Any) -> None:
-        """Do something later."""
+        """Schedule a call."""
         due = (self.now + delay_s, next(self._order), lambda: act(*args, **named))
         heapq.heappush(self._due, due)
 
     def run_for(self, s: float) -> None:
-        """Let everything happen that is due within `s` seconds."""
+        """Advance time by `s` seconds."""
         until = self.now + s
         while True:
             timers = {name: each.deadline for name, each in self.nodes.items()}
@@ -139,24 +137,24 @@ class Troupe:
                 assert self.nodes[name].deadline > self.now or self._due, "it would spin"
         self.now = until
 
-    # what the test asks
+    # outputs
 
     @property
     def running(self) -> str:
-        """Letters of those whose instance exists now."""
+        """The names of the nodes that have an instance."""
         alive = {each.name for each in self.tenures if each.ended_at > self.now}
         return " ".join(sorted(alive))
 
     @property
     def overlap_s(self) -> float:
-        """For how long two instances existed, at the least."""
+        """A lower bound on the time for which two instances existed."""
         total = 0.0
         for one, other in itertools.combinations(self.tenures, 2):
             ends = min(one.ended_at, other.ended_at, self.now)
             total += max(0.0, ends - max(one.began_at, other.began_at))
         return total
 
-    # inside
+    # internals
 
     def _perform(self, name: str, effects: list[object]) -> None:
         silent: tuple[NodeId, ...] = ()

@@ -1,4 +1,4 @@
-"""Small means to write singleton tests in: nodes, views, and what a machine sent."""
+"""Helpers for singleton tests: nodes, views, and filters for effects."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def view(
     unreachable: str = "",
     gone: dict[NodeId, Cause] | None = None,
 ) -> MembershipView:
-    """What `me` sees; `members` by letters, or written out."""
+    """The view of `me`. `members` are letters or records."""
     if isinstance(members, str):
         members = [member(name) for name in members.split()]
     return MembershipView(
@@ -68,7 +68,7 @@ def machine(
     settings: SingletonSettings | None = None,
     now: float = 0.0,
 ) -> tuple[SingletonMachine, list[object]]:
-    """A manager that was started, and what it ordered once it saw the view."""
+    """A started manager, and its effects on the first view."""
     settings = settings or SingletonSettings()
     made = SingletonMachine(TYPE, node(me), settings, random.Random(7))
     effects = made.handle(StartRequested(TYPE, settings), now)
@@ -78,7 +78,7 @@ def machine(
 
 
 def asks(effects: Iterable[object]) -> dict[NodeId, int]:
-    """Who was asked, under which round."""
+    """The round of each request, by recipient."""
     return {
         effect.to: effect.message.round
         for effect in effects
@@ -87,7 +87,7 @@ def asks(effects: Iterable[object]) -> dict[NodeId, int]:
 
 
 def answers(effects: Iterable[object]) -> dict[NodeId, AnswerKind]:
-    """Who was answered what."""
+    """The replies, by recipient."""
     return {
         effect.to: effect.message.kind
         for effect in effects
@@ -96,7 +96,7 @@ def answers(effects: Iterable[object]) -> dict[NodeId, AnswerKind]:
 
 
 def notices(effects: Iterable[object], kind: NoticeKind) -> list[NodeId]:
-    """Who was told `kind`."""
+    """The recipients of notices of this kind."""
     return [
         effect.to
         for effect in effects
@@ -107,17 +107,17 @@ def notices(effects: Iterable[object], kind: NoticeKind) -> list[NodeId]:
 
 
 def started(effects: Iterable[object]) -> list[int]:
-    """Attempts of the instances that were ordered."""
+    """The attempts of the `StartInstance` effects."""
     return [effect.attempt for effect in effects if isinstance(effect, StartInstance)]
 
 
 def stopped(effects: Iterable[object]) -> list[int]:
-    """Attempts of the instances that were ordered to stop."""
+    """The attempts of the `StopInstance` effects."""
     return [effect.attempt for effect in effects if isinstance(effect, StopInstance)]
 
 
 def routes(effects: Iterable[object]) -> list[NodeId | None]:
-    """The hosts that the proxy was told, in order."""
+    """The hosts of the `RouteSingleton` effects, in order."""
     return [effect.host for effect in effects if isinstance(effect, RouteSingleton)]
 
 
@@ -131,13 +131,13 @@ def unproven(effects: Iterable[object]) -> list[tuple[NodeId, ...]]:
 
 
 def ask_from(name: str, *, in_round: int = 1, number: int | None = None) -> PeerMessage:
-    """A hand-over question of a peer."""
+    """A peer's hand-over request."""
     age = member(name).up_number if number is None else number
     return PeerMessage(node(name), HandOverAsk(TYPE, in_round, age))
 
 
 def answer_from(name: str, kind: AnswerKind, *, to_round: int = 1, **fields: Any) -> PeerMessage:
-    """A peer's answer to our question of `to_round`."""
+    """A peer's reply to our request of `to_round`."""
     plain = HandOverAnswer(TYPE, to_round, kind)
     return PeerMessage(node(name), replace(plain, **fields))
 
