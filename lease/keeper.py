@@ -52,7 +52,7 @@ class LeaseKeeper:
     """Keeps one lease for one process. Call `check_alive` before each guarded step.
 
     `want`, `unwant` and `watch` return immediately; the machine's events (see `lease.events`) go to
-    `told`, in effect and on the loop. `acquire` and `release` wait for the result.
+    `told`, in order and on the loop. `acquire` and `release` wait for the result.
 
     `clock` returns CLOCK_BOOTTIME seconds and `wall_clock` Unix time. `nonce` identifies this
     process and must never be reused for the same lease. While `may_hold` returns False,

@@ -119,7 +119,7 @@ def test_each_memory_url_creates_a_new_store() -> None:
     [
         ("redis://localhost", "unknown lease store 'redis': expected memory:"),
         ("/var/lib/leases.db", "is not a lease store URL: expected memory:"),
-        ("memory:shared", "hand the store itself on"),
+        ("memory:shared", "pass the store object"),
         ("sqlite://leases.db", "write sqlite:///leases.db for the absolute file"),
         ("sqlite:", "names no file"),
         ("sqlite:///", "names no file"),
