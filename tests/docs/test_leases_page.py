@@ -1,9 +1,8 @@
-"""docs/leases.md and the examples beside it: the blocks run, and do what the page says."""
+"""The examples on the lease pages run and behave as described."""
 
 from __future__ import annotations
 
 import io
-import re
 import sqlite3
 import subprocess
 import sys
@@ -16,27 +15,25 @@ import pytest
 from examples.fenced_sqlite import SCHEMA, pay
 from lease import Lease, LeaseSettings, LeaseStore, SqliteStore, StaleTokenError
 from lease.conformance import LeaseStoreContract
+from tests.docs.pages import block, markers
 from tests.style.sources import ROOT
 
-PAGE = (ROOT / "docs" / "leases.md").read_text()
-BLOCKS = re.findall(r"^```python\n(.*?)^```$", PAGE, re.DOTALL | re.MULTILINE)
-SHELL = re.findall(r"^```sh\n(.*?)^```$", PAGE, re.DOTALL | re.MULTILINE)
+LEASES, STORES = "docs/leases.md", "docs/lease-stores.md"
 
 
-def run_block(number: int, names: dict[str, Any] | None = None) -> tuple[dict[str, Any], str]:
-    """The names that a block defines, and what it prints."""
-    block = BLOCKS[number]
-    names = {"__name__": "leases_page", **(names or {})}
-    before = PAGE[: PAGE.index(block)].count("\n")
+def run_blocks(path: str, *names: str) -> tuple[dict[str, Any], str]:
+    """Run the marked blocks as one program. Return its globals and its output."""
+    defined: dict[str, Any] = {"__name__": "leases_page"}
     with redirect_stdout(io.StringIO()) as out:
-        exec(compile("\n" * before + block, "docs/leases.md", "exec"), names)
-    return names, out.getvalue()
+        for name in names:
+            exec(compile(block(path, name), f"{path} ({name})", "exec"), defined)
+    return defined, out.getvalue()
 
 
 def test_the_first_block_is_a_whole_program(tmp_path: Path) -> None:
     done = subprocess.run(
-        [sys.executable, "-c", BLOCKS[0]], cwd=tmp_path, capture_output=True, text=True,
-        timeout=60, env={"PYTHONPATH": str(ROOT), "PATH": "/usr/bin:/bin"},
+        [sys.executable, "-c", block(LEASES, "first-lease")], cwd=tmp_path, capture_output=True,
+        text=True, timeout=60, env={"PYTHONPATH": str(ROOT), "PATH": "/usr/bin:/bin"},
     )  # fmt: skip
     assert done.returncode == 0, done.stderr
     pages = done.stdout.splitlines()
@@ -44,25 +41,26 @@ def test_the_first_block_is_a_whole_program(tmp_path: Path) -> None:
 
 
 def test_the_other_blocks_do_what_they_say() -> None:
-    assert len(BLOCKS) == 7
-    # In a process of its own: message names are unique in one.
-    program = f"{BLOCKS[1]}\n{BLOCKS[5]}\nprint(setup.__name__)"
+    assert markers(LEASES, "python") == ["first-lease", "fence", "backend", "backend-contract"]
+    assert markers(STORES, "python") == ["store", "store-contract"]
+    # A separate process, because message names must be unique within one.
+    program = block(LEASES, "backend") + "print(setup.__name__)"
     done = subprocess.run(
         [sys.executable, "-c", program], cwd=ROOT, text=True,
         capture_output=True, timeout=60, check=True,
     )  # fmt: skip
     assert done.stdout == "setup\n"
-    assert run_block(6)[0]["TestTableLock"].test_concurrent_acquires_have_one_winner
-    assert "token 7 of 'printer' is refused" in run_block(2)[1]
+    defined, printed = run_blocks(LEASES, "fence", "backend-contract")
+    assert defined["TestTableLock"].test_concurrent_acquires_have_one_winner
+    assert "token 7 of 'printer' is refused" in printed
 
 
-_NAMES, _ = run_block(3)
-_CONTRACT: Any = run_block(4, _NAMES)[0]["TestListStore"]
+_CONTRACT: Any = run_blocks(STORES, "store", "store-contract")[0]["TestListStore"]
 
 
 @pytest.mark.slow
 class TestTheStoreOfThePage(_CONTRACT):  # type: ignore[misc]
-    """It keeps the contract, as the page says."""
+    """The example store passes the contract."""
 
     poll_interval_s = 0.05
 
@@ -76,8 +74,7 @@ assert issubclass(TestTheStoreOfThePage, LeaseStoreContract)
 
 
 def test_the_commands_of_the_page(tmp_path: Path) -> None:
-    (block,) = SHELL
-    lines = block.replace("python -m", f"{sys.executable} -m").splitlines()
+    lines = block(LEASES, "commands").replace("python -m", f"{sys.executable} -m").splitlines()
     done = subprocess.run(
         ["bash", "-ec", "\n".join(lines)], cwd=tmp_path, capture_output=True, text=True,
         timeout=60, env={"PYTHONPATH": str(ROOT), "PATH": "/usr/bin:/bin"},
@@ -90,7 +87,7 @@ def test_the_commands_of_the_page(tmp_path: Path) -> None:
 
 
 async def test_a_fenced_payment(tmp_path: Path) -> None:
-    """The token of a real lease, and one that was replaced."""
+    """A payment with a replaced holder's token is refused."""
     store = SqliteStore(tmp_path / "leases.db")
     tokens = []
     for owner in ("first", "second"):
