@@ -1,0 +1,62 @@
+"""The examples of docs/singletons.md run on a simulated cluster, and its options exist."""
+
+from __future__ import annotations
+
+import inspect
+import re
+
+from examples.counter import Add
+from node import Settings
+from node.testkit import World
+from tests.docs.pages import block, markers, section
+
+PAGE = "docs/singletons.md"
+
+
+def example(marker):
+    names = {"__name__": "singletons_page"}
+    exec(compile(block(PAGE, marker), PAGE, "exec"), names)
+    return names
+
+
+def test_every_example_is_covered():
+    assert markers(PAGE, "python") == ["counter", "tally", "leased"]
+
+
+def test_all_members_reach_the_same_counter():
+    count_visit = example("counter")["count_visit"]
+    with World(1, "a b") as world:
+        world.until_all_up()
+        assert [world.run(count_visit(world.system(n)), node=n) for n in "aba"] == [1, 2, 3]
+
+
+def test_tally_keeps_its_total_when_its_host_leaves():
+    tally, refs = example("tally")["Tally"], []
+
+    def setup(system):
+        refs.append(system.cluster.singleton.start(type_name="tally", actor=tally))
+
+    with World(1, "a b", setup=setup, absent="b") as world:
+        world.until_all_up()
+        assert world.run(refs[0].ask(Add(5)), node="a") == 5
+        world.start("b")
+        world.until_all_up()
+        world.leave("a")
+        assert world.run(refs[1].ask(Add(1)), node="b") == 6
+
+
+def test_leased_counter_holds_the_documented_record():
+    settings = Settings(lease="sqlite:leases.db")
+    with World(1, "a b", settings=settings, setup=example("leased")["setup"]) as world:
+        world.until_all_up()
+        world.run_for(s=1)
+        rival = world.system("b").lease("tenure/singleton/counter")
+        assert not world.run(rival.acquire(), node="b")
+
+
+def test_option_table_lists_the_arguments_of_start():
+    table = section(PAGE, "Start options").partition("\n\n")[0]
+    with World(1, "a b") as world:
+        world.until_all_up()
+        arguments = inspect.signature(world.system("a").cluster.singleton.start).parameters
+    assert re.findall(r"(?m)^\| `(\w+)`", table) == list(arguments)
