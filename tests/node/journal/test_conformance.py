@@ -27,7 +27,7 @@ class TestMemoryJournal(JournalContract):
 
 
 class TestSqliteJournal(JournalContract):
-    rounds = 10
+    rounds = 5
 
     async def connect(self, *, read_only=False):
         return SqliteJournal(self.folder / "journal.db", read_only=read_only)

@@ -1,0 +1,59 @@
+"""Helpers shared by the tests of the SQLite and PostgreSQL journals."""
+
+import contextlib
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import pytest
+
+from node.journal.conformance import DONE, NAME, advanced, claim, commit, replay, write
+from node.journal.errors import JournalFullError
+from tests.docs.pages import block
+
+PAGE = "docs/journal-stores.md"
+
+
+def run_documented(marker, directory, *, path=(), **environment):
+    """Run a shell block of the guide."""
+    search = os.pathsep.join([str(Path(sys.executable).parent), *path, os.environ["PATH"]])
+    command = ["bash", "-e", "-o", "pipefail", "-c", block(PAGE, marker)]
+    environment = os.environ | environment | {"PATH": search}
+    subprocess.run(command, cwd=directory, env=environment, check=True, timeout=120)
+
+
+@contextlib.contextmanager
+def small_disk():
+    """Mount a 3 MiB file system, of which the file `ballast` takes 1 MiB."""
+    with tempfile.TemporaryDirectory(prefix="tenure-disk-") as directory:
+        mount = ["mount", "-t", "tmpfs", "-o", "size=3m", "tmpfs", directory]
+        done = subprocess.run(mount, capture_output=True, text=True, timeout=60)
+        if done.returncode != 0:
+            pytest.skip(f"cannot mount a tmpfs: {done.stderr.strip()}")
+        try:
+            Path(directory, "ballast").write_bytes(bytes(1 << 20))
+            yield Path(directory)
+        finally:
+            subprocess.run(["umount", "--lazy", directory], check=True, timeout=60)
+
+
+async def fill_and_recover(journal, disk):
+    """A full disk refuses a commit, loses none, and accepts the same commit once there is space."""
+    head, acknowledged = await claim(journal), []
+    for _ in range(200):
+        data = os.urandom(50_000)
+        try:
+            head = await write(journal, head, data)
+        except JournalFullError as error:
+            message = str(error)
+            break
+        acknowledged.append(data)
+    else:
+        pytest.fail("the disk did not fill up")
+    assert "no space left" in message
+    assert await replay(journal, await journal.head(NAME)) == acknowledged != []
+    (disk / "ballast").unlink()
+    assert await journal.append([commit(head, data)]) == [DONE]
+    assert await replay(journal, advanced(head, 1)) == [*acknowledged, data]
