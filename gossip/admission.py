@@ -126,7 +126,7 @@ class Admission:
         if request.cluster_name != state.cluster_name:
             return JoinRefused(
                 RefusalKind.CLUSTER_NAME,
-                f"your cluster name is {request.cluster_name!r}, that of the members here is "
+                f"your cluster name is {request.cluster_name!r}, but this cluster's is "
                 f"{state.cluster_name!r}: correct --cluster-name or --seed",
             )
         if member.protocol_max < me.protocol_min or member.protocol_min > me.protocol_max:
@@ -139,9 +139,7 @@ class Admission:
             return JoinRefused(RefusalKind.AGREEMENT, reason)
         known = state.table.members.get(member.id)
         if member.id in state.table.tombstones or (known and known.status is Status.DOWN):
-            return JoinRefused(
-                RefusalKind.TOMBSTONE, "this uid was removed: come back under a new one"
-            )
+            return JoinRefused(RefusalKind.TOMBSTONE, "this uid was removed: rejoin with a new one")
         if me.status not in (Status.JOINING, Status.WEAKLY_UP, Status.UP):
             return JoinRefused(RefusalKind.LATER, "this member is leaving: ask another one")
         if len(state.table.members) >= state.settings.members_max:
@@ -209,8 +207,8 @@ class Admission:
                     node,
                     JoinRefused(
                         RefusalKind.ADDRESS_IN_USE,
-                        f"address {node.address} is in use by a living member (uid "
-                        f"{sender.uid:016x}, ours to keep; yours is {node.uid:016x}): stop that "
+                        f"address {node.address} is in use by a running member (uid "
+                        f"{sender.uid:016x}; yours is {node.uid:016x}): stop that "
                         f"process or choose another --port",
                     ),
                 )
@@ -402,10 +400,10 @@ class Admission:
             if not self._is_stranger_for_long(sender, now):
                 return False
             we_stop = self._is_smaller(message)
-            what = "two parts of this cluster do not know of each other"
+            what = "two parts of this cluster do not know each other"
         if we_stop:
             reason = (
-                f"{what}: {sender.address} is in one of {message.cluster_size}, ours has {size}; "
+                f"{what}: {sender.address} is in a cluster of {message.cluster_size}, ours has {size}; "
                 f"the smaller one stops"
             )
             for peer in state.peers():
@@ -444,7 +442,7 @@ class Admission:
 def _wait_for(occupant: NodeId) -> JoinRefused:
     return JoinRefused(
         RefusalKind.LATER,
-        f"address {occupant.address} belongs to a member that does not answer (uid "
-        f"{occupant.uid:016x}): it is free once that one is down, by the strategy or by "
+        f"address {occupant.address} belongs to a member that does not reply (uid "
+        f"{occupant.uid:016x}): wait for the downing strategy, or run "
         f"`python -m node down {occupant.address}`",
     )

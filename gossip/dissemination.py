@@ -173,4 +173,4 @@ class RumourQueue:
             for of_class in (self._growth, self._verdicts):
                 if level < len(of_class.levels) and of_class.levels[level]:
                     return next(iter(of_class.levels[level]))
-        raise AssertionError("a full queue has rumours")
+        raise AssertionError("a full queue cannot be empty")

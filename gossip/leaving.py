@@ -99,7 +99,7 @@ class Leaving:
     def you_are_gone(self, sender: NodeId, message: YouAreGone, now: float) -> None:
         """Handle `YouAreGone`, unless it is meant for an earlier process at this address."""
         if message.uid == self._state.self_id.uid:
-            how = f"told by {sender.address}: it was decided while this node was not reached"
+            how = f"reported by {sender.address}; decided while this node was unreachable"
             self.reported_gone(sender, message.cause, how, now)
 
     def reported_gone(self, sender: NodeId, cause: int, how: str, now: float) -> None:

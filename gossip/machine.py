@@ -457,7 +457,7 @@ class GossipMachine:
                 if not self._leadership.lead(now):
                     break
             else:
-                raise AssertionError("leader actions do not come to rest")
+                raise AssertionError("leader actions did not terminate")
             self._leadership.announce_agreed()
             self._views.publish(now)
             self._member_list.update()

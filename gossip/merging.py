@@ -192,7 +192,7 @@ class UpdateMerger:
             return
         self._override_forgery(sender, claim)
         if claim.status is Status.DOWN:
-            self._leaving.reported_gone(sender, int(claim.cause), "the members decided it", now)
+            self._leaving.reported_gone(sender, int(claim.cause), "decided by the cluster", now)
             return
         promoted = claim.up_number > 0 and (
             me.up_number == 0 or claim.up_number < me.up_number

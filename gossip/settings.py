@@ -94,11 +94,11 @@ class GossipSettings:
         for name in self.__slots__:
             value = getattr(self, name)
             if type(value) in (int, float) and not (0 < value < 1e9):
-                raise ValueError(f"{name}={value} must be greater than 0: give a positive number")
+                raise ValueError(f"{name}={value} must be greater than 0")
         if self.ack_timeout_s >= self.probe_interval_s:
             raise ValueError(
                 f"ack_timeout_s={self.ack_timeout_s} must be less than "
-                f"probe_interval_s={self.probe_interval_s}: lower the one or raise the other"
+                f"probe_interval_s={self.probe_interval_s}: change one of them"
             )
         if self.join_retry_s > self.join_retry_max_s:
             raise ValueError(

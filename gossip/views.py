@@ -99,10 +99,8 @@ class ViewPublisher:
         """Describe what blocks convergence."""
         view = self.view
         if self._suspicions.is_isolated(now):
-            return (
-                f"no member has said anything for {self._suspicions.silent_s(now):.0f} s: "
-                f"most likely this node is cut off"
-            )
+            silent_s = self._suspicions.silent_s(now)
+            return f"no messages from any member for {silent_s:.0f} s; this node may be isolated"
         if view is None or view.converged:
             return "converged"
         blocked_by = self.blocked_by
@@ -110,12 +108,10 @@ class ViewPublisher:
             return "waiting for the leader to acknowledge this view"
         undecided = [node.address for node in blocked_by if node in view.unreachable]
         if undecided:
-            by = "or the proof that the process ended"
-            if self._state.settings.downing:
-                by = "the proof that the process ended, or by the downing strategy"
+            downing = ", is downed" if self._state.settings.downing else ""
             return (
-                f"convergence waits for {', '.join(undecided)}, unreachable and not known to be "
-                f"gone: settled by a return, a restart, {by}"
+                f"convergence waits for {', '.join(undecided)}, unreachable until it returns, "
+                f"restarts{downing} or is proven to have exited"
             )
         silent = ", ".join(node.address for node in blocked_by)
         return f"convergence waits for the report of {silent}"

@@ -191,7 +191,7 @@ def test_join_at_the_address_of_a_living_member_is_refused() -> None:
     answers = [message for _, to, message in cluster.log if to == twin]
     refusals = [answer for answer in answers if isinstance(answer, JoinRefused)]
     assert len(refusals) == 1
-    assert "in use by a living member" in refusals[0].reason
+    assert "in use by a running member" in refusals[0].reason
     assert not any(isinstance(answer, JoinChallenge) for answer in answers)
     assert cluster.nodes["a"].statuses()["10.0.0.2:25520"] is Status.UP
 
