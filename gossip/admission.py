@@ -69,8 +69,6 @@ class Admission:
         self._island_at = math.inf
         self.deadline = math.inf
 
-    # requests
-
     def requested(self, sender: NodeId, request: JoinRequest, now: float) -> None:
         """Refuse or challenge a join request, or repeat a welcome that was lost."""
         state = self._state
@@ -403,8 +401,8 @@ class Admission:
             what = "two parts of this cluster do not know each other"
         if we_stop:
             reason = (
-                f"{what}: {sender.address} is in a cluster of {message.cluster_size}, ours has {size}; "
-                f"the smaller one stops"
+                f"{what}: {sender.address} is in a cluster of {message.cluster_size} and ours has "
+                f"{size}; the smaller one stops"
             )
             for peer in state.peers():
                 state.send(peer, Dissolve(message.cluster_id, sender, reason))

@@ -191,8 +191,6 @@ class Convergence:
             self._report_at = now + state.settings.gossip_interval_s
         state.send(state.leader, ViewSeen(state.table.counter))
 
-    # time
-
     @property
     def deadline(self) -> float:
         """When `tick` is due."""

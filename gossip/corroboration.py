@@ -69,8 +69,6 @@ class Corroborator:
         self._quiet_until: dict[NodeId, float] = {}
         self.deadline = math.inf  # when `tick` is due; may be early
 
-    # claims
-
     def promoted(self, sender: NodeId, claim: Promotion, now: float) -> bool:
         """Record a reported promotion; return True if it is now confirmed."""
         pending = self._hold(claim, now)
@@ -131,8 +129,6 @@ class Corroborator:
         state.ask_records((subject,), of=subject)
         state.out.append(Dial(subject, check.attempt))
 
-    # answers
-
     def heard(self, node: NodeId) -> None:
         """Record that a frame arrived directly from this member."""
         if node in self._claims:
@@ -185,8 +181,6 @@ class Corroborator:
         for claim in found:
             self._drop(claim)
         return found
-
-    # time
 
     def paused(self, now: float) -> None:
         """Repeat the checks after a pause of this process, which may have missed the replies."""

@@ -1,5 +1,4 @@
-"""The events and effects that all state machines share. They live here because they need
-`NodeId`."""
+"""The events and effects that all state machines share. They need `NodeId`, so they are here."""
 
 from __future__ import annotations
 

@@ -75,8 +75,6 @@ class Joiner:
         another cluster of the same name."""
         return (*self._seeds, *self._remembered)
 
-    # start
-
     def start(self, event: Started, now: float) -> None:
         """Start looking. Bootstrap at once if forced, or if there is no other process to ask."""
         memory = Memory(event.remembered, event.lineage)
@@ -116,8 +114,6 @@ class Joiner:
             return "a running cluster has replied; wait for this member to join it"
         return None
 
-    # asking
-
     def _request(self) -> JoinRequest:
         state, (remembered, lineage) = self._state, self._bootstrap.memory
         is_seed = self._bootstrap.is_seed
@@ -154,8 +150,6 @@ class Joiner:
         if self.looking:
             self._bootstrap.discard_replies()
             self.deadline = now
-
-    # replies
 
     def dialled(self, event: Dialled, now: float) -> None:
         """Handle the result of dialling an address of this host."""
@@ -245,8 +239,6 @@ class Joiner:
                 return  # the next join request carries the adopted value
         state.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {message.reason}"))
 
-    # bootstrapping
-
     def _advance(self, now: float) -> None:
         if self._bootstrap.obstacle(now) is None:
             self._found(now)
@@ -271,8 +263,6 @@ class Joiner:
         self.looking = False
         self.deadline = math.inf
         self._state.cluster_id = cluster_id
-
-    # explaining
 
     def waiting_for(self, now: float) -> str:
         """Return why this process has no cluster yet."""

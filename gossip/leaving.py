@@ -106,8 +106,7 @@ class Leaving:
         """Handle a peer's report that we are down or removed.
 
         We exit if it comes from the leader or two members, if no other peer is reachable, or if we
-        are leaving anyway. Otherwise we ping other peers, which reply with `YouAreGone` if they
-        agree.
+        are leaving anyway. Otherwise we ping other peers, which send `YouAreGone` if they agree.
         """
         state = self._state
         self._verdicts = {

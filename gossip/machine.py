@@ -240,8 +240,7 @@ class GossipMachine:
         return self._views.blocked_by
 
     def failing_links(self) -> list[tuple[NodeId, NodeId]]:
-        """Return the sorted (observer, subject) pairs of all records and of our own failed
-        links."""
+        """Return the (observer, subject) pairs of all records and our own failed links, sorted."""
         own = self._state.self_id
         failing = {(own, node) for node in self._prober.failing_links}
         return sorted(failing.union(self._views.records()))
@@ -263,8 +262,7 @@ class GossipMachine:
     def accepts(self, sender: NodeId, head: messages.Head) -> bool:
         """Return True if the frame's messages for other state machines may be delivered.
 
-        Removed members are accepted too, because a hand-over waits for their confirmation of a
-        stop.
+        Removed members are accepted too: a hand-over waits for them to confirm their stop.
         """
         state = self._state
         if not state.cluster_id or head.cluster_id != state.cluster_id:
@@ -306,23 +304,20 @@ class GossipMachine:
             self._convergence.reported(sender, head, event.messages, now)
 
     def _join_message(self, sender: NodeId, message: object, now: float) -> None:
-        if self._state.cluster_id:
+        state = self._state
+        if state.cluster_id:
             handler = self._messages.get(type(message))
             if handler is None:
-                self._state.counters["join-message-to-member"] += 1
+                state.counters["join-message-to-member"] += 1
             else:
                 handler(sender, message, now)
             return
         self._joiner.peer_message(sender, message, now)
-        if (
-            isinstance(message, messages.Welcome)
-            and 0 != message.cluster_id == self._state.cluster_id
-        ):
+        if isinstance(message, messages.Welcome) and 0 != message.cluster_id == state.cluster_id:
             self._merger.welcomed(sender, message.view, now)
-            told = next(m for m in message.view.members if m.id == self._state.self_id)
-            if told.record_version != self._state.me.record_version:
-                # Our record has changed since the join request.
-                self._state.originate(self._state.me)
+            known = next(m for m in message.view.members if m.id == state.self_id)
+            if known.record_version != state.me.record_version:
+                state.originate(state.me)  # it has changed since the join request
 
     def _gone_member_message(self, sender: NodeId, message: object, now: float) -> None:
         """Notify a member that is down or removed. If it considers us gone in turn and we have no
@@ -385,17 +380,17 @@ class GossipMachine:
             self._member_list.add_rival(sender)
 
     def _dissolved(self, sender: NodeId, message: messages.Dissolve, now: float) -> None:
-        """Stop with the cluster if two peers or the leader say so; otherwise ask the other one."""
+        """Exit if two peers or the leader report a larger cluster; otherwise ask that cluster."""
         state = self._state
-        is_of_ours = message.other_member in state.table.members
-        if message.other_cluster_id == state.cluster_id and is_of_ours:
+        is_ours = message.other_member in state.table.members
+        if message.other_cluster_id == state.cluster_id and is_ours:
             return
         self._dissolvers.add(sender)
         if len(self._dissolvers) < VOICES and not self._leadership.is_trusted(sender, now):
             self._admission.ask_who(message.other_member)
             return
         self._member_list.add_rival(message.other_member)
-        self._state.out.append(events.Exit(GONE_EXIT, message.reason))
+        state.out.append(events.Exit(GONE_EXIT, message.reason))
 
     def _view_seen_acked(self, sender: NodeId, message: messages.ViewSeenAck, now: float) -> None:
         if sender != self._state.leader:
@@ -432,8 +427,7 @@ class GossipMachine:
             state.send_rumours(peer)
 
     def _plan_gossip(self, now: float) -> None:
-        """Schedule a round if there are rumours. After a verdict, rounds start fast and back
-        off."""
+        """Schedule a round if there are rumours. A verdict shortens the next few gaps."""
         state = self._state
         if state.has_new_verdict:
             state.has_new_verdict = False

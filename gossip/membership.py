@@ -98,8 +98,7 @@ class Member:
 
     @property
     def age_key(self) -> tuple[int, NodeId]:
-        """Sorts the oldest first. The id breaks ties, which two leaders in a partition can
-        cause."""
+        """Sorts the oldest first. The id breaks ties between the sides of a partition."""
         return (self.up_number, self.id)
 
     @property

@@ -223,10 +223,10 @@ class UpdateMerger:
             self._validator.refuse("own-record-forged", sender)
             state.send(sender, Gossip(members=(me,), floor=state.table.floor))
 
-    def _merge_member(self, sender: NodeId, told: Member, now: float) -> None:
+    def _merge_member(self, sender: NodeId, reported: Member, now: float) -> None:
         """Merge another member's record, moving its status only as far as the sender may."""
         table = self._state.table
-        claim = self._validator.check_member(sender, told, now)
+        claim = self._validator.check_member(sender, reported, now)
         if claim is None:
             return
         self._prober.suspicions.remind(sender, claim.id, claim.incarnation, now)
@@ -250,7 +250,7 @@ class UpdateMerger:
         if (claim.status, claim.up_number, claim.cause) != (status, up_number, cause):
             claim = replace(claim, status=status, up_number=up_number, cause=cause)
         self._roster.take_member(claim, now, first_hand=first_hand)
-        if first_hand and told.status < Status.LEAVING:
+        if first_hand and reported.status < Status.LEAVING:
             self._corroborator.stays(claim.id, now)
 
     def _may_promote(self, sender: NodeId, claim: Member, now: float) -> bool:

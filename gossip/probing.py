@@ -64,7 +64,7 @@ class _Ping:
 
 
 class Prober:
-    """Sends and answers probes, and passes their results to `suspicions` and `unreachable`."""
+    """Sends and answers probes. Their results go to `suspicions` and `unreachable`."""
 
     def __init__(self, state: GossipState) -> None:
         self._state = state
@@ -129,8 +129,6 @@ class Prober:
         if self._relays and self._relays[0][0] < due:
             due = self._relays[0][0]
         return due
-
-    # time
 
     def tick(self, now: float) -> None:
         """Run everything that is due."""
@@ -282,8 +280,7 @@ class Prober:
     def paused(self, gap_s: float, now: float) -> None:
         """Discard the open probes after a pause of this process, and ping a few peers.
 
-        Until one replies, this node may have been removed, so it neither leads nor acts as a
-        helper.
+        This node may have been removed, so it neither leads nor helps others until one replies.
         """
         if self._is_plain:
             return
@@ -299,8 +296,6 @@ class Prober:
         state.is_confirmed = not asked
         for node in asked:
             self.ping(node, now)
-
-    # messages
 
     def frame_came(self, now: float) -> None:
         """Record a frame from a member. Probes that were sent while isolated are discarded."""

@@ -143,8 +143,7 @@ class Roster:
                     self.take_member(replace(ours, status=status, cause=cause), now)
 
     def process_ended(self, event: ProcessEnded, now: float) -> None:
-        """Down a member whose kernel proved its exit. If it had announced its leave, it has
-        left."""
+        """Down a member whose kernel proved its exit. One that was leaving counts as left."""
         state = self._state
         self._admission.free_address(event.peer)
         stone = state.table.tombstones.get(event.peer)
@@ -171,8 +170,7 @@ class Roster:
     def superseded(self, occupant: NodeId, now: float) -> None:
         """Handle a member that does not reply and whose address a joiner now has.
 
-        This does not prove its exit: a hand-over keeps waiting, and with downing so does the
-        joiner.
+        This does not prove its exit: a hand-over still waits, and so may the joiner.
         """
         member = self._state.table.live(occupant)
         if member is not None:

@@ -57,8 +57,6 @@ class GossipState:
         self.table.put_member(me)
         self._peers = (-1, [])
 
-    # effects
-
     def send(self, to: NodeId, message: object) -> None:
         """Send a control message."""
         self.out.append(Send(to, message))
@@ -133,8 +131,6 @@ class GossipState:
         for news in packets(urgent, self.table.floor, self.settings.packet_bytes_max):
             for peer in peers:
                 self.send(peer, news)
-
-    # reading
 
     @property
     def me(self) -> Member:

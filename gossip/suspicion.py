@@ -97,8 +97,7 @@ class Suspicions:
     ) -> None:  # fmt: skip
         """Start or confirm a suspicion. `reporter` is the peer that delivered it, if any.
 
-        A confirmation needs a new accuser and a new peer, so one member cannot confirm itself under
-        other names.
+        A confirmation needs a new accuser and a new reporter, so one member cannot forge several.
         """
         state = self._state
         member = state.table.live(node)
@@ -146,8 +145,7 @@ class Suspicions:
             state.send(node, Gossip(suspicions=(accusation,), floor=state.table.floor))
 
     def remind(self, sender: NodeId, node: NodeId, incarnation: int, now: float) -> None:
-        """Send our suspicion to the suspect and to a peer that reports it alive without
-        refuting."""
+        """Send a suspicion to its subject and to a peer that sent a stale record of it."""
         state = self._state
         suspect = self._suspects.get(node)
         if suspect is None or self._is_plain or incarnation > suspect.incarnation:

@@ -58,8 +58,7 @@ class MembershipTable:
     def put_member(self, member: Member, *, first_hand: bool = False) -> bool:
         """Merge a member record; return True if anything changed.
 
-        A `first_hand` record comes from the member itself, and wins unless ours has a later
-        version.
+        A `first_hand` record, from the member itself, wins unless ours has a later version.
         """
         if member.id in self.tombstones or member.status is Status.REMOVED:
             return False
@@ -120,8 +119,7 @@ class MembershipTable:
     def put_record(self, record: Record) -> bool:
         """Merge a reachability record; return True if it is new.
 
-        Records by or about non-members are dropped. Anti-entropy resends them if the member
-        appears.
+        A record by or about a non-member is dropped; anti-entropy can bring it again.
         """
         if record.observer not in self.members or record.subject not in self.members:
             return False

@@ -13,9 +13,7 @@ from gossip.state import GossipState
 from gossip.suspicion import Suspicions
 from gossip.watching import Watch
 
-WITNESSES_MAX = 3
-"""The limit of records per unreachable member. Losing half of N members would otherwise cause
-N²/4."""
+WITNESSES_MAX = 3  # records per member; losing half of N members would otherwise cause N²/4
 REDIALS_PER_SUBJECT_S = 50  # for all members together
 
 

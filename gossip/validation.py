@@ -112,8 +112,6 @@ class Validator:
         ours = self._state.me.incarnation
         return 0 <= incarnation <= ours + self._state.settings.incarnation_jump_max
 
-    # claims
-
     def check_member(self, sender: NodeId, claim: Member, now: float) -> Member | None:
         """Return the acceptable part of a claim, or None. The caller checks its status.
 
