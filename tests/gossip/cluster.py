@@ -1,7 +1,4 @@
-"""Machines of membership on a simulated network without loops: the cheapest cluster there is.
-
-Used by the tests of this folder; whole nodes are simulated by `node.testkit`.
-"""
+"""Gossip machines on a simulated network without event loops. `node.testkit` runs whole nodes."""
 
 from __future__ import annotations
 
@@ -23,7 +20,7 @@ DELAY_S = (0.0005, 0.002)
 
 
 class Node:
-    """One machine with its clock; `views` are all it published."""
+    """One machine with its clock. `views` holds every view that it published."""
 
     def __init__(self, machine: GossipMachine) -> None:
         self.machine = machine
@@ -42,14 +39,14 @@ class Node:
         return self.machine.view
 
     def statuses(self) -> dict[str, Status]:
-        """Address → status, as this node sees it."""
+        """Return the status of each address in this node's view."""
         if self.view is None:
             return {}
         return {member.id.address: member.status for member in self.view.members}
 
 
 class Cluster:
-    """Nodes `a b c …` at 10.0.0.1 …; FIFO links; `cut` pairs lose everything, one way."""
+    """Nodes `a b c …` at 10.0.0.1 and up, with FIFO links. A pair in `cuts` drops one direction."""
 
     def __init__(self, seed: int = 1, settings: GossipSettings | None = None) -> None:
         self.rng = random.Random(seed)
@@ -105,21 +102,21 @@ class Cluster:
         return node
 
     def feed(self, name: str, event: object) -> None:
-        """Hand an event to a machine and perform what it orders."""
+        """Pass an event to a machine and perform its effects."""
         node = self.nodes[name]
         if not node.alive or node.exit is not None:
             return
         self._perform(name, node, node.machine.handle(event, self.now))
 
     def say(self, sender: NodeId | str, to: str, *messages: object) -> None:
-        """Put words into a connection of the sender: its process is not asked."""
+        """Inject messages into the sender's connection, bypassing its machine."""
         node_id = self.nodes[sender].id if isinstance(sender, str) else sender
-        # No digests: as a report it says nothing.
+        # The head has no digests, so it never counts as a matching report.
         head = Head(cluster_id=self.nodes[to].machine.head.cluster_id)
         self.feed(to, PeerFrame(node_id, head, messages))
 
     def crash(self, name: str, *, sockets_close: bool = True) -> None:
-        """The process is gone; with `sockets_close` its kernel tells the others."""
+        """Kill a process. With `sockets_close`, its peers see their links close."""
         self.nodes[name].alive = False
         if sockets_close:
             victim = self.nodes[name].id
@@ -128,21 +125,21 @@ class Cluster:
                     self.at(0.001, partial(self.feed, other, LinkLost(victim)))
 
     def pause(self, name: str, pause_s: float) -> None:
-        """The process does not run for a while; what arrives waits."""
+        """Pause a process. Its input is queued meanwhile."""
         self.nodes[name].paused_until = self.now + pause_s
 
     def cut(self, one: str, other: str) -> None:
-        """Cut every pair between two groups of letters, both ways."""
+        """Partition two groups of nodes in both directions."""
         for left in one.split():
             for right in other.split():
                 self.cuts |= {(left, right), (right, left)}
 
     def at(self, delay_s: float, action: Callable[[], object]) -> None:
-        """Do something later."""
+        """Schedule an action."""
         heapq.heappush(self._queue, (self.now + delay_s, next(self._order), action))
 
     def run(self, for_s: float) -> None:
-        """Let virtual time pass."""
+        """Advance virtual time."""
         end = self.now + for_s
         while True:
             due, who = self._next_due()
@@ -161,7 +158,7 @@ class Cluster:
         self.now = end
 
     def run_until(self, fact: Callable[[], bool], within_s: float) -> float:
-        """Let time pass until a fact holds; returns how long it took."""
+        """Run until a condition holds; return the elapsed time."""
         begin = self.now
         while not fact():
             assert self.now - begin < within_s, f"not within {within_s} s: {self.describe()}"
@@ -169,7 +166,7 @@ class Cluster:
         return self.now - begin
 
     def all_up(self, names: str) -> Callable[[], bool]:
-        """A fact: each of these sees exactly these, all up, all reachable."""
+        """Return the condition that these nodes see exactly each other, up and reachable."""
         wanted = {f"{_host(name)}:25520": Status.UP for name in names.split()}
 
         def fact() -> bool:
@@ -182,7 +179,7 @@ class Cluster:
         return fact
 
     def clusters(self) -> set[int]:
-        """The ids of the clusters that living processes are in."""
+        """Return the cluster ids of the running processes."""
         return {
             node.machine.head.cluster_id
             for node in self.nodes.values()
@@ -190,7 +187,7 @@ class Cluster:
         }
 
     def describe(self) -> str:
-        """All views, for a failing test."""
+        """Describe all views for a failure message."""
         return "; ".join(
             f"{name}: {node.exit or node.statuses() or node.machine.explain(self.now)}"
             for name, node in self.nodes.items()

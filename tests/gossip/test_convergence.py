@@ -1,4 +1,4 @@
-"""Convergence is evidence, never an accident: digests, reports, pauses, leader actions (I-76)."""
+"""Convergence: digests, reports, pauses and the leader's actions (I-76)."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def test_a_quiet_cluster_converges_everywhere() -> None:
 
 
 def test_no_false_convergence_on_a_clean_split() -> None:
-    """Reachability is in a digest of its own, so a side never passes for whole."""
+    """Reachability has its own digest, so one side never looks like the whole cluster."""
     cluster = formed("a b c")
     cluster.cut("a", "b c")
     cluster.run(30)
@@ -57,12 +57,11 @@ def test_no_false_convergence_on_a_clean_split() -> None:
 
 
 def test_no_false_convergence_after_add_and_remove() -> None:
-    """c reported the old value; the members are the old ones again, and yet its
-    report is no evidence, for it has not seen the removal."""
+    """The member list is the same again, but c has not seen the removal, so its report is stale."""
     cluster = formed("a b c")
     a = cluster.nodes["a"]
     before = a.machine.head
-    cluster.cut("a", "c")  # c hears nothing more
+    cluster.cut("a", "c")  # c receives nothing from now on
     b = cluster.nodes["b"]
     ghost = NodeId("10.0.0.9", 25520, 9)
     fallen = Member(ghost, status=Status.DOWN, cause=Cause.NEVER_UP)
@@ -74,8 +73,8 @@ def test_no_false_convergence_after_add_and_remove() -> None:
     assert not view_of(cluster, "a").converged
 
 
-def test_a_report_from_before_a_pause_is_no_evidence() -> None:
-    """The leader slept; it must hear everybody again before it acts."""
+def test_reports_from_before_a_pause_are_discarded() -> None:
+    """After a pause, the leader must hear from every member again before it acts."""
     cluster = formed("a b c")
     assert view_of(cluster, "a").converged
     cluster.feed("a", Paused(60.0))
@@ -108,7 +107,7 @@ def test_the_leader_acknowledges_only_an_equal_view() -> None:
 
 
 def test_views_that_drifted_apart_are_exchanged() -> None:
-    """Rumours lost for good: anti-entropy brings them."""
+    """Anti-entropy repairs the loss of rumours."""
     cluster = formed("a b c")
     cluster.loss = 1.0
     cluster.crash("c")
@@ -121,8 +120,8 @@ def test_views_that_drifted_apart_are_exchanged() -> None:
     )
 
 
-def test_a_member_that_is_cut_off_blocks_joiners_until_they_are_weakly_up() -> None:
-    """At level none an unreachable member is undecided; after 7 s joiners get in weakly."""
+def test_unreachable_member_leaves_joiners_weakly_up() -> None:
+    """At level none the member stays undecided, and joiners become weakly up after 7 s."""
     cluster = formed("a b c")
     cluster.cut("c", "a b d")
     cluster.run(15)
@@ -136,8 +135,7 @@ def test_a_member_that_is_cut_off_blocks_joiners_until_they_are_weakly_up() -> N
     cluster.run_until(cluster.all_up("a b c d"), within_s=10)
 
 
-def test_who_blocks_convergence_is_said_soon_and_then_each_minute() -> None:
-    """Blocked convergence is reported."""
+def test_blocked_convergence_is_reported_soon_and_then_every_minute() -> None:
     cluster = formed("a b c")
     cluster.cut("c", "a b")
     cluster.run(200)
@@ -153,7 +151,7 @@ def test_who_blocks_convergence_is_said_soon_and_then_each_minute() -> None:
 
 
 def test_an_unreachable_joiner_is_removed() -> None:
-    """It hosts nothing unique: at every level, after weakly_up_after_s."""
+    """It hosts no singleton, so it is downed after weakly_up_after_s at every level."""
     cluster = formed("a b")
     cluster.cut("b", "a")
     cluster.run(15)  # b blocks, so that d stays joining
@@ -184,7 +182,7 @@ def test_a_leave_goes_through_all_its_steps() -> None:
     assert gone.code == 0
 
 
-def test_a_leaver_nobody_acknowledges_ends_after_its_timeout() -> None:
+def test_unacknowledged_leaver_exits_after_its_timeout() -> None:
     cluster = formed("a b c")
     cluster.cut("c", "a b")
     cluster.run(15)  # c is unreachable and undecided: nothing converges
@@ -196,8 +194,8 @@ def test_a_leaver_nobody_acknowledges_ends_after_its_timeout() -> None:
     assert "did not acknowledge" in gone.reason
 
 
-def test_a_leaver_that_vanishes_is_removed_without_proof_being_needed() -> None:
-    """It announced only after everything unique had stopped."""
+def test_unreachable_leaver_is_removed_without_proof() -> None:
+    """It stopped its singletons before it announced the leave."""
     cluster = formed("a b c")
     cluster.feed("c", LeaveRequested())
     cluster.crash("c", sockets_close=False)
@@ -205,7 +203,7 @@ def test_a_leaver_that_vanishes_is_removed_without_proof_being_needed() -> None:
     cluster.run_until(lambda: view_of(cluster, "a").gone.get(c) is Cause.LEFT, within_s=30)
 
 
-def test_one_deaf_members_records_are_answered_by_their_subjects() -> None:
+def test_records_of_a_member_that_receives_nothing_are_refuted() -> None:
     """A record is void once its subject shows a higher incarnation."""
     cluster = formed("a b c d e")
     deaf = cluster.nodes["e"].id
@@ -223,7 +221,6 @@ def test_one_deaf_members_records_are_answered_by_their_subjects() -> None:
 
 
 def test_records_of_a_member_that_is_down_do_not_count() -> None:
-    """A note of the dead accuses nobody."""
     cluster = formed("a b c")
     c, b = cluster.nodes["c"].id, cluster.nodes["b"].id
     cluster.cut("b", "a c")
@@ -239,8 +236,7 @@ def test_records_of_a_member_that_is_down_do_not_count() -> None:
     assert b not in view_of(cluster, "a").unreachable
 
 
-def test_a_lost_member_stays_lost_when_its_only_accuser_leaves() -> None:
-    """That nobody accuses it any more is no sign of life."""
+def test_member_stays_unreachable_when_its_only_accuser_leaves() -> None:
     cluster = formed("a b c d")
     b = cluster.nodes["b"].id
     cluster.cut("b", "a c d")
@@ -275,7 +271,7 @@ def test_remembered_addresses_follow_the_members() -> None:
     assert len(hosts_of("b")) == 3  # a member that leaves remembers those that stay
 
 
-def test_old_tombstones_are_pruned_by_everybody_together() -> None:
+def test_all_members_prune_old_tombstones_together() -> None:
     """I-73."""
     cluster = Cluster(settings=replace(Cluster().settings, tombstone_ttl_s=30.0))
     for name in "abc":

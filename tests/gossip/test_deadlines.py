@@ -1,5 +1,4 @@
-"""A machine that was ticked does not ask to be ticked again at once: nothing that is due but must
-wait for something else makes a node spin."""
+"""A tick always moves the deadline forward, even when work that is due has to wait."""
 
 from __future__ import annotations
 
@@ -16,7 +15,7 @@ AT_ONE_INSTANT_MAX = 50
 
 
 class Patient(Cluster):
-    """A cluster in which no machine may act more than so often at one instant."""
+    """A cluster that limits how often a machine may run at one instant."""
 
     def __init__(self, seed: int = 1, **settings: Any) -> None:
         super().__init__(seed, replace(Cluster().settings, **settings))
@@ -30,15 +29,15 @@ class Patient(Cluster):
         assert self._acted[key] < AT_ONE_INSTANT_MAX, f"{name} spins: {waits_s} s to its deadline"
 
     def form(self, names: str) -> None:
-        """All of these up; a leads."""
+        """Start these members and wait until all are up. a leads."""
         for name in names.split():
             self.start(name, "a")
         self.run_until(self.all_up(names), within_s=10)
         self.run(3)
 
 
-def test_a_pruning_that_is_due_waits_for_convergence_without_spinning() -> None:
-    """The tombstone of c is old enough, while d, cut off, blocks the leader."""
+def test_blocked_pruning_does_not_spin() -> None:
+    """The tombstone of c has expired, but d is isolated and blocks the leader."""
     cluster = Patient(tombstone_ttl_s=30.0)
     cluster.form("a b c d")
     cluster.feed("c", LeaveRequested())
@@ -58,9 +57,8 @@ def test_a_pruning_that_is_due_waits_for_convergence_without_spinning() -> None:
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_a_joiner_that_is_left_alone_decides_nothing_and_does_not_spin(seed: int) -> None:
-    """c was never up when all that were up went out of its reach; it may remove nobody, d neither,
-    who joined a moment before."""
+def test_isolated_joiner_does_not_lead_or_spin(seed: int) -> None:
+    """c loses all counted members before it is up. It may not remove them, or the joiner d."""
     cluster = Patient(seed)
     cluster.form("a b")
     cluster.cut("a", "b")
@@ -78,7 +76,7 @@ def test_a_joiner_that_is_left_alone_decides_nothing_and_does_not_spin(seed: int
 
 
 @pytest.mark.parametrize("names", ["a b", "a b c d e"])
-def test_cut_off_from_all_others_nobody_spins(names: str) -> None:
+def test_isolated_member_does_not_spin(names: str) -> None:
     cluster = Patient()
     cluster.form(names)
     cluster.start("f", "a")

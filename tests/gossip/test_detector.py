@@ -1,4 +1,4 @@
-"""The failure detector of one machine: what it asks before it judges, and what it tells whom."""
+"""The failure detector of one machine: final checks, notifications and local health."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ NEWCOMER = NodeId("10.0.0.9", 25520, 9)
 
 
 class Asked(Subject):
-    """A subject whose dials are answered as `outcome` says."""
+    """A subject whose dials have the result `outcome`."""
 
     outcome = DialOutcome.UNKNOWN
-    answers_late = False  # each answer comes after the next question
+    answers_late = False  # each result arrives after the next dial
 
     def wait(self, for_s: float) -> None:
         end = self.now + for_s
@@ -35,12 +35,12 @@ class Asked(Subject):
 
 
 def accuse(subject: Subject) -> None:
-    """Two others accuse it, and we as soon as our own probe has failed."""
+    """Let two peers accuse the member. We accuse it when our own probe fails."""
     subject.hold("suspect")
     subject.tell(Gossip(suspicions=(Suspicion(SUBJECT, J, PEER),)))
 
 
-def test_a_process_that_greets_is_unresponsive_and_has_six_times_as_long() -> None:
+def test_suspect_that_answers_a_dial_is_unresponsive_and_gets_the_maximum_timeout() -> None:
     dead, busy = Asked(), Asked()
     busy.outcome = DialOutcome.ANSWERED
     for subject in (dead, busy):
@@ -53,8 +53,8 @@ def test_a_process_that_greets_is_unresponsive_and_has_six_times_as_long() -> No
     assert busy.state == "dead"
 
 
-def test_nobody_is_given_up_unasked_also_by_who_accuses_when_enough_have() -> None:
-    """Two accuse it, which is enough, before our own probe of it fails: it greets, so it lives."""
+def test_late_accuser_still_makes_the_final_checks() -> None:
+    """Two peers accuse the member before our probe fails, but it answers our dial."""
     for seed in range(100):
         busy = Asked(GossipSettings(suspicion_confirmations=1, health_max=1), seed=seed)
         busy.outcome, busy.answers_late = DialOutcome.ANSWERED, True
@@ -66,8 +66,8 @@ def test_nobody_is_given_up_unasked_also_by_who_accuses_when_enough_have() -> No
         assert busy.machine.view.unresponsive == {SUBJECT}
 
 
-def test_a_greeting_counts_also_when_it_answers_an_earlier_dial() -> None:
-    """On a busy host each answer comes after the next question."""
+def test_answer_to_an_earlier_dial_counts() -> None:
+    """On a busy host, each result arrives after the next dial."""
     busy = Asked()
     busy.outcome, busy.answers_late = DialOutcome.ANSWERED, True
     accuse(busy)
@@ -75,8 +75,8 @@ def test_a_greeting_counts_also_when_it_answers_an_earlier_dial() -> None:
     assert busy.state == "suspect"
 
 
-def test_a_kernel_that_only_accepts_spares_nobody() -> None:
-    """A stopped process has one too."""
+def test_connection_accepted_only_by_the_kernel_does_not_extend_a_suspicion() -> None:
+    """The kernel accepts connections for a stopped process too."""
     stopped = Asked()
     stopped.outcome = DialOutcome.ACCEPTED
     accuse(stopped)
@@ -84,7 +84,7 @@ def test_a_kernel_that_only_accepts_spares_nobody() -> None:
     assert stopped.state == "dead"
 
 
-def test_plain_swim_neither_asks_nor_waits() -> None:
+def test_plain_swim_makes_no_final_checks() -> None:
     plain = Asked(GossipSettings(lifeguard=False))
     plain.outcome = DialOutcome.ANSWERED
     plain.hold("suspect")
@@ -92,8 +92,8 @@ def test_plain_swim_neither_asks_nor_waits() -> None:
     assert plain.state == "dead"
 
 
-def test_who_brings_a_stale_word_of_a_suspect_is_told_the_accusation() -> None:
-    """And so is the suspect, which can answer it."""
+def test_sender_of_a_stale_record_is_sent_the_suspicion() -> None:
+    """The suspect gets it too, so that it can refute it."""
     subject = Subject()
     subject.hold("suspect")
     subject.sent.clear()
@@ -107,7 +107,7 @@ def test_who_brings_a_stale_word_of_a_suspect_is_told_the_accusation() -> None:
     assert told == {PEER, SUBJECT}
 
 
-def test_who_accuses_one_that_has_answered_is_told_the_answer() -> None:
+def test_sender_of_a_refuted_suspicion_is_sent_the_refutation() -> None:
     subject = Subject()
     subject.sent.clear()
     subject.tell(Gossip(suspicions=(Suspicion(SUBJECT, J - 1, OTHER),)))
@@ -121,8 +121,8 @@ def test_who_accuses_one_that_has_answered_is_told_the_answer() -> None:
     assert subject.state == "alive"
 
 
-def test_two_hold_what_one_alone_does_not() -> None:
-    """A held record is not voided by its subject's word, once two hold it."""
+def test_quarantine_needs_two_observers() -> None:
+    """Once two observers quarantine a member, its refutation does not void their records."""
     subject = Subject()
     subject.tell(Gossip(records=(Record(OTHER, SUBJECT, True, 1, J - 1, held=True),)))
     assert subject.state == "alive"
@@ -132,7 +132,7 @@ def test_two_hold_what_one_alone_does_not() -> None:
     assert subject.state == "alive"
 
 
-def test_a_notice_is_believed_and_not_told_on() -> None:
+def test_notice_is_merged_and_not_relayed() -> None:
     for message, told_on in (
         (Notice(Gossip(members=(Member(NEWCOMER),))), False),
         (Gossip(members=(Member(NEWCOMER),)), True),
@@ -152,8 +152,8 @@ def test_a_notice_is_believed_and_not_told_on() -> None:
         assert relayed is told_on
 
 
-def test_a_helper_says_in_time_that_it_had_no_answer() -> None:
-    """Before the probe of whoever asked it ends, so that its own health does not suffer."""
+def test_helper_sends_its_nack_in_time() -> None:
+    """The nack arrives before the probe ends, so the prober's local health does not suffer."""
     subject = Subject()
     subject.tell(PingRequest(77, SUBJECT))
     subject.sent.clear()
@@ -161,8 +161,9 @@ def test_a_helper_says_in_time_that_it_had_no_answer() -> None:
     assert [send for send in subject.sent if send.message == Nack(77)] == [Send(PEER, Nack(77))]
 
 
-def test_a_sick_node_accuses_only_a_few() -> None:
-    """One deaf member of twenty: nobody is called unreachable for its sake, at nobody else's."""
+def test_unhealthy_node_accuses_only_a_few_members() -> None:
+    """One of twenty members receives nothing, and no other node marks a member unreachable for
+    it."""
     names = " ".join("abcdefghijklmnopqrst")
     cluster = Cluster(3)
     for name in names.split():
@@ -186,7 +187,7 @@ def test_a_sick_node_accuses_only_a_few() -> None:
     assert lost <= {cluster.nodes["t"].id}
 
 
-def test_after_a_pause_it_asks_before_it_answers_for_others() -> None:
+def test_paused_node_confirms_its_membership_before_acting_as_a_helper() -> None:
     """I-71: it may have been removed meanwhile."""
     subject = Subject()
     effects = subject.machine.handle(Paused(30.0), subject.now)

@@ -1,4 +1,4 @@
-"""Which rumours ride on a packet: the youngest first, each class with its share, none for ever."""
+"""The rumour queue: order, the share of each class, and the send limit."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def size_of(news: Gossip) -> int:
     return sum(map(rumour_bytes, items))
 
 
-def test_each_rumour_is_sent_so_often_and_then_leaves() -> None:
+def test_rumour_leaves_the_queue_at_its_send_limit() -> None:
     queue, limit = RumourQueue(), sends_max(4.0, 100)
     queue.add(joins(1)[0])
     sent = 0
@@ -33,7 +33,7 @@ def test_each_rumour_is_sent_so_often_and_then_leaves() -> None:
     assert len(queue) == 0
 
 
-def test_the_least_sent_come_first_of_those_the_youngest() -> None:
+def test_least_sent_and_then_newest_rumours_go_first() -> None:
     queue = RumourQueue()
     old, middle, young = joins(3)
     for member in (old, middle):
@@ -46,7 +46,7 @@ def test_the_least_sent_come_first_of_those_the_youngest() -> None:
     assert old not in news.members
 
 
-def test_a_newer_word_replaces_the_older_one_of_the_same_subject() -> None:
+def test_newer_rumour_replaces_the_older_one_about_the_same_subject() -> None:
     queue = RumourQueue()
     member = joins(1)[0]
     queue.add(member)
@@ -56,7 +56,7 @@ def test_a_newer_word_replaces_the_older_one_of_the_same_subject() -> None:
     assert (news.members, len(news.tombstones), len(queue)) == ((), 1, 1)
 
 
-def test_a_thousand_joins_leave_half_of_each_packet_to_verdicts_and_the_other_way_round() -> None:
+def test_each_class_is_guaranteed_half_of_a_packet() -> None:
     queue = RumourQueue()
     for member in joins(1000):
         queue.add(member)
@@ -79,7 +79,7 @@ def test_one_class_alone_fills_the_packet() -> None:
     assert BYTES_MAX - 70 <= size_of(news) <= BYTES_MAX
 
 
-def test_who_answered_is_not_accused_any_more() -> None:
+def test_refuted_suspicions_are_dropped() -> None:
     queue = RumourQueue()
     for accuser in range(3):
         queue.add(Suspicion(node(9), 0, node(accuser)))
@@ -90,7 +90,7 @@ def test_who_answered_is_not_accused_any_more() -> None:
     assert [suspicion.subject for suspicion in news.suspicions] == [node(8)]
 
 
-def test_a_full_queue_gives_up_what_was_sent_most() -> None:
+def test_full_queue_drops_the_most_sent_rumour() -> None:
     queue = RumourQueue(rumours_max=2)
     first, second, third = joins(3)
     queue.add(first)
@@ -102,7 +102,7 @@ def test_a_full_queue_gives_up_what_was_sent_most() -> None:
     assert set(news.members) == {second, third}
 
 
-def test_urgent_news_are_cut_into_packets_in_their_order() -> None:
+def test_urgent_updates_are_packed_in_order() -> None:
     members = joins(50)
     found = packets(members, 7, BYTES_MAX)
     assert [m for news in found for m in news.members] == members

@@ -39,20 +39,20 @@ def view_of(cluster: Cluster, name: str) -> MembershipView:
 
 
 @pytest.mark.parametrize("names", ["a b", "a b c", "a b c d e"])
-def test_lost_and_refused_and_confirmed_is_unreachable_at_once(names: str) -> None:
-    """With as many confirmations as there are others, at most two."""
+def test_confirmed_refusal_makes_a_member_unreachable_at_once(names: str) -> None:
+    """It needs a confirmation from each other member, up to two."""
     cluster = formed(names)
     victim = names[-1]
     node = cluster.nodes[victim].id
     cluster.crash(victim)
     took_s = cluster.run_until(lambda: node in view_of(cluster, "a").unreachable, within_s=5)
     assert took_s < 0.1
-    # Unreachable, not gone: on another host only its return or its restart settles it.
+    # Across hosts there is no proof, so it stays unreachable until it returns or restarts.
     assert view_of(cluster, "a").by_id[node].status is Status.UP
 
 
-def test_refused_to_us_alone_only_shortens_the_suspicion() -> None:
-    """A filter between us and it resets links: the others still reach it."""
+def test_unconfirmed_refusal_only_shortens_the_suspicion() -> None:
+    """A firewall resets our links to the member, but the others still reach it."""
     cluster = formed("a b c")
     c = cluster.nodes["c"].id
     effects = cluster.nodes["a"].machine.handle(LinkLost(c), cluster.now)
@@ -64,7 +64,7 @@ def test_refused_to_us_alone_only_shortens_the_suspicion() -> None:
     assert c not in view_of(cluster, "a").suspects
 
 
-def test_a_lost_link_that_can_be_dialled_again_is_nothing() -> None:
+def test_lost_link_that_reconnects_has_no_effect() -> None:
     cluster = formed("a b c")
     c = cluster.nodes["c"].id
     cluster.feed("a", LinkLost(c))
@@ -73,8 +73,8 @@ def test_a_lost_link_that_can_be_dialled_again_is_nothing() -> None:
     assert c not in view_of(cluster, "a").suspects
 
 
-def test_a_dial_that_gets_no_answer_is_no_evidence() -> None:
-    """Behind a cut nothing is refused; only suspicion, in its own time."""
+def test_unanswered_dial_is_not_evidence() -> None:
+    """A partition refuses nothing, so only the suspicion timeout applies."""
     cluster = formed("a b c")
     c = cluster.nodes["c"].id
     cluster.cut("c", "a b")
@@ -83,7 +83,7 @@ def test_a_dial_that_gets_no_answer_is_no_evidence() -> None:
     assert c not in view_of(cluster, "a").unreachable
 
 
-def test_an_answer_nobody_asked_for_changes_nothing() -> None:
+def test_unsolicited_link_answer_is_ignored() -> None:
     cluster = formed("a b c")
     c = cluster.nodes["c"].id
     b = cluster.nodes["b"]
@@ -92,8 +92,8 @@ def test_an_answer_nobody_asked_for_changes_nothing() -> None:
     assert c not in view_of(cluster, "a").unreachable
 
 
-def watch_orders(cluster: Cluster) -> list[WatchProcess]:
-    """Filled from now on with every order to watch a process."""
+def watch_effects(cluster: Cluster) -> list[WatchProcess]:
+    """Return a list that collects the process-watching effects from now on."""
     orders: list[WatchProcess] = []
 
     def observe(name: str, node: Node, effects: list[object]) -> None:
@@ -103,7 +103,7 @@ def watch_orders(cluster: Cluster) -> list[WatchProcess]:
     return orders
 
 
-def test_the_kernels_word_is_proof_and_moves_the_member_at_once() -> None:
+def test_exit_reported_by_the_kernel_downs_the_member_at_once() -> None:
     cluster = formed("a b c", same_kernel=True)
     b = cluster.nodes["b"].id
     cluster.crash("b", sockets_close=False)
@@ -115,7 +115,7 @@ def test_the_kernels_word_is_proof_and_moves_the_member_at_once() -> None:
         assert view_of(cluster, name).gone[b].is_proof
 
 
-def test_a_proven_one_is_watched_no_longer() -> None:
+def test_process_is_unwatched_after_its_proven_exit() -> None:
     watched = formed("a b", same_kernel=True)
     effects = watched.nodes["a"].machine.handle(ProcessEnded(watched.nodes["b"].id), watched.now)
     assert any(isinstance(effect, UnwatchProcess) for effect in effects)
@@ -124,7 +124,7 @@ def test_a_proven_one_is_watched_no_longer() -> None:
 @pytest.mark.parametrize("same_kernel", [True, False])
 def test_a_process_of_our_kernel_is_watched_when_it_joins(same_kernel: bool) -> None:
     cluster = Cluster()
-    orders = watch_orders(cluster)
+    orders = watch_effects(cluster)
     cluster.start("a", "a", same_kernel=same_kernel)
     cluster.start("b", "a", same_kernel=same_kernel)
     cluster.run_until(cluster.all_up("a b"), within_s=5)
@@ -156,7 +156,7 @@ def test_without_a_pidfd_both_ports_must_refuse_twice_apart(
     assert (b not in view.by_id or view.by_id[b].status is Status.DOWN) is proven
 
 
-def test_one_port_that_still_accepts_is_no_proof() -> None:
+def test_one_accepting_port_prevents_a_proof() -> None:
     cluster = formed("a b c", same_kernel=True)
     a, b = cluster.nodes["a"], cluster.nodes["b"].id
     a.machine.handle(WatchRefused(b), cluster.now)
@@ -170,8 +170,8 @@ def test_one_port_that_still_accepts_is_no_proof() -> None:
     assert view_of(cluster, "a").by_id[b].status is Status.UP
 
 
-def test_a_refusal_from_elsewhere_is_never_proof() -> None:
-    """Where a filter can send RST, trusting it overlapped in 25 of 25 modelled runs."""
+def test_refusal_from_another_host_is_never_proof() -> None:
+    """A firewall can send resets while the process is running."""
     cluster = formed("a b c")
     a, b = cluster.nodes["a"], cluster.nodes["b"].id
     effects = a.machine.handle(LinkLost(b), cluster.now)
@@ -184,8 +184,8 @@ def test_a_refusal_from_elsewhere_is_never_proof() -> None:
     assert view_of(cluster, "a").by_id[b].status is Status.UP
 
 
-def test_our_own_pause_accuses_nobody() -> None:
-    """I-87: what was not answered meanwhile is our own fault."""
+def test_own_pause_causes_no_accusations() -> None:
+    """I-87."""
     cluster = formed("a b c")
     cluster.pause("a", 5)
     cluster.run(4.9)
@@ -198,7 +198,7 @@ def test_our_own_pause_accuses_nobody() -> None:
 def test_crash_evidence_never_watches_nothing() -> None:
     settings = replace(Cluster().settings, crash_evidence="never")
     cluster = Cluster(settings=settings)
-    orders = watch_orders(cluster)
+    orders = watch_effects(cluster)
     cluster.start("a", "a", same_kernel=True)
     cluster.start("b", "a", same_kernel=True)
     cluster.run_until(cluster.all_up("a b"), within_s=5)

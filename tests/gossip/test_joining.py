@@ -1,4 +1,4 @@
-"""Joining and founding, as stories of bare machines (I-71, I-74, I-75, I-82, I-83)."""
+"""Joining and bootstrapping, with bare machines (I-71, I-74, I-75, I-82, I-83)."""
 
 from __future__ import annotations
 
@@ -50,13 +50,13 @@ def formed(cluster: Cluster, names: str, seeds: str) -> Cluster:
     return cluster
 
 
-def test_one_seed_naming_itself_founds_at_once() -> None:
+def test_sole_seed_bootstraps_at_once() -> None:
     cluster = Cluster()
     cluster.start("a", "a")
     assert cluster.nodes["a"].statuses() == {"10.0.0.1:25520": Status.UP}
 
 
-def test_the_others_join_it_and_are_numbered_by_age() -> None:
+def test_joiners_are_numbered_by_age() -> None:
     cluster = formed(Cluster(), "a b c", "a")
     view = cluster.nodes["c"].view
     assert view is not None
@@ -76,7 +76,7 @@ def test_a_symmetric_seed_list_forms_exactly_one_cluster(seed: int) -> None:
     assert len(founders(cluster)) == 1
 
 
-def test_silence_founds_nothing() -> None:
+def test_silence_never_allows_a_bootstrap() -> None:
     cluster = Cluster()
     cluster.cut("a", "b")
     cluster.start("a", "a b")
@@ -85,8 +85,8 @@ def test_silence_founds_nothing() -> None:
     assert "10.0.0.2:25520" in cluster.nodes["a"].machine.explain(cluster.now)
 
 
-def test_a_process_that_is_no_seed_founds_nothing() -> None:
-    """Its own kernel says that nobody is at the seed's address: the seed starts a moment later."""
+def test_process_that_is_not_a_seed_does_not_bootstrap() -> None:
+    """The seed's port on this host is closed, because the seed starts a moment later."""
     cluster = Cluster()
     seed = NodeId("10.0.0.1", 25520, 0)
     cluster.start("d", "a")
@@ -97,7 +97,7 @@ def test_a_process_that_is_no_seed_founds_nothing() -> None:
     cluster.run_until(cluster.all_up("a d"), within_s=3)
 
 
-def test_two_that_name_each_other_but_not_themselves_form_one_cluster() -> None:
+def test_processes_that_name_only_each_other_form_one_cluster() -> None:
     cluster = Cluster()
     cluster.start("a", "b")
     cluster.start("b", "a")
@@ -105,14 +105,14 @@ def test_two_that_name_each_other_but_not_themselves_form_one_cluster() -> None:
     assert len(cluster.clusters()) == 1
 
 
-def test_the_operator_may_found_in_silence() -> None:
+def test_operator_can_force_a_bootstrap() -> None:
     cluster = Cluster()
     cluster.start("a", "a b", found=True)
     assert len(cluster.clusters()) == 1
 
 
-def test_a_restarted_seed_alone_behind_a_partition_founds_nothing() -> None:
-    """Model D1: it is the seed of itself, but remembers the others."""
+def test_seed_restarted_behind_a_partition_does_not_bootstrap() -> None:
+    """It is its own seed, but it remembers the other members."""
     cluster = formed(Cluster(), "a b c", "a")
     remembered = cluster.nodes["a"].remembered
     assert len(remembered) == 3
@@ -127,8 +127,8 @@ def test_a_restarted_seed_alone_behind_a_partition_founds_nothing() -> None:
     assert len(cluster.clusters()) == 1
 
 
-def test_all_seeds_restarted_on_one_side_found_nothing_either() -> None:
-    """Model H1: every seed answers "looking", the remembered members do not."""
+def test_all_seeds_restarted_on_one_side_do_not_bootstrap() -> None:
+    """Every seed replies that it has no cluster, but the remembered members are silent."""
     cluster = formed(Cluster(), "a b c d e", "a b")
     remembered = cluster.nodes["a"].remembered
     cluster.cut("a b", "c d e")
@@ -136,7 +136,7 @@ def test_all_seeds_restarted_on_one_side_found_nothing_either() -> None:
         cluster.crash(name, sockets_close=False)
         cluster.start(name, "a b", remembered=remembered if name == "a" else ())
     cluster.run(60)
-    # b remembers nothing itself: it learns from a's answer whom else to wait for.
+    # b remembers nothing, and learns from a's reply which members to wait for.
     assert not cluster.nodes["a"].statuses()
     assert not cluster.nodes["b"].statuses()
     cluster.cuts.clear()
@@ -144,19 +144,19 @@ def test_all_seeds_restarted_on_one_side_found_nothing_either() -> None:
     assert len(cluster.clusters()) == 1
 
 
-def test_the_first_seed_restarts_into_the_living_cluster() -> None:
-    """Even with nothing remembered and no other seed: members invite it (model H2)."""
+def test_restarted_first_seed_joins_the_running_cluster() -> None:
+    """It joins even though it remembers nothing."""
     cluster = formed(Cluster(), "a b c", "a b")
     cluster.crash("a")
     cluster.run(0.2)
     cluster.start("a", "a b")
     cluster.run_until(cluster.all_up("a b c"), within_s=5)
-    assert founders(cluster) == []  # the founding was told by the former a
+    assert founders(cluster) == []  # the previous run of a bootstrapped the cluster
     assert len(cluster.clusters()) == 1
 
 
-def test_a_looking_seed_that_nobody_lists_is_invited() -> None:
-    """Model H2: the living member is no seed; it asks the seeds outside its view."""
+def test_seed_without_a_cluster_is_invited() -> None:
+    """The remaining member is not a seed, and asks the seeds outside its view."""
     cluster = formed(Cluster(), "a b c", "a b")
     for name in "ab":
         cluster.feed(name, LeaveRequested())
@@ -166,8 +166,8 @@ def test_a_looking_seed_that_nobody_lists_is_invited() -> None:
     cluster.run_until(cluster.all_up("a c"), within_s=8)
 
 
-def test_a_process_that_heard_of_a_cluster_does_not_found() -> None:
-    """Model H2: for 10 s, even when everybody it asks is looking too."""
+def test_process_that_heard_of_a_cluster_does_not_bootstrap() -> None:
+    """It waits for 10 s, even if no contact has a cluster."""
     cluster = Cluster()
     cluster.start("a", "a b")
     b, c = NodeId("10.0.0.2", 25520, 2), NodeId("10.0.0.3", 25520, 3)
@@ -180,12 +180,12 @@ def test_a_process_that_heard_of_a_cluster_does_not_found() -> None:
     assert len(cluster.clusters()) == 1
 
 
-def test_join_at_the_address_of_a_living_member_is_refused() -> None:
+def test_join_at_the_address_of_a_running_member_is_refused() -> None:
     """I-131: the established identity is never displaced."""
     cluster = formed(Cluster(), "a b c", "a")
     twin = NodeId("10.0.0.2", 25520, 4711)
     cluster.log = []
-    # The twin shares the address, so it is fed by hand: frames to it would reach the old one.
+    # The twin is driven directly, because frames to its address reach the old member.
     cluster.feed("a", PeerFrame(twin, Head(), (JoinRequest(Member(twin), "test", (), ()),)))
     cluster.run(1)
     answers = [message for _, to, message in cluster.log if to == twin]
@@ -196,8 +196,8 @@ def test_join_at_the_address_of_a_living_member_is_refused() -> None:
     assert cluster.nodes["a"].statuses()["10.0.0.2:25520"] is Status.UP
 
 
-def test_a_restart_before_the_old_one_is_noticed_supersedes_it() -> None:
-    """Not a proof: the cause says so, and whoever waits for its answer goes on waiting."""
+def test_restart_before_failure_detection_supersedes_the_old_member() -> None:
+    """The cause shows that this is not a proof, so a hand-over keeps waiting."""
     cluster = formed(Cluster(), "a b c", "a")
     old = cluster.nodes["b"].id
     cluster.crash("b", sockets_close=False)
@@ -211,14 +211,14 @@ def test_a_restart_before_the_old_one_is_noticed_supersedes_it() -> None:
 
 def test_a_one_way_joiner_never_enters_the_view() -> None:
     cluster = formed(Cluster(), "a b", "a")
-    cluster.cuts |= {("a", "c"), ("b", "c")}  # c is heard, but hears nobody
+    cluster.cuts |= {("a", "c"), ("b", "c")}  # c can send but not receive
     cluster.start("c", "a")
     cluster.run(30)
     assert set(cluster.nodes["a"].statuses()) == {"10.0.0.1:25520", "10.0.0.2:25520"}
 
 
-def test_a_stale_join_after_the_heal_admits_nobody() -> None:
-    """A request of a process that is gone since: its echo never comes."""
+def test_stale_join_request_after_a_partition_is_not_admitted() -> None:
+    """The requester has stopped since, so it never echoes the challenge."""
     cluster = formed(Cluster(), "a b", "a")
     ghost = NodeId("10.0.0.3", 25520, 99)
     cluster.feed("a", PeerFrame(ghost, Head(), (JoinRequest(Member(ghost), "test", (), ()),)))
@@ -244,10 +244,10 @@ def test_a_member_ignores_every_other_welcome() -> None:
         ("test", (("protection", "downing"),), ("protection=downing", "protection=None")),
     ],
 )
-def test_a_refusal_is_an_answer_with_both_values(
+def test_refusal_names_both_values(
     cluster_name: str, agreement: tuple[tuple[str, str], ...], words: tuple[str, ...]
 ) -> None:
-    """I-104 in general: refused loudly, never half admitted."""
+    """I-104: a joiner is refused explicitly and never partly admitted."""
     cluster = formed(Cluster(), "a", "a")
     node = cluster.start("b", "a", cluster_name=cluster_name, agreement=agreement)
     cluster.run(1)
@@ -258,7 +258,7 @@ def test_a_refusal_is_an_answer_with_both_values(
     assert set(cluster.nodes["a"].statuses()) == {"10.0.0.1:25520"}
 
 
-def test_a_spent_uid_comes_back_as_a_new_one() -> None:
+def test_joiner_with_a_removed_uid_rejoins_with_a_new_one() -> None:
     cluster = formed(Cluster(), "a b", "a")
     old = cluster.nodes["a"].machine
     node = cluster.start("c", "a")
@@ -276,7 +276,7 @@ def test_a_spent_uid_comes_back_as_a_new_one() -> None:
     assert cluster.nodes["c"].id != first
 
 
-def test_take_identity_is_told_to_the_shell() -> None:
+def test_new_identity_is_passed_to_the_driver() -> None:
     me = NodeId("10.0.0.3", 25520, 3)
     machine = GossipMachine(
         Member(me, name="c"), cluster_name="t", settings=GossipSettings(), rng=random.Random(3)
@@ -290,7 +290,7 @@ def test_take_identity_is_told_to_the_shell() -> None:
 
 
 def test_two_clusters_meet_and_do_not_merge() -> None:
-    """I-75: detected and reported; the smaller one stops, wholly."""
+    """I-75: both report it, and every member of the smaller one stops."""
     cluster = Cluster()
     cluster.cut("a b c", "d e")
     for name in "abc":
@@ -306,7 +306,7 @@ def test_two_clusters_meet_and_do_not_merge() -> None:
         gone = cluster.nodes[name].exit
         assert gone is not None
         assert gone.code == 12
-        # Also who was only told to stop knows where to ask after a restart.
+        # Members that only received Dissolve also remember the other cluster.
         assert set(cluster.nodes[name].remembered) & {f"10.0.0.{n}:25520" for n in (1, 2, 3)}
     assert all(cluster.nodes[name].exit is None for name in "abc")
     assert len(cluster.nodes["a"].statuses()) == 3
@@ -314,14 +314,14 @@ def test_two_clusters_meet_and_do_not_merge() -> None:
     assert {fact.we_stop for fact in met} == {True, False}
 
 
-def test_of_two_clusters_of_one_size_the_one_founded_later_stops() -> None:
-    """A restarted seed that founds beside its living cluster must not end it."""
+def test_later_of_two_equal_clusters_stops() -> None:
+    """A restarted seed that bootstraps again must not stop its running cluster."""
     for seed in range(10):
         cluster = Cluster(seed)
         cluster.cut("a", "b")
         cluster.start("b", "b a", found=True)
         cluster.run(2)
-        cluster.start("a", "a", found=True)  # the seed, later, remembering nothing
+        cluster.start("a", "a", found=True)  # later, and with no remembered members
         cluster.run(1)
         cluster.cuts.clear()
         cluster.run(8)
@@ -329,13 +329,13 @@ def test_of_two_clusters_of_one_size_the_one_founded_later_stops() -> None:
         gone = cluster.nodes["a"].exit
         assert gone is not None
         assert gone.code == 12
-        # What it remembers now leads it into the other cluster.
+        # Its remembered members now lead it to the other cluster.
         assert "10.0.0.2:25520" in cluster.nodes["a"].remembered
         cluster.start("a", "a", remembered=cluster.nodes["a"].remembered)
         cluster.run_until(cluster.all_up("a b"), within_s=5)
 
 
-def test_a_cluster_stopped_in_order_comes_back_as_one() -> None:
+def test_gracefully_stopped_cluster_restarts_as_one() -> None:
     """Each member remembers those that left after it, so only the last one bootstraps."""
     cluster = formed(Cluster(), "a b c", "a")
     for name in "bca":
@@ -350,8 +350,8 @@ def test_a_cluster_stopped_in_order_comes_back_as_one() -> None:
     assert len(cluster.clusters()) == 1
 
 
-def test_a_downed_process_that_lives_is_told() -> None:
-    """I-71: it learns it from whoever hears it, and stops."""
+def test_downed_process_that_still_runs_is_notified() -> None:
+    """I-71: any member that hears from it notifies it, and it exits."""
     cluster = formed(Cluster(), "a b c", "a")
     victim = cluster.nodes["c"].id
     member = Member(victim, status=Status.DOWN, cause=Cause.DOWNED)

@@ -1,4 +1,4 @@
-"""Views merge as a CRDT, and digests are what they claim (I-64, I-68, I-72, I-80)."""
+"""Views merge as a CRDT, and digests reflect their contents (I-64, I-68, I-72, I-80)."""
 
 from __future__ import annotations
 
@@ -93,8 +93,8 @@ def join(table: MembershipTable, news: Gossip) -> None:
 
 
 items = st.lists(st.one_of(members, tombstones), max_size=8)
-# What a process writes of itself is one thing per version: anything else is a lie, which merging
-# survives (above) and digests need not notice.
+# An honest process writes one record per version. Merging tolerates forgeries (see above), but the
+# digests need not detect them.
 honest = st.lists(
     st.one_of(
         members.map(lambda m: replace(m, name=str(m.record_version), roles=(), types=())),
@@ -125,7 +125,7 @@ def test_any_order_and_repetition_gives_one_table(
 
 
 @given(items, items, st.lists(records, max_size=6))
-def test_digests_are_sums_of_what_is_held(
+def test_digests_are_sums_of_the_items(
     first: list[Member | Tombstone], second: list[Member | Tombstone], facts: list[Record]
 ) -> None:
     table = table_of(first)
@@ -146,8 +146,7 @@ def test_one_exchange_by_versions_makes_two_tables_equal(
     some: list[Record],
     others: list[Record],
 ) -> None:
-    """Anti-entropy: offer, reply, what was wanted; equal afterwards but for records whose members
-    came with the last step, which the next exchange brings."""
+    """Records whose members arrive in the last step need one more exchange."""
     a, b = table_of(first), table_of(second)
     for table, facts in ((a, some), (b, others)):
         for record in facts:
@@ -167,8 +166,8 @@ def test_one_exchange_by_versions_makes_two_tables_equal(
     }
 
 
-def test_a_tombstone_is_never_walked_over() -> None:
-    """I-72: a recorded or stale frame resurrects nobody."""
+def test_tombstone_is_never_overridden() -> None:
+    """I-72: a replayed or stale frame revives no member."""
     table = table_of([Member(IDS[0], status=Status.UP), Tombstone(IDS[0], 1, Cause.LEFT)])
     assert not table.put_member(Member(IDS[0], status=Status.UP, incarnation=99))
     assert table.members == {}
@@ -197,14 +196,14 @@ def test_the_floor_prunes_in_every_order() -> None:
 
 
 def test_an_incarnation_is_not_part_of_the_digest() -> None:
-    """A refutation unsettles nothing."""
+    """A refutation does not disturb convergence."""
     table = table_of([Member(IDS[0])])
     before = table.members_digest
     assert table.put_member(Member(IDS[0], incarnation=5))
     assert table.members_digest == before
 
 
-def test_what_does_not_fit_is_counted() -> None:
+def test_items_beyond_the_bounds_are_counted() -> None:
     """I-78: a flood is bounded."""
     table = MembershipTable(members_max=2, records_max=1)
     for node in IDS:

@@ -1,7 +1,7 @@
-"""SWIM's precedence, row by row: what a message at incarnation i does to what we hold at j.
+"""SWIM's precedence rules: the effect of a message at incarnation i on a record at j.
 
-Our words: alive = a member record; suspect = a suspicion; dead = a reachability record; left = a
-tombstone. Source of the rows: SWIM (2002), the reference table of memberlist.
+Here alive is a member record, suspect a suspicion, dead a reachability record and left a tombstone.
+The rows follow SWIM (2002) and memberlist.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ ME = NodeId("10.0.0.1", 25520, 1)
 PEER = NodeId("10.0.0.2", 25520, 2)
 SUBJECT = NodeId("10.0.0.3", 25520, 3)
 OTHER = NodeId("10.0.0.4", 25520, 4)
-J = 5  # the incarnation we hold
+J = 5  # the stored incarnation
 
 
 class Subject:
-    """A machine in a cluster of four, still joining, that is told things by the leader."""
+    """A joining machine in a cluster of four, which receives messages from the leader."""
 
     def __init__(self, settings: GossipSettings | None = None, seed: int = 1) -> None:
         self.machine = GossipMachine(
@@ -54,13 +54,13 @@ class Subject:
         self.sent += [effect for effect in effects if isinstance(effect, Send)]
 
     def listen(self, for_s: float) -> None:
-        """Time in which another member says something now and then."""
+        """Advance time while another member sends occasional frames."""
         for _ in range(round(for_s / 0.2)):
             self.wait(0.2)
             self.tell(Nack(0))
 
     def wait(self, for_s: float) -> None:
-        """Time in which nobody says anything."""
+        """Advance time without any frames."""
         end = self.now + for_s
         while self.machine.deadline <= end:
             self.now = max(self.now, self.machine.deadline)
@@ -108,12 +108,12 @@ def message(kind: str, incarnation: int) -> Gossip:
     ("kind", "incarnation", "held", "then"),
     [
         ("alive", J, "alive", "alive"),
-        ("alive", J, "suspect", "suspect"),  # not newer: answers nothing
+        ("alive", J, "suspect", "suspect"),  # not newer, so it refutes nothing
         ("alive", J - 1, "suspect", "suspect"),
         ("alive", J + 1, "suspect", "alive"),  # the refutation
         ("alive", J, "dead", "dead"),
         ("alive", J + 1, "dead", "alive"),  # a record is void under a higher incarnation
-        ("alive", J + 1, "left", "left"),  # never again under this uid
+        ("alive", J + 1, "left", "left"),  # this uid never returns
         ("suspect", J - 1, "alive", "alive"),
         ("suspect", J, "alive", "suspect"),
         ("suspect", J + 1, "alive", "suspect"),
@@ -139,7 +139,7 @@ def test_precedence(kind: str, incarnation: int, held: str, then: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["suspect", "dead"])
-def test_an_accusation_of_the_unknown_adds_nobody(kind: str) -> None:
+def test_accusation_of_an_unknown_process_adds_no_member(kind: str) -> None:
     subject = Subject()
     stranger = NodeId("10.0.0.9", 25520, 9)
     news = {
@@ -151,8 +151,8 @@ def test_an_accusation_of_the_unknown_adds_nobody(kind: str) -> None:
     assert stranger not in subject.machine.view.by_id
 
 
-def test_left_of_the_unknown_is_kept_and_told_on() -> None:
-    """A late alive of it finds the tombstone."""
+def test_tombstone_of_an_unknown_process_is_kept_and_relayed() -> None:
+    """A late alive message then meets the tombstone."""
     subject = Subject()
     stranger = NodeId("10.0.0.9", 25520, 9)
     subject.tell(Gossip(tombstones=(Tombstone(stranger, 1, Cause.LEFT),)))
@@ -175,10 +175,10 @@ def test_left_of_the_unknown_is_kept_and_told_on() -> None:
         (Gossip(suspicions=(Suspicion(ME, 0, PEER),)), True),
         (Gossip(records=(Record(PEER, ME, True, 1, 0),)), True),
         (Gossip(records=(Record(PEER, ME, False, 1, 0),)), False),
-        (Gossip(suspicions=(Suspicion(ME, 1 << 40, PEER),)), False),  # nobody can hold it: a lie
+        (Gossip(suspicions=(Suspicion(ME, 1 << 40, PEER),)), False),  # forged
     ],
 )
-def test_about_ourselves(news: Gossip, refutes: bool) -> None:
+def test_messages_about_this_node(news: Gossip, refutes: bool) -> None:
     subject = Subject()
     subject.tell(news)
     own = [
@@ -206,24 +206,24 @@ def test_a_refuted_suspicion_is_not_counted_again() -> None:
     assert shown == {1}, "who missed the answer is told it again, and no higher one"
 
 
-def test_a_suspicion_nobody_answers_becomes_a_record() -> None:
+def test_unrefuted_suspicion_becomes_a_record() -> None:
     subject = Subject()
     subject.hold("suspect")
-    subject.listen(14.0)  # the greatest suspicion of four members in preset lan is 12 s
+    subject.listen(14.0)  # the maximum timeout for four members with preset lan is 12 s
     assert subject.state == "dead"
 
 
-def test_who_hears_nobody_at_all_doubts_itself_for_twice_as_long() -> None:
+def test_isolated_node_waits_twice_the_maximum_timeout() -> None:
     subject = Subject()
     subject.hold("suspect")
     subject.wait(14.0)
     assert subject.state == "suspect"
-    subject.wait(14.0)  # and who did not accuse it itself asks it first
+    subject.wait(14.0)  # a non-accuser makes the final checks first
     assert subject.state == "dead"
 
 
-def test_who_heard_nobody_waits_for_answers_when_it_hears_somebody() -> None:
-    """Its pings were on their way all the time; they are answered in a moment."""
+def test_suspicions_restart_when_isolation_ends() -> None:
+    """The node's pings were only delayed, so the acks are about to arrive."""
     subject = Subject()
     subject.hold("suspect")
     subject.wait(20.0)
@@ -241,12 +241,12 @@ def test_confirmations_shorten_a_suspicion() -> None:
     for accuser in (OTHER, PEER):
         confirmed.tell(Gossip(suspicions=(Suspicion(SUBJECT, J, accuser),)), sender=accuser)
     for subject in (alone, confirmed):
-        subject.listen(3.8)  # nobody accused by ourselves: we wait for those who did, and ask
+        subject.listen(3.8)  # a non-accuser waits for the accusers, then checks
     assert (alone.state, confirmed.state) == ("suspect", "dead")
 
 
 def test_a_huge_incarnation_is_refused() -> None:
-    """I-64: one forged record pins nobody for ever."""
+    """I-64: a forged record cannot make a member permanently irrefutable."""
     subject = Subject()
     subject.tell(message("alive", 1 << 60))
     assert subject.machine.view is not None
@@ -254,7 +254,7 @@ def test_a_huge_incarnation_is_refused() -> None:
     assert subject.machine.counters["incarnation-forged"] == 1
 
 
-def test_nobody_else_makes_us_leave() -> None:
+def test_peers_cannot_make_this_node_leave() -> None:
     """I-66: not even the leader."""
     subject = Subject()
     subject.tell(Gossip(members=(Member(ME, status=Status.UP, up_number=9),)))

@@ -1,7 +1,4 @@
-"""Frames that were recorded and are sent once more, and what of a record is its owner's alone.
-
-I-68, I-77, I-80, I-81: a late or repeated frame changes nothing, in whatever order it comes.
-"""
+"""A late or replayed frame changes nothing, in any order (I-68, I-77, I-80, I-81)."""
 
 from __future__ import annotations
 
@@ -34,7 +31,7 @@ class Recorded(Cluster):
 
 
 def eventful(seed: int) -> Recorded:
-    """Joins, a suspicion that is answered, a crash, a restart and a leave; then calm."""
+    """Run joins, a refuted suspicion, a crash, a restart and a leave, and then settle."""
     cluster = Recorded(seed)
     for name in "abcde":
         cluster.start(name, "a")
@@ -51,8 +48,8 @@ def eventful(seed: int) -> Recorded:
     return cluster
 
 
-def pictures(cluster: Cluster) -> dict[str, object]:
-    """What each living member holds, but for who is suspected at this moment."""
+def snapshots(cluster: Cluster) -> dict[str, object]:
+    """Return the state of each running member, without its current suspects."""
     found: dict[str, object] = {}
     for name, node in cluster.nodes.items():
         view = node.view
@@ -63,11 +60,12 @@ def pictures(cluster: Cluster) -> dict[str, object]:
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_a_whole_history_sent_once_more_changes_nothing(seed: int) -> None:
-    """I-77: every frame there ever was, to its receiver, in any order: from the living and from
-    those that are gone. Nobody is revived, taken out, made older or made to stop."""
+def test_replaying_every_frame_changes_nothing(seed: int) -> None:
+    """I-77: frames from running and departed members are replayed in any order. No member is
+    revived, removed, made older or stopped.
+    """
     cluster = eventful(seed)
-    before = pictures(cluster)
+    before = snapshots(cluster)
     facts = {name: len(node.facts) for name, node in cluster.nodes.items()}
     frames = cluster.frames[:]
     assert len(frames) > 300
@@ -78,7 +76,7 @@ def test_a_whole_history_sent_once_more_changes_nothing(seed: int) -> None:
         if number % 50 == 0:
             cluster.run(0.05)
     cluster.run(20)
-    assert pictures(cluster) == before
+    assert snapshots(cluster) == before
     for name, node in cluster.nodes.items():
         assert not isinstance(node.exit, Exit) or name == "e"
         if node.alive and name != "e":
@@ -90,8 +88,8 @@ def test_a_whole_history_sent_once_more_changes_nothing(seed: int) -> None:
             assert moved == []
 
 
-def test_of_two_words_about_one_status_the_further_one_stands_in_either_order() -> None:
-    """I-68: weakly up and up at once, from two who may say so, give one record everywhere."""
+def test_further_status_wins_in_either_order() -> None:
+    """I-68: concurrent valid reports of weakly up and up give the same record everywhere."""
     member = replace(Subject().machine._state.table.members[OTHER], id=OTHER)
     words = [
         replace(member, status=Status.WEAKLY_UP, up_number=0, incarnation=9),
@@ -109,7 +107,7 @@ def test_of_two_words_about_one_status_the_further_one_stands_in_either_order() 
 
 
 def test_a_promotion_leaves_our_own_incarnation_alone() -> None:
-    """I-80: the leader's record of us is older than our last answer; ours is kept."""
+    """I-80: the leader's record of us predates our last refutation."""
     subject = Subject()
     subject.tell(Gossip(suspicions=(Suspicion(ME, 0, OTHER),)))
     subject.tell(Gossip(suspicions=(Suspicion(ME, 1, OTHER),)))
@@ -120,9 +118,8 @@ def test_a_promotion_leaves_our_own_incarnation_alone() -> None:
     assert subject.machine._state.me == replace(mine, status=Status.UP, up_number=5)
 
 
-def test_whoever_comes_late_is_shown_the_members_as_they_are() -> None:
-    """I-81: the first view of a newcomer has every status as it is, and nobody who is gone among
-    the members."""
+def test_late_joiner_gets_the_current_members() -> None:
+    """I-81: its first view has the current statuses and no departed member."""
     cluster = eventful(5)
     gone = set(_view(cluster, "a").gone)
     assert len(gone) == 2

@@ -1,6 +1,6 @@
-"""Suspicion arithmetic against its sources: SWIM's logarithm, Lifeguard's formula IV-B.
+"""Suspicion timeouts, checked against SWIM's logarithm and Lifeguard's formula IV-B.
 
-The tables are computed by hand from the papers' formulas; the properties hold for all arguments.
+The tables are derived from the papers' formulas, and the properties hold for all arguments.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ few = st.integers(0, 50)
         (0, 4.0),
         (1, 4.0),
         (3, 4.0),
-        (10, 4.0),  # up to here the logarithm is held at 1
+        (10, 4.0),  # the logarithm is clamped to 1 up to here
         (25, 5.592),
         (50, 6.796),
         (100, 8.0),
@@ -34,7 +34,7 @@ few = st.integers(0, 50)
         (10_000, 16.0),
     ],
 )
-def test_the_least_suspicion_grows_with_the_logarithm_of_the_cluster(
+def test_minimum_timeout_grows_with_the_logarithm_of_the_cluster_size(
     member_count: int, least_s: float
 ) -> None:
     """Multiplier 4, one probe a second."""
@@ -57,7 +57,7 @@ def test_the_least_suspicion_grows_with_the_logarithm_of_the_cluster(
         (0, 2, 30.0),
         (1, 2, 14.227),
         (2, 2, 5.0),
-        # K = 0, or fewer: nobody is there who could confirm.
+        # K <= 0: no member could confirm.
         (0, 0, 5.0),
         (2, 0, 5.0),
         (0, -1, 5.0),
@@ -71,21 +71,21 @@ def test_the_timeout_falls_as_the_paper_says(
 
 
 def test_the_preset_lan_at_ten_members() -> None:
-    """What an operator sees: 2 s at the least, 12 s when nobody else agrees."""
+    """The timeout is at least 2 s, and 12 s without confirmations."""
     low_s = suspicion_min_s(4.0, 10, 0.5)
     assert low_s == pytest.approx(2.0)
     found = [suspicion_timeout_s(low_s, 6 * low_s, agree, 3) for agree in range(4)]
     assert found == [pytest.approx(value, abs=0.001) for value in (12.0, 7.0, 4.075, 2.0)]
 
 
-def test_a_least_above_the_greatest_is_an_error() -> None:
+def test_minimum_above_the_maximum_is_an_error() -> None:
     for expected in (0, 3):
         with pytest.raises(ValueError, match=r"low_s=3\.0 must not exceed high_s=2\.0"):
             suspicion_timeout_s(3.0, 2.0, 0, expected)
 
 
 @given(mults, counts, counts, seconds)
-def test_the_least_is_monotone_in_the_size_and_never_under_its_floor(
+def test_minimum_is_monotone_in_the_size_and_bounded_below(
     mult: float, one: int, other: int, interval_s: float
 ) -> None:
     small, large = sorted((one, other))
@@ -94,7 +94,7 @@ def test_the_least_is_monotone_in_the_size_and_never_under_its_floor(
 
 
 @given(mults, counts, seconds, st.floats(0.1, 10.0))
-def test_the_least_is_in_proportion_to_multiplier_and_interval(
+def test_minimum_is_proportional_to_multiplier_and_interval(
     mult: float, count: int, interval_s: float, factor: float
 ) -> None:
     once = suspicion_min_s(mult, count, interval_s)
@@ -103,7 +103,7 @@ def test_the_least_is_in_proportion_to_multiplier_and_interval(
 
 
 @given(mults, st.integers(10, 300), seconds)
-def test_the_square_of_the_members_takes_twice_as_long(
+def test_squaring_the_cluster_size_doubles_the_minimum(
     mult: float, count: int, interval_s: float
 ) -> None:
     once = suspicion_min_s(mult, count, interval_s)
@@ -121,7 +121,7 @@ def test_the_timeout_falls_with_each_confirmation_and_stays_within_its_bounds(
 
 
 @given(seconds, st.floats(1.0, 10.0), few, st.integers(1, 50), st.integers(1, 50))
-def test_the_more_could_confirm_the_less_one_of_them_weighs(
+def test_each_confirmation_weighs_less_when_more_are_expected(
     low_s: float, ratio: float, agree: int, one: int, other: int
 ) -> None:
     fewer, more = sorted((one, other))
@@ -133,17 +133,17 @@ def test_the_more_could_confirm_the_less_one_of_them_weighs(
 
 @given(seconds, st.floats(1.0, 10.0), st.integers(1, 50))
 def test_the_ends_are_exact(low_s: float, ratio: float, expected: int) -> None:
-    """No confirmation: the greatest. As many as expected: the least."""
+    """No confirmation gives the maximum, and the expected number gives the minimum."""
     high_s = low_s * ratio
     assert suspicion_timeout_s(low_s, high_s, 0, expected) == high_s
     assert suspicion_timeout_s(low_s, high_s, expected, expected) == pytest.approx(low_s)
 
 
 @given(seconds, st.floats(1.0, 10.0), st.integers(0, 20), st.integers(1, 20))
-def test_it_is_the_formula_of_the_paper(
+def test_timeout_matches_the_formula_of_the_paper(
     low_s: float, ratio: float, agree: int, expected: int
 ) -> None:
-    """Written once more, with another base of the logarithm: it must not matter."""
+    """The reference uses another logarithm base, which must not matter."""
     high_s = low_s * ratio
     share = math.log10(agree + 1) / math.log10(expected + 1)
     paper_s = max(low_s, high_s - (high_s - low_s) * share)
@@ -151,6 +151,6 @@ def test_it_is_the_formula_of_the_paper(
 
 
 @given(seconds, few, few)
-def test_equal_bounds_leave_nothing_to_fall(low_s: float, agree: int, expected: int) -> None:
-    """Plain SWIM: one fixed time."""
+def test_equal_bounds_give_a_fixed_timeout(low_s: float, agree: int, expected: int) -> None:
+    """This is plain SWIM."""
     assert suspicion_timeout_s(low_s, low_s, agree, expected) == low_s

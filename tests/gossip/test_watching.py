@@ -1,4 +1,4 @@
-"""Who is watched, who is held, and how a node doubts itself: the parts of the failure detector."""
+"""The ring of watched members, quarantine and local health."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def watching(self_id: NodeId, *, unreachable: frozenset[NodeId] = frozenset()) -
     return watch
 
 
-def test_everybody_is_watched_by_four_others() -> None:
+def test_every_member_is_watched_by_four_others() -> None:
     watchers = dict.fromkeys(NODES, 0)
     for node in NODES:
         subjects = watching(node).subjects
@@ -44,14 +44,14 @@ def test_everybody_is_watched_by_four_others() -> None:
     assert set(watchers.values()) == {4}
 
 
-def test_the_unreachable_are_left_out_and_others_take_their_place() -> None:
+def test_unreachable_members_are_replaced_on_the_ring() -> None:
     before = watching(X).subjects
     after = watching(X, unreachable=frozenset(before[:2])).subjects
     assert len(after) == 4
     assert not set(after) & set(before[:2])
 
 
-def test_who_did_not_answer_is_probed_again_before_the_others() -> None:
+def test_member_that_missed_a_probe_is_probed_first() -> None:
     watch = watching(X)
     subject = watch.subjects[2]
     watch.probed(subject, True, 0.0)
@@ -65,12 +65,12 @@ def test_who_did_not_answer_is_probed_again_before_the_others() -> None:
     [
         (MISSES_MIN, True, 0.0, True),
         (MISSES_MIN - 1, True, 0.0, False),
-        (MISSES_MIN, False, 0.0, False),  # it answers now: a cut that has healed
-        (WINDOW, True, 0.0, False),  # silent: its suspicion ends by itself
-        (MISSES_MIN, True, 0.5, False),  # everybody's probes are lost: it says nothing of one
+        (MISSES_MIN, False, 0.0, False),  # it replies now: a partition has healed
+        (WINDOW, True, 0.0, False),  # never replies: left to the suspicion timeout
+        (MISSES_MIN, True, 0.5, False),  # general loss is not evidence against one member
     ],
 )
-def test_one_that_hardly_answers_is_held(
+def test_member_that_rarely_replies_is_quarantined(
     misses: int, last_missed: bool, loss: float, held: bool
 ) -> None:
     watch = watching(X)
@@ -83,7 +83,7 @@ def test_one_that_hardly_answers_is_held(
     assert not any(results[:-1])
 
 
-def test_a_link_that_only_helpers_save_is_a_failing_link() -> None:
+def test_link_with_only_indirect_acks_is_failing() -> None:
     watch = watching(X)
     peer = NODES[5]
     changes = [watch.linked(peer, False) for _ in range(SAVED_MIN + 1)]
@@ -93,7 +93,7 @@ def test_a_link_that_only_helpers_save_is_a_failing_link() -> None:
     assert watch.failing_links == []
 
 
-def test_who_came_back_and_is_lost_again_flaps_but_not_while_a_heal_settles() -> None:
+def test_member_lost_again_is_flapping_except_just_after_a_heal() -> None:
     watch = watching(X)
     watch.returned(NODES[3], 100.0)
     assert not watch.is_flapping(NODES[3], 100.0 + SETTLING_S / 2)
@@ -102,7 +102,7 @@ def test_who_came_back_and_is_lost_again_flaps_but_not_while_a_heal_settles() ->
     assert not watch.is_flapping(NODES[4], 110.0)
 
 
-def test_the_held_one_returns_after_it_has_answered_nearly_everything() -> None:
+def test_quarantine_ends_when_nearly_all_pings_are_answered() -> None:
     watch = watching(X)
     watch.hold(NODES[3])
     for number in range(HELD_PINGS - 1):
@@ -124,8 +124,7 @@ def test_local_health_saturates_and_recovers_one_by_one() -> None:
     assert health.factor == 1
 
 
-def test_patience_grows_with_answers_that_come_late_and_not_with_the_dead() -> None:
-    """A probe that nobody answers says nothing of the network."""
+def test_suspicion_multiplier_follows_the_share_of_late_acks() -> None:
     health = LocalHealth(8)
     assert health.patience == 1.0
     for number in range(60):

@@ -1,7 +1,6 @@
-"""Who may say what about whom: planted liars (I-63 … I-69, I-72, I-78).
+"""Validation of forged gossip (I-63 … I-69, I-72, I-78).
 
-A liar is a member whose connection carries forged frames; its own process goes on working. The
-sender of a frame is always the connection's other end.
+A liar is a member whose connection carries forged frames while its process keeps working normally.
 """
 
 from __future__ import annotations
@@ -55,7 +54,7 @@ VICTIM = "c"
 def formed(
     names: str = "a b c d e", seed: int = 1, settings: GossipSettings | None = None
 ) -> Cluster:
-    """All up and quiet; a leads."""
+    """Return a stable cluster that a leads."""
     cluster = Cluster(seed, settings)
     for name in names.split():
         cluster.start(name, "a")
@@ -71,7 +70,7 @@ def view_of(cluster: Cluster, name: str) -> MembershipView:
 
 
 def record_of(cluster: Cluster, name: str, *, at: str) -> Member:
-    """What `at` holds of `name`."""
+    """Return the record of `name` at node `at`."""
     return cluster.nodes[at].machine._state.table.members[cluster.nodes[name].id]
 
 
@@ -84,7 +83,7 @@ def others(cluster: Cluster, *names: str) -> list[str]:
 
 
 def tell_all(cluster: Cluster, liar: str, *messages: object, but: str = "") -> None:
-    """One frame to each member but the liar."""
+    """Send one frame to every member except the liar."""
     for name in others(cluster, liar, *but):
         cluster.say(liar, name, *messages)
 
@@ -97,11 +96,11 @@ def refused(cluster: Cluster, name: str, reason: str) -> int:
     return cluster.nodes[name].machine.counters.get(reason, 0)
 
 
-# strangers
+# non-members
 
 
-def stranger_messages(cluster: Cluster) -> list[object]:
-    """One of each kind that is no join message, as harmful as can be."""
+def non_member_messages(cluster: Cluster) -> list[object]:
+    """Return the most harmful message of each kind, except join messages."""
     b, c = cluster.nodes["b"].id, cluster.nodes["c"].id
     ghost = Member(GHOST, status=Status.UP, up_number=1)
     down = replace(own_record(cluster, "c"), status=Status.DOWN, cause=Cause.CRASHED)
@@ -126,12 +125,12 @@ def stranger_messages(cluster: Cluster) -> list[object]:
     ]
 
 
-def test_a_stranger_changes_nothing_whatever_it_says() -> None:
-    """I-65: it knows our cluster id, and nobody here knows it."""
+def test_non_member_messages_change_nothing() -> None:
+    """I-65: the sender knows our cluster id, but no member knows the sender."""
     cluster = formed("a b c")
     machine = cluster.nodes["a"].machine
     before = (machine.head, machine.view)
-    for number, message in enumerate(stranger_messages(cluster), 1):
+    for number, message in enumerate(non_member_messages(cluster), 1):
         cluster.log = []
         cluster.say(STRANGER, "a", message)
         assert (machine.head, machine.view) == before, message
@@ -140,8 +139,8 @@ def test_a_stranger_changes_nothing_whatever_it_says() -> None:
     assert not ends(cluster)
 
 
-def test_the_ping_of_a_stranger_is_answered_and_tells_nothing_else() -> None:
-    """It may have been admitted a moment ago: silence would make a suspect of us."""
+def test_non_member_ping_is_acked_without_rumours() -> None:
+    """It may have just been admitted, and would suspect us if we did not reply."""
     cluster = formed("a b c")
     cluster.log = []
     cluster.say(STRANGER, "a", Ping(5, cluster.nodes["a"].id))
@@ -176,8 +175,8 @@ QUIET = formed("a b c")
 
 
 @given(st.lists(any_message, min_size=1, max_size=4))
-def test_no_stranger_ever_changes_a_view(messages: list[object]) -> None:
-    """I-65, for any frame: not the view, not the digests, not a suspicion, no end."""
+def test_random_non_member_frames_never_change_a_view(messages: list[object]) -> None:
+    """I-65: no frame changes the view or the digests, or causes a suspicion or an exit."""
     machine = QUIET.nodes["a"].machine
     before = (machine.head, machine.view)
     QUIET.say(STRANGER, "a", *messages)
@@ -195,8 +194,8 @@ def test_a_refusal_is_published_once_per_reason() -> None:
     assert refused(cluster, "a", "no-standing") == 5
 
 
-def test_a_member_that_nobody_left_has_heard_of_introduces_itself() -> None:
-    """c joined by b while a was cut off; then b ended. a and c are all that is left."""
+def test_member_unknown_to_all_survivors_reintroduces_itself() -> None:
+    """c joined through b while a was isolated, and then b stopped."""
     cluster = formed("a b")
     cluster.cut("a", "b c")
     cluster.run(10)
@@ -210,8 +209,8 @@ def test_a_member_that_nobody_left_has_heard_of_introduces_itself() -> None:
     assert cluster.nodes["c"].exit is None
 
 
-def test_nobody_is_welcomed_who_has_not_echoed_a_challenge() -> None:
-    """A welcome out of turn would hand a looking process any view."""
+def test_welcome_without_a_challenge_is_ignored() -> None:
+    """An unsolicited welcome could impose any view on a joiner."""
     cluster = Cluster()
     cluster.cut("a", "b")
     node = cluster.start("b", "a")
@@ -223,14 +222,14 @@ def test_nobody_is_welcomed_who_has_not_echoed_a_challenge() -> None:
 
 
 @pytest.mark.parametrize("sender", ["b", STRANGER])
-def test_an_invite_is_answered_to_members_only(sender: str | NodeId) -> None:
+def test_only_invites_from_members_are_answered(sender: str | NodeId) -> None:
     cluster = formed("a b")
     cluster.log = []
     cluster.say(sender, "a", Invite("test"))
     assert bool(cluster.log) is (sender == "b")
 
 
-# numbers and facts
+# numbers and immutable fields
 
 
 IMPOSSIBLE = [
@@ -248,10 +247,8 @@ IMPOSSIBLE = [
 
 @pytest.mark.parametrize("claim", IMPOSSIBLE)
 @pytest.mark.parametrize("sender", [PEER, OTHER, SUBJECT])
-def test_what_no_honest_process_writes_is_refused_from_everybody(
-    claim: Member, sender: NodeId
-) -> None:
-    """I-63, I-64: also from the leader, and from the member itself."""
+def test_impossible_records_are_rejected_from_every_sender(claim: Member, sender: NodeId) -> None:
+    """I-63, I-64: this includes the leader and the member itself."""
     subject = Subject()
     before = subject.machine.view
     subject.tell(Gossip(members=(claim,)), sender=sender)
@@ -259,14 +256,14 @@ def test_what_no_honest_process_writes_is_refused_from_everybody(
     assert flaw_of(claim) in subject.machine.counters
 
 
-def believed(subject: Subject) -> Member:
-    """What is held of SUBJECT; a view is not published for an incarnation."""
+def stored(subject: Subject) -> Member:
+    """Return SUBJECT's record from the table, because incarnations publish no view."""
     return subject.machine._state.table.members[SUBJECT]
 
 
-def held_by(subject: Subject, **changes: object) -> Member:
-    """A record of the subject that differs from the one held by this."""
-    return replace(believed(subject), **changes)  # type: ignore[arg-type]
+def stored_with(subject: Subject, **changes: object) -> Member:
+    """Return the subject's stored record with these changes."""
+    return replace(stored(subject), **changes)  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize(
@@ -279,26 +276,24 @@ def held_by(subject: Subject, **changes: object) -> Member:
         (SUBJECT, NUMBER_MAX, True),
     ],
 )
-def test_a_relay_raises_an_incarnation_only_so_far(
-    sender: NodeId, incarnation: int, taken: bool
-) -> None:
-    """I-64: beyond it only the member itself is believed."""
+def test_relayed_incarnation_is_bounded(sender: NodeId, incarnation: int, taken: bool) -> None:
+    """I-64: only the member itself may go beyond the bound."""
     subject = Subject()
-    subject.tell(Gossip(members=(held_by(subject, incarnation=incarnation),)), sender=sender)
-    assert (believed(subject).incarnation == incarnation) is taken
+    subject.tell(Gossip(members=(stored_with(subject, incarnation=incarnation),)), sender=sender)
+    assert (stored(subject).incarnation == incarnation) is taken
     assert (subject.machine.counters["incarnation-forged"] > 0) is not taken
 
 
-def test_many_small_steps_are_no_way_around_it() -> None:
-    """I-64: the bound counts from what the member itself said, not from what is held."""
+def test_small_steps_do_not_bypass_the_incarnation_bound() -> None:
+    """I-64: the bound is relative to the member's own statement, not to the stored value."""
     subject = Subject()
     for step in range(1, 5):
-        claim = held_by(subject, incarnation=step * JUMP)
+        claim = stored_with(subject, incarnation=step * JUMP)
         subject.tell(Gossip(members=(claim,)), sender=OTHER)
-    assert believed(subject).incarnation == JUMP
+    assert stored(subject).incarnation == JUMP
 
 
-def test_a_forged_incarnation_of_the_unknown_is_cut() -> None:
+def test_forged_incarnation_of_an_unknown_member_is_clamped() -> None:
     subject = Subject()
     new = Member(STRANGER, incarnation=NUMBER_MAX)
     subject.tell(Gossip(members=(new,)), sender=OTHER)
@@ -306,8 +301,7 @@ def test_a_forged_incarnation_of_the_unknown_is_cut() -> None:
     assert subject.machine.view.by_id[STRANGER].incarnation == JUMP
 
 
-def test_whom_a_liar_makes_too_old_to_be_accused_still_answers() -> None:
-    """However high a relay lifted it, the member can show a higher incarnation."""
+def test_member_with_an_inflated_incarnation_can_still_refute() -> None:
     cluster = formed()
     c = cluster.nodes[VICTIM].id
     lifted = replace(own_record(cluster, VICTIM), incarnation=JUMP)
@@ -323,8 +317,8 @@ def test_whom_a_liar_makes_too_old_to_be_accused_still_answers() -> None:
 
 
 @pytest.mark.parametrize("incarnation", [JUMP + 1, 1 << 60, MAX])
-def test_an_accusation_from_the_far_future_is_not_answered(incarnation: int) -> None:
-    """I-64: nobody raises our incarnation beyond the budget."""
+def test_accusation_beyond_the_incarnation_bound_is_not_refuted(incarnation: int) -> None:
+    """I-64."""
     subject = Subject()
     accusations = Gossip(
         suspicions=(Suspicion(ME, incarnation, PEER),),
@@ -336,8 +330,8 @@ def test_an_accusation_from_the_far_future_is_not_answered(incarnation: int) -> 
     assert subject.machine.counters["incarnation-forged"] >= 1
 
 
-def test_an_accusation_that_was_too_high_is_answered_when_it_no_longer_is() -> None:
-    """The record stays, and is no longer void once our own word has come near enough."""
+def test_accusation_is_refuted_once_it_is_within_the_bound() -> None:
+    """The record is kept, and takes effect when our incarnation comes close enough."""
     subject = Subject()
     subject.tell(Gossip(records=(Record(PEER, ME, True, 1, JUMP + 1),)))
     held = subject.machine._state.table.members
@@ -360,18 +354,18 @@ FACTS: list[dict[str, object]] = [
 
 @pytest.mark.parametrize("facts", FACTS, ids=lambda facts: next(iter(facts)))
 @pytest.mark.parametrize("sender", [PEER, OTHER])
-def test_nobody_changes_the_facts_of_another(facts: dict[str, object], sender: NodeId) -> None:
-    """I-65: whatever version the record claims."""
+def test_relay_cannot_change_immutable_fields(facts: dict[str, object], sender: NodeId) -> None:
+    """I-65: the claimed version makes no difference."""
     subject = Subject()
-    before = believed(subject)
+    before = stored(subject)
     for version in (0, 1, JUMP, NUMBER_MAX):
-        claim = held_by(subject, record_version=version, **facts)
+        claim = stored_with(subject, record_version=version, **facts)
         subject.tell(Gossip(members=(claim,)), sender=sender)
-    assert replace(believed(subject), record_version=0, incarnation=0) == replace(
+    assert replace(stored(subject), record_version=0, incarnation=0) == replace(
         before, record_version=0, incarnation=0
     )
     assert subject.machine.counters["facts-forged"] == 4
-    # It is asked itself, at most once a gossip interval.
+    # The member is asked directly, at most once per gossip interval.
     asked = [
         send
         for send in subject.sent
@@ -380,7 +374,7 @@ def test_nobody_changes_the_facts_of_another(facts: dict[str, object], sender: N
     assert [send.to for send in asked] == [SUBJECT]
 
 
-def test_its_own_word_corrects_a_lie_that_came_first_and_then_stands() -> None:
+def test_first_hand_record_replaces_an_earlier_forgery_for_good() -> None:
     subject = Subject()
     for sender, port, then in ((OTHER, 1, 1), (STRANGER, 2, 2), (STRANGER, 3, 2), (OTHER, 4, 2)):
         subject.tell(Gossip(members=(Member(STRANGER, data_port=port),)), sender=sender)
@@ -390,8 +384,8 @@ def test_its_own_word_corrects_a_lie_that_came_first_and_then_stands() -> None:
 
 
 @pytest.mark.parametrize("version", [0, 1, 40])
-def test_a_forged_type_is_gone_in_a_moment(version: int) -> None:
-    """I-65: made to look like a host, the member says anew what it hosts."""
+def test_member_overrides_its_forged_types(version: int) -> None:
+    """I-65."""
     cluster = formed()
     forged = replace(own_record(cluster, VICTIM), record_version=version, types=("singleton:evil",))
     tell_all(cluster, LIAR, Gossip(members=(forged,)))
@@ -402,8 +396,7 @@ def test_a_forged_type_is_gone_in_a_moment(version: int) -> None:
     assert len(heads) == 1
 
 
-def test_a_forged_record_of_an_observer_is_answered_by_it() -> None:
-    """The same of reachability: the observer's next word is the later one."""
+def test_observer_overrides_a_forged_reachability_record() -> None:
     cluster = formed()
     a, c = cluster.nodes["a"].id, cluster.nodes[VICTIM].id
     forged = Record(a, c, True, 40, 0)
@@ -432,8 +425,8 @@ def test_a_forged_record_of_an_observer_is_answered_by_it() -> None:
         Gossip(members=(Member(SUBJECT, status=Status.UP, up_number=MAX),)),
     ],
 )
-def test_impossible_numbers_are_refused_in_every_kind_of_news(news: Gossip) -> None:
-    """I-64: on every merge; also the exchanges of views carry them."""
+def test_impossible_numbers_are_rejected_in_every_kind_of_update(news: Gossip) -> None:
+    """I-64: this includes anti-entropy."""
     for message in (news, SyncReply(news)):
         subject = Subject()
         before = subject.machine.head
@@ -442,7 +435,7 @@ def test_impossible_numbers_are_refused_in_every_kind_of_news(news: Gossip) -> N
         assert subject.state == "alive"
 
 
-def test_an_offer_forgets_no_tombstones_with_a_forged_floor() -> None:
+def test_forged_floor_in_a_sync_offer_prunes_nothing() -> None:
     """I-72, I-73."""
     subject = Subject()
     subject.hold("left")
@@ -462,7 +455,7 @@ def test_an_acknowledgement_of_a_future_view_is_refused() -> None:
 
 
 def test_a_phantom_never_leads_and_never_becomes_up() -> None:
-    """I-67: a record of a process that is not there, with the lowest address and age."""
+    """I-67: the record describes a nonexistent process with the lowest address and age."""
     cluster = formed()
     ghost = Member(GHOST, status=Status.UP, up_number=1)
     leader = view_of(cluster, "b").leader
@@ -481,8 +474,8 @@ def test_a_phantom_never_leads_and_never_becomes_up() -> None:
         assert view_of(cluster, name).converged
 
 
-def test_nobody_but_the_leader_changes_an_age() -> None:
-    """A member made the oldest would be given every singleton."""
+def test_only_the_leader_changes_an_up_number() -> None:
+    """A member that was made the oldest would host every singleton."""
     cluster = formed()
     forged = replace(own_record(cluster, VICTIM), up_number=1)
     ages = {name: own_record(cluster, name).up_number for name in cluster.nodes}
@@ -493,7 +486,7 @@ def test_nobody_but_the_leader_changes_an_age() -> None:
         assert {n: record_of(cluster, n, at=name).up_number for n in ages} == ages
 
 
-def test_a_promotion_is_believed_from_the_leader_or_from_two() -> None:
+def test_promotion_needs_the_leader_or_two_reporters() -> None:
     new = Member(STRANGER, status=Status.UP, up_number=9)
     for senders, then in (
         ([PEER], Status.UP),
@@ -512,8 +505,8 @@ def test_a_promotion_is_believed_from_the_leader_or_from_two() -> None:
         assert status is then, senders
 
 
-def test_a_promotion_that_only_one_knows_of_is_believed_in_the_end() -> None:
-    """The leader told one member and ended; as the youngest, and when it is alive."""
+def test_promotion_with_one_reporter_is_accepted_eventually() -> None:
+    """The leader notified one member and stopped. The joiner must be alive and the youngest."""
     for alive, number, then in ((True, 9, "up"), (False, 9, "joining"), (True, 1, "joining")):
         subject = Subject()
         subject.tell(Gossip(members=(Member(STRANGER),)), sender=OTHER)
@@ -527,8 +520,7 @@ def test_a_promotion_that_only_one_knows_of_is_believed_in_the_end() -> None:
         assert status.name.lower() == then, (alive, number)
 
 
-def test_two_liars_of_a_promotion_about_ourselves_are_not_ourselves() -> None:
-    """What we were made to believe is no second voice for the liar."""
+def test_repeated_report_of_our_promotion_does_not_confirm_itself() -> None:
     subject = Subject()
     forged = Member(ME, status=Status.UP, up_number=1)
     for _ in range(100):
@@ -542,7 +534,7 @@ def test_two_liars_of_a_promotion_about_ourselves_are_not_ourselves() -> None:
 
 
 def departures(cluster: Cluster) -> list[Gossip]:
-    """Each way to say that the victim is not with us any more."""
+    """Return every way to claim that the victim has left or is gone."""
     record, node = own_record(cluster, VICTIM), cluster.nodes[VICTIM].id
     liar = cluster.nodes[LIAR].id
     down = [
@@ -565,8 +557,8 @@ def departures(cluster: Cluster) -> list[Gossip]:
 
 @pytest.mark.parametrize("number", range(14))
 @pytest.mark.parametrize("victim_hears_it", [False, True])
-def test_one_member_takes_no_living_one_out(number: int, victim_hears_it: bool) -> None:
-    """I-66: whatever it says, to whomever, again and again, for ten seconds."""
+def test_one_member_cannot_remove_a_live_member(number: int, victim_hears_it: bool) -> None:
+    """I-66: it repeats every claim to every member for ten seconds."""
     cluster = formed()
     news = departures(cluster)[number]
     node = cluster.nodes[VICTIM].id
@@ -584,8 +576,8 @@ def test_one_member_takes_no_living_one_out(number: int, victim_hears_it: bool) 
         assert view_of(cluster, name).converged
 
 
-def test_who_calls_the_leader_unreachable_has_no_authority_yet() -> None:
-    """The next in line writes records about the leader, and then speaks as the leader."""
+def test_member_that_reports_the_leader_unreachable_is_not_trusted_yet() -> None:
+    """The next in line forges records about the leader, and then acts as the leader."""
     cluster = formed()
     a, b, c = (cluster.nodes[name] for name in "abc")
     for turn in range(40):
@@ -601,8 +593,7 @@ def test_who_calls_the_leader_unreachable_has_no_authority_yet() -> None:
     assert c.exit is None
 
 
-def test_a_doubt_of_ours_is_not_put_into_our_mouth() -> None:
-    """What agrees with a departure are our own probes, not an accusation under our name."""
+def test_accusation_forged_in_our_name_does_not_confirm_a_departure() -> None:
     cluster = formed()
     a, c = cluster.nodes["a"].id, cluster.nodes[VICTIM].id
     doubt = Suspicion(c, 0, a)
@@ -616,8 +607,8 @@ def test_a_doubt_of_ours_is_not_put_into_our_mouth() -> None:
         assert c not in view_of(cluster, name).unreachable
 
 
-def test_whom_nobody_reaches_is_taken_out_on_one_word() -> None:
-    """The rule must not keep the dead: silence for a probe interval agrees."""
+def test_one_report_removes_a_member_that_does_not_reply() -> None:
+    """Silence for one probe interval confirms the report."""
     cluster = formed()
     node = cluster.nodes[VICTIM].id
     news = Gossip(members=(replace(own_record(cluster, VICTIM), status=Status.DOWN,
@@ -628,8 +619,8 @@ def test_whom_nobody_reaches_is_taken_out_on_one_word() -> None:
     assert took_s < cluster.settings.probe_interval_s + 1.0
 
 
-def test_two_members_that_agree_are_believed() -> None:
-    """What does not hold: two liars together take anybody out."""
+def test_two_reporters_can_remove_any_member() -> None:
+    """This is a documented limit."""
     cluster = formed()
     node = cluster.nodes[VICTIM].id
     news = Gossip(members=(replace(own_record(cluster, VICTIM), status=Status.DOWN,
@@ -645,10 +636,10 @@ def test_two_members_that_agree_are_believed() -> None:
     [([PEER], True), ([OTHER], False), ([OTHER, OTHER], False), ([OTHER, SUBJECT], True)],
 )
 @pytest.mark.parametrize("how", ["record", "tombstone", "word"])
-def test_we_stop_on_the_word_of_the_leader_or_of_two(
+def test_own_removal_needs_the_leader_or_two_reporters(
     tellers: list[NodeId], ends_it: bool, how: str
 ) -> None:
-    """I-71 goes on to hold; a single frame of anybody does not end us."""
+    """I-71 still holds, but one frame from an ordinary member does not stop us."""
     subject = Subject()
     message = {
         "record": Gossip(members=(Member(ME, status=Status.DOWN, cause=Cause.DOWNED),)),
@@ -659,14 +650,14 @@ def test_we_stop_on_the_word_of_the_leader_or_of_two(
         subject.tell(message, sender=teller)
     assert (subject.machine.deadline == float("inf")) is ends_it
     if not ends_it:
-        # The others are asked: who agrees answers a ping with the same word.
+        # The other peers are pinged, and reply with YouAreGone if they agree.
         assert any(isinstance(send.message, Ping) for send in subject.sent)
 
 
-def test_a_leave_reaches_members_that_the_leaver_did_not_tell() -> None:
-    """I-66: they hear it from relays, and ask the leaver itself."""
+def test_leave_reaches_members_that_the_leaver_did_not_notify() -> None:
+    """I-66: they get it from relays, and ask the leaver directly."""
     names = "a b c d e f g h i j k l m n"
-    cluster = formed(names, settings=GossipSettings(notice_fanout_max=4))  # as in a large one
+    cluster = formed(names, settings=GossipSettings(notice_fanout_max=4))  # a large cluster
     leaver = cluster.nodes["g"].id
     told: set[str] = set()
 
@@ -689,8 +680,8 @@ def test_a_leave_reaches_members_that_the_leaver_did_not_tell() -> None:
     assert all(view_of(cluster, name).gone[leaver] is Cause.LEFT for name in rest)
 
 
-def test_a_removed_one_is_not_revived() -> None:
-    """I-72: by no record of any version, after no forged floor."""
+def test_removed_member_cannot_be_revived() -> None:
+    """I-72: neither a record of any version nor a forged floor revives it."""
     cluster = formed()
     gone, record = cluster.nodes["d"].id, own_record(cluster, "d")
     cluster.feed("d", LeaveRequested())
@@ -713,11 +704,11 @@ def test_one_member_does_not_dissolve_the_cluster() -> None:
     assert not ends(cluster)
 
 
-# credit
+# acks and confirmations
 
 
-def test_only_the_target_and_asked_helpers_give_credit_for_an_ack() -> None:
-    """I-67: a member answers every ping that is meant for a dead one, before it is asked."""
+def test_acks_count_only_from_the_target_and_its_helpers() -> None:
+    """I-67: a member sends unsolicited acks for every ping to a dead member."""
     cluster = formed()
     dead, liar = cluster.nodes["d"], cluster.nodes[LIAR]
 
@@ -737,8 +728,8 @@ def test_only_the_target_and_asked_helpers_give_credit_for_an_ack() -> None:
     assert refused(cluster, "a", "ack-for-another") > 0
 
 
-def test_one_voice_confirms_no_suspicion_under_many_names() -> None:
-    """I-65: a confirmation is another accuser over another connection."""
+def test_one_reporter_cannot_confirm_a_suspicion_under_many_names() -> None:
+    """I-65: a confirmation needs another accuser and another connection."""
     subject = Subject()
     for accuser in (OTHER, PEER):
         subject.tell(Gossip(suspicions=(Suspicion(SUBJECT, 5, accuser),)), sender=OTHER)
@@ -751,7 +742,7 @@ def test_one_voice_confirms_no_suspicion_under_many_names() -> None:
 
 @pytest.mark.parametrize("what", ["members", "tombstones"])
 def test_a_flood_of_unknown_ids_ends_at_its_bound(what: str) -> None:
-    """I-78: one member, any number of names; another still brings up new ones."""
+    """I-78: the bound is per member, so others can still introduce ids."""
     subject = Subject()
     bound = subject.machine._state.settings.introductions_max
     table = subject.machine._state.table
@@ -769,14 +760,14 @@ def test_a_flood_of_unknown_ids_ends_at_its_bound(what: str) -> None:
     assert subject.machine.counters["introductions-too-many"] == 500
     subject.tell(Gossip(members=(Member(STRANGER),)), sender=SUBJECT)
     assert STRANGER in table.members
-    # Who is confirmed by another one is no longer on the liar's account.
+    # An id that another member confirms no longer counts against the liar.
     if what == "members":
         subject.tell(Gossip(members=tuple(Member(node) for node in flood[:50])), sender=SUBJECT)
         subject.tell(Gossip(members=tuple(Member(node) for node in flood[-50:])), sender=OTHER)
         assert len([node for node in held if node.host == "10.9.0.1"]) == bound + 50
 
 
-def test_tombstones_and_rumours_are_bounded_whoever_brings_them() -> None:
+def test_tombstones_and_rumours_are_bounded_for_every_sender() -> None:
     """I-78."""
     settings = replace(
         Cluster().settings, tombstones_max=10, rumours_max=30, introductions_max=5000
@@ -792,11 +783,11 @@ def test_tombstones_and_rumours_are_bounded_whoever_brings_them() -> None:
     assert subject.machine.counters["table-dropped"] == 80
 
 
-# a liar at random
+# random forgeries
 
 
 def lie(rng: random.Random, cluster: Cluster) -> object:
-    """Something that a member may not say, mostly about the victim."""
+    """Return a forged message, usually about the victim."""
     nodes = [node.id for node in cluster.nodes.values()]
     victim = cluster.nodes[VICTIM].id
     record = own_record(cluster, VICTIM)
@@ -835,9 +826,9 @@ def lie(rng: random.Random, cluster: Cluster) -> object:
     return news if rng.random() < 0.8 else SyncReply(news)
 
 
-def torment(seed: int) -> None:
-    """Ten seconds of lies by one member that does not lead; then quiet."""
-    rng = random.Random(f"torment {seed}")
+def send_forgeries(seed: int) -> None:
+    """Send ten seconds of forgeries from a member that does not lead, then let it settle."""
+    rng = random.Random(f"send_forgeries {seed}")
     cluster = formed(seed=seed)
     honest = others(cluster, LIAR)
     ages = {name: own_record(cluster, name).up_number for name in honest}
@@ -849,7 +840,7 @@ def torment(seed: int) -> None:
             assert record_of(cluster, VICTIM, at=name).status is Status.UP, (seed, name)
             assert view_of(cluster, name).leader != GHOST, (seed, name)
     assert not ends(cluster), seed
-    cluster.run(90)  # what it invented is removed in its time
+    cluster.run(90)  # long enough to remove the invented members
     for name in honest:
         view = view_of(cluster, name)
         assert {n: record_of(cluster, n, at=name).up_number for n in honest} == ages, seed
@@ -859,8 +850,9 @@ def torment(seed: int) -> None:
         assert view.converged, (seed, cluster.nodes[name].machine.explain(cluster.now))
 
 
-def test_a_liar_at_random_takes_nobody_out(how_many: HowMany) -> None:
-    """I-65: an honest, reachable, living member stays up in every honest view, with its age; and
-    when the lies end all views agree on what is true."""
+def test_random_forgeries_remove_no_member(how_many: HowMany) -> None:
+    """I-65: an honest, reachable member stays up and keeps its age in every honest view, and all
+    views agree on the truth once the forgeries stop.
+    """
     for seed in range(how_many(short=12, long=1_000)):
-        torment(seed)
+        send_forgeries(seed)

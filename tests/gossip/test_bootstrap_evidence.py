@@ -1,7 +1,7 @@
-"""What counts as "it is looking too": an answer to our question, never a question of its own.
+"""Only a reply shows that a process has no cluster; its own request does not.
 
-Found with five real processes started at once: one whose port was not bound yet was "nobody" to
-the founder, and took the founder's earlier question for the word that nobody had founded.
+A process that binds its port late could otherwise rely on a request that was sent before its sender
+bootstrapped.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ HIGH = NodeId("127.0.0.1", 20003, 3)
 
 
 def looking(node: NodeId, *others: NodeId) -> GossipMachine:
-    """A process that has just begun to look; it and the others are the seeds."""
+    """Return a process that has just started. It and the others are the seeds."""
     machine = GossipMachine(
         Member(node), cluster_name="t", settings=GossipSettings(), rng=random.Random(1)
     )
@@ -29,41 +29,40 @@ def looking(node: NodeId, *others: NodeId) -> GossipMachine:
 
 
 def hears(machine: GossipMachine, peer: NodeId, message: object, now: float) -> bool:
-    """Hand over a message of a looking process; True when that made us found."""
+    """Deliver a message from another joiner; return True if we then bootstrap."""
     return founded(machine.handle(PeerFrame(peer, Head(0), (message,)), now))
 
 
 def founded(effects: list[object]) -> bool:
-    """True when one of the effects tells of a founding."""
+    """Return True if the effects include a bootstrap."""
     return any(isinstance(getattr(effect, "fact", None), ClusterFounded) for effect in effects)
 
 
-def question_of(node: NodeId) -> JoinRequest:
-    """What a looking process asks."""
+def request_of(node: NodeId) -> JoinRequest:
+    """Return the join request of a process."""
     return JoinRequest(Member(node), "t", (), ())
 
 
-def nobody_at(node: NodeId) -> Dialled:
-    """Our own kernel refused the dial."""
+def port_closed(node: NodeId) -> Dialled:
+    """Report that our own kernel refused the dial."""
     return Dialled(node._replace(uid=0), 0, DialOutcome.REFUSED, None)
 
 
-def test_a_question_founds_nothing_an_answer_does() -> None:
-    """I-82: who asked us may have founded since; who answered us leaves it to the lower one."""
+def test_reply_allows_a_bootstrap_but_a_request_does_not() -> None:
+    """I-82: a requester may have bootstrapped since, but a replier defers to a lower address."""
     machine = looking(LOW, HIGH)
-    assert not hears(machine, HIGH, question_of(HIGH), 0.01)
+    assert not hears(machine, HIGH, request_of(HIGH), 0.01)
     assert hears(machine, HIGH, LookingToo("t", ()), 0.02)
 
 
-def test_nobody_there_is_an_answer() -> None:
-    """Our kernel's word about a port of this host."""
-    assert founded(looking(HIGH, LOW).handle(nobody_at(LOW), 0.01))
+def test_closed_local_port_counts_as_a_reply() -> None:
+    assert founded(looking(HIGH, LOW).handle(port_closed(LOW), 0.01))
 
 
-def test_a_question_ends_the_word_that_nobody_is_there() -> None:
-    """I-82: the refusal was true before that process had bound its port, and no longer is."""
+def test_request_invalidates_an_earlier_closed_port() -> None:
+    """I-82: the port was closed only until that process had bound it."""
     machine = looking(LOW, MIDDLE, HIGH)
-    assert not founded(machine.handle(nobody_at(MIDDLE), 0.01))
-    assert not hears(machine, MIDDLE, question_of(MIDDLE), 0.02)
+    assert not founded(machine.handle(port_closed(MIDDLE), 0.01))
+    assert not hears(machine, MIDDLE, request_of(MIDDLE), 0.02)
     assert not hears(machine, HIGH, LookingToo("t", ()), 0.03), "the middle one has not answered"
     assert hears(machine, MIDDLE, LookingToo("t", ()), 0.04)
