@@ -109,4 +109,4 @@ def test_urgent_updates_are_packed_in_order() -> None:
     assert len(found) > 1
     assert all(size_of(news) <= BYTES_MAX and news.floor == 7 for news in found)
     leaver = Member(node(1), status=Status.LEAVING)
-    assert packets([leaver], 0, 1)[0].members == (leaver,), "one that is too large goes alone"
+    assert packets([leaver], 0, 1)[0].members == (leaver,), "an oversized rumour goes alone"

@@ -203,7 +203,7 @@ def test_a_refuted_suspicion_is_not_counted_again() -> None:
         for member in send.message.members
         if member.id == ME
     }
-    assert shown == {1}, "who missed the answer is told it again, and no higher one"
+    assert shown == {1}, "the refutation is repeated without a higher incarnation"
 
 
 def test_unrefuted_suspicion_becomes_a_record() -> None:
