@@ -828,7 +828,7 @@ def lie(rng: random.Random, cluster: Cluster) -> object:
 
 def send_forgeries(seed: int) -> None:
     """Send ten seconds of forgeries from a member that does not lead, then let it settle."""
-    rng = random.Random(f"send_forgeries {seed}")
+    rng = random.Random(f"torment {seed}")
     cluster = formed(seed=seed)
     honest = others(cluster, LIAR)
     ages = {name: own_record(cluster, name).up_number for name in honest}
