@@ -50,7 +50,7 @@ class SimStore:
 
     def door(self, name: str, identity: str | None = None) -> LeaseStore:
         """Return the store as the node `name` reaches it. `identity` is what it reports."""
-        return _Client(self, name, identity)
+        return _Door(self, name, identity)
 
     def holder(self, name: str) -> str | None:
         """Return the owner (a member's address) in the record of the lease `name`, or None."""
@@ -114,7 +114,7 @@ class SimStore:
                 self.last_fault_at = self._world.now
 
 
-class _Client(LeaseStore):
+class _Door(LeaseStore):
     def __init__(self, store: SimStore, name: str, identity: str | None) -> None:
         self._store = store
         self._name = name

@@ -83,7 +83,7 @@ def test_a_probe_expects_message_by_message() -> None:
         ):
             probe.expect_none(within_s=1.0)
         assert world.now == 30.0
-        with pytest.raises(WorldError, match=r"expected a RemindIn, and Reminded\(\) came"):
+        with pytest.raises(WorldError, match=r"expected a RemindIn, but received Reminded\(\)"):
             probe.expect(RemindIn)
         assert probe.expect(Reminded) == Reminded()
         with pytest.raises(
