@@ -1,0 +1,81 @@
+"""docs/observability.md lists every metric and history event that a member can produce."""
+
+import fnmatch
+import json
+import re
+
+import pytest
+
+from node import Why
+from node.management.metrics import metric_name
+from tests.api import observed
+from tests.api.test_public_api import RECORD
+from tests.docs.pages import page
+from tests.style.sources import ROOT
+
+PAGE = page("docs/observability.md")
+PACKAGES = ("node", "gossip", "downing", "singleton", "sharding", "lease")
+SOURCE = "".join(path.read_text() for name in PACKAGES for path in (ROOT / name).rglob("*.py"))
+
+
+def part(heading):
+    """The text of a second-level section, with its subsections."""
+    return PAGE.split(f"\n## {heading}\n")[1].split("\n## ")[0]
+
+
+def listed(heading):
+    """The names in the first column of a section's tables."""
+    cells = re.findall(r"(?m)^\| ([^|]+) \|", part(heading))
+    return set(re.findall(r"`([\w*]+)`", "".join(cells)))
+
+
+def bare(counter):
+    return metric_name(counter).removeprefix("tenure_")
+
+
+@pytest.fixture(scope="module")
+def scraped(tmp_path_factory):
+    """The metric families that a real member serves."""
+    routes = ["GET /metrics", "POST /cluster/leave"]
+    return observed.observe_member(tmp_path_factory.mktemp("member"), routes)["metrics"]
+
+
+def test_gauges_and_their_labels_match_a_real_member(scraped):
+    rows = re.findall(r"(?m)^\| `(tenure_\w+)` \|(?: `(\w+)`)? \|", part("Metrics"))
+    assert dict(rows) == {
+        name: family["samples"][0].partition(" ")[2]
+        for name, family in scraped.items()
+        if family["type"] != "counter"
+    }
+
+
+def test_counters_of_a_real_member_are_documented(scraped):
+    patterns = listed("Counters")
+    names = [name for name, family in scraped.items() if family["type"] == "counter"]
+    assert names
+    assert [n for n in names if not any(fnmatch.fnmatch(n, f"tenure_{p}") for p in patterns)] == []
+
+
+def test_counters_that_appear_on_first_use_are_documented():
+    """The source omits prefixes such as `lease_`, which are added when counters are collected."""
+    literals = re.findall(r'(?:count\(|(?:counters|counts|ignored)\[)"([^"/]+)"', SOURCE)
+    released = [name for name in json.loads(RECORD.read_text())["counters"] if "{" not in name]
+    names = {bare(name) for name in (*literals, *released, *Why.__members__) if bare(name) != "_"}
+    documented = set(re.findall(r"`(?:downing_|lease_)?(\w+)`", part("Counters")))
+    assert names - documented - listed("Counters") == set()
+
+
+def test_documented_counters_exist_in_the_source(scraped):
+    literals = {bare(text) for text in re.findall(r'"([\w :-]+)"', SOURCE)}
+    known = literals | {prefix + name for prefix in ("downing_", "lease_") for name in literals}
+    known |= {name.removeprefix("tenure_") for name in scraped}
+    known |= {"control_links_lost", "data_links_lost"}  # built from the lane's name
+    assert {name for name in listed("Counters") if "*" not in name} - known == set()
+
+
+def test_history_keys_and_events_are_documented(tmp_path):
+    lines = observed.observe_history(tmp_path)
+    written = {line["event"] for line in lines} | {key for line in lines for key in line}
+    in_source = re.findall(r'(?:(?:self|log)\.write\(|_both\(\w+, )"(\w+)"', SOURCE)
+    assert in_source
+    assert {*written, *in_source} - listed("History files") == set()
