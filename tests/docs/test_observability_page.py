@@ -40,6 +40,7 @@ def scraped(tmp_path_factory):
     return observed.observe_member(tmp_path_factory.mktemp("member"), routes)["metrics"]
 
 
+@pytest.mark.slow
 def test_gauges_and_their_labels_match_a_real_member(scraped):
     rows = re.findall(r"(?m)^\| `(tenure_\w+)` \|(?: `(\w+)`)? \|", part("Metrics"))
     assert dict(rows) == {
@@ -49,6 +50,7 @@ def test_gauges_and_their_labels_match_a_real_member(scraped):
     }
 
 
+@pytest.mark.slow
 def test_counters_of_a_real_member_are_documented(scraped):
     patterns = listed("Counters")
     names = [name for name, family in scraped.items() if family["type"] == "counter"]
@@ -65,6 +67,7 @@ def test_counters_that_appear_on_first_use_are_documented():
     assert names - documented - listed("Counters") == set()
 
 
+@pytest.mark.slow
 def test_documented_counters_exist_in_the_source(scraped):
     literals = {bare(text) for text in re.findall(r'"([\w :-]+)"', SOURCE)}
     known = literals | {prefix + name for prefix in ("downing_", "lease_") for name in literals}
