@@ -166,11 +166,13 @@ class JournalContract:
     # Claims and commits
 
     async def test_connections_that_start_together_agree_on_the_identity(self) -> None:
+        """Concurrent first calls create one journal."""
         journals = [self.journal, await self.another(), await self.another()]
         (identity,) = set(await asyncio.gather(*(each.identity() for each in journals)))
         assert identity
 
     async def test_commits_survive_their_connection(self) -> None:
+        """Version counts commits, and seq counts events."""
         first = await claim(self.journal)
         assert (first.name, first.version, first.seq, first.erased) == (NAME, 0, 0, 0)
         await write(self.journal, await write(self.journal, first, b"a", b"b"))
@@ -182,6 +184,7 @@ class JournalContract:
         assert await load(other, Span(head)) == Loaded(None, [(KIND, b"a"), (KIND, b"b")], 2, {})
 
     async def test_any_bytes_and_names_are_kept_apart(self) -> None:
+        """Names, keys and kinds may be empty, binary, non-ASCII or of the greatest length."""
         longest = random.Random(1).randbytes(KEY_BYTES_MAX)
         wanted = [NAME._replace(entity_id=raw) for raw in (b"", b"\0", b"\xff'\\", b"1", longest)]
         wanted += [Name(*pair, b"1") for pair in (("", ""), ("a", "b"), ("ab", ""), ("é'{", "✓%"))]
@@ -202,6 +205,7 @@ class JournalContract:
             assert await other.receipts([(head, key)]) == [Receipt(b"", key)]
 
     async def test_only_the_last_of_equal_names_is_claimed(self) -> None:
+        """One batch never gives the same epoch to two claimants."""
         first, other, last = await self.journal.claim([*names(2), NAME])
         assert first is None
         assert other is not None
@@ -209,6 +213,7 @@ class JournalContract:
         assert await self.journal.append([check(last), check(other)]) == [DONE, DONE]
 
     async def test_a_claim_fences_every_part_of_a_stale_commit(self) -> None:
+        """A fenced commit changes no event, receipt, reminder or snapshot."""
         stale = await write(self.journal, await claim(self.journal), reminders={b"kept": DUE})
         head = await claim(await self.another())
         late = commit(stale, b"x", receipts={b"k": RECEIPT}, snapshot=Snapshot(0, b"s", b"x"))
@@ -222,6 +227,7 @@ class JournalContract:
         assert await read_all(self.journal) == []
 
     async def test_a_repeated_commit_is_done_and_stored_once(self) -> None:
+        """The repeat may use another connection and overlap the original."""
         head, other = await claim(self.journal), await self.another()
         each = commit(head, b"a", b"b", receipts={b"k": RECEIPT})
         assert {*await asyncio.gather(settle(self.journal, each), settle(other, each))} == {DONE}
@@ -230,11 +236,13 @@ class JournalContract:
         assert [entry.data for entry in await read_all(other)] == [b"a", b"b"]
 
     async def test_a_lost_commit_is_not_mistaken_for_that_of_the_next_writer(self) -> None:
+        """The stream is one commit ahead, but in another epoch."""
         lost = commit(await claim(self.journal), b"lost")
         await write(self.journal, await claim(self.journal), b"other")
         assert await self.journal.append([lost]) == [FENCED]
 
     async def test_a_commit_that_does_not_follow_the_head_is_fenced(self) -> None:
+        """The right epoch is not enough: stream, version and seq must match too."""
         first = await claim(self.journal)
         head = await write(self.journal, await write(self.journal, first, b"a"), b"b")
         for wrong in (first, advanced(head, 0), head._replace(seq=3), head._replace(id=10**9)):
@@ -242,6 +250,7 @@ class JournalContract:
         assert await self.journal.head(NAME) == head
 
     async def test_each_commit_of_a_batch_has_its_own_outcome(self) -> None:
+        """Fresh, stale and repeated commits and checks can share a batch."""
         heads = await claim_all(self.journal, names(5))
         fresh, stale, repeated, checked, stale_check = heads
         await self.journal.claim([stale.name, stale_check.name])
@@ -253,6 +262,7 @@ class JournalContract:
         assert [entry.entity_id for entry in await read_all(self.journal)] == [b"3", b"1"]
 
     async def test_batches_may_be_empty_or_large(self) -> None:
+        """Results keep the order of the items."""
         journal = self.journal
         assert [await journal.claim([]), await journal.append([])] == [[], []]
         assert [await journal.load([]), await journal.receipts([])] == [[], []]
@@ -264,6 +274,7 @@ class JournalContract:
         assert pages == [Loaded(None, [(KIND, b"%d" % head.id)], 1, {}) for head in heads]
 
     async def test_an_invalid_batch_writes_nothing(self) -> None:
+        """One invalid item rejects the valid ones too."""
         good, bad = await claim_all(self.journal, names(2))
         for invalid in (
             commit(good, b"twice"),
@@ -282,6 +293,7 @@ class JournalContract:
     # Loading
 
     async def test_pages_end_at_the_limit_and_at_the_head(self) -> None:
+        """Events that were committed after the head was obtained are left out."""
         head = await write(self.journal, await claim(self.journal), b"1", b"2", b"3")
         await write(self.journal, head, b"later")
         pages = [await load(self.journal, Span(head, after, limit=2)) for after in (0, 2, 3)]
@@ -289,6 +301,7 @@ class JournalContract:
         assert found == [([b"1", b"2"], 2), ([b"3"], 3), ([], 3)]
 
     async def test_pages_of_large_events_are_short(self) -> None:
+        """`PAGE_BYTES` bounds both loading and reading."""
         data = [b"a" * PAGE_BYTES, b"b" * (PAGE_BYTES // 2), b"c" * (PAGE_BYTES // 2), b"d"]
         head = await write(self.journal, await claim(self.journal), *data)
         assert [(await load(self.journal, Span(head, after))).seq for after in (0, 1)] == [1, 3]
@@ -297,6 +310,7 @@ class JournalContract:
         assert [entry.data for entry in await read_all(self.journal)] == data
 
     async def test_a_load_starts_from_the_latest_snapshot_if_it_is_usable(self) -> None:
+        """A snapshot with another shape, or outside the span, is ignored."""
         old = await claim(self.journal)
         old = await write(self.journal, old, b"1", snapshot=Snapshot(1, b"shape", b"old"))
         snapshot = Snapshot(2, b"shape", b"state")
@@ -315,6 +329,7 @@ class JournalContract:
     # Receipts and reminders
 
     async def test_receipts_belong_to_their_stream_and_expire_by_age(self) -> None:
+        """A receipt can be replaced, and expiry respects its limit."""
         head, other = await claim_all(self.journal, names(2))
         head = await write(self.journal, head, receipts={b"a": Receipt(b"", b""), b"b": RECEIPT})
         await write(self.journal, head, receipts={b"a": RECEIPT, b"c": RECEIPT})
@@ -325,6 +340,7 @@ class JournalContract:
         assert await self.journal.receipts(keys) == [None] * 4
 
     async def test_reminders_are_set_replaced_and_deleted(self) -> None:
+        """A load reports the remaining delay of each reminder."""
         later = Reminder(Kind("cart.expired", b""), b"later", 3600.0, 7)
         head = await claim(self.journal)
         head = await write(self.journal, head, reminders={b"a": DUE, b"b": DUE, b"c": DUE})
@@ -338,6 +354,7 @@ class JournalContract:
         assert await self.journal.due(*NAME[:2]) == []
 
     async def test_a_reminder_becomes_due_although_its_commit_is_repeated(self) -> None:
+        """The delay starts when the commit is first stored."""
         each = commit(await claim(self.journal), reminders={b"r": DUE._replace(delay_s=0.05)})
         async with asyncio.timeout(PATIENCE_S):
             while not await self.journal.due(*NAME[:2]):
@@ -347,6 +364,7 @@ class JournalContract:
         assert loaded.reminders[b"r"].delay_s <= 0
 
     async def test_due_selects_by_type_and_shard_and_pages_oldest_first(self) -> None:
+        """Reminders of one stream with the same due time are reported once."""
         wanted = [*names(4), NAME._replace(cluster="other"), NAME._replace(type_name="other")]
         for shard, head in enumerate(await claim_all(self.journal, wanted)):
             reminder = Reminder(KIND, b"", -1000.0 * shard, shard)
@@ -364,6 +382,7 @@ class JournalContract:
     # Reading, listing and erasing
 
     async def test_a_reader_sees_its_type_in_order_at_any_page_size(self) -> None:
+        """Positions are the same for every reader."""
         others = [NAME._replace(cluster="other"), NAME._replace(type_name="other")]
         heads = await claim_all(self.journal, [*names(2), *others])
         for _ in range(2):
@@ -377,6 +396,7 @@ class JournalContract:
         assert await read_all(await self.another(), entries[2].position) == entries[3:]
 
     async def test_listing_filters_pages_and_claims_nothing(self) -> None:
+        """Listing and lookup leave every epoch unchanged."""
         wanted = [Name(c, t, i) for c in "ab" for t in "xy" for i in (b"", b"1")]
         heads = await claim_all(self.journal, wanted)
         reader = await self.another(read_only=True)
@@ -389,6 +409,7 @@ class JournalContract:
         assert await self.journal.streams() == heads
 
     async def test_a_read_only_connection_refuses_writes(self) -> None:
+        """It can still look up and load a stream."""
         head = await write(self.journal, await claim(self.journal), b"a")
         reader = await self.another(read_only=True)
         calls = (reader.claim([NAME]), reader.append([commit(head)]), reader.erase(head))
@@ -398,12 +419,14 @@ class JournalContract:
         assert await replay(reader, await reader.head(NAME)) == [b"a"]
 
     async def test_a_closed_connection_is_unavailable(self) -> None:
+        """It does not reconnect."""
         await claim(self.journal)
         await self.journal.close()
         with pytest.raises(JournalUnavailableError):
             await self.journal.claim([NAME])
 
     async def test_erase_deletes_all_data_of_one_stream(self) -> None:
+        """The stream keeps its id and seq, and other streams keep their data."""
         extras = {"receipts": {b"k": RECEIPT}, "reminders": {b"r": DUE}}
         gone, kept = [
             await write(self.journal, head, b"x", snapshot=Snapshot(1, b"", b"x"), **extras)
@@ -419,6 +442,7 @@ class JournalContract:
         assert [entry.entity_id for entry in await read_all(self.journal)] == [b"2"]
 
     async def test_erase_fences_writers_and_their_repeated_commits(self) -> None:
+        """A commit that was erased is never reported as done."""
         first = await claim(self.journal)
         head = await write(self.journal, first, b"a")
         assert await self.journal.erase(head) is DONE
@@ -426,6 +450,7 @@ class JournalContract:
             assert await self.journal.append([each]) == [FENCED]
 
     async def test_a_stale_or_repeated_erase_deletes_nothing(self) -> None:
+        """Events that were written after the erase survive."""
         stale, eraser = await claim(self.journal), await claim(self.journal)
         assert await self.journal.erase(eraser) is DONE
         head = await write(self.journal, await claim(self.journal), b"new")
@@ -434,6 +459,7 @@ class JournalContract:
         assert await replay(self.journal, head) == [b"new"]
 
     async def test_positions_are_not_reused_after_an_erase(self) -> None:
+        """A reader that is at the end of the journal sees the next event."""
         position = 0
         for seq in (1, 2, 3):
             head = await write(self.journal, await claim(self.journal), b"x")
@@ -445,6 +471,7 @@ class JournalContract:
     # Damage
 
     async def test_a_damaged_event_is_reported_and_never_skipped(self) -> None:
+        """Other streams load, and a reader can pass the event only on purpose."""
         head, other = await claim_all(self.journal, names(2))
         head = await write(self.journal, head, b"1", b"2", b"3")
         other = await write(self.journal, other, b"x")
@@ -463,6 +490,7 @@ class JournalContract:
         assert [entry.data for entry in rest] == [b"3", b"x"]
 
     async def test_a_damaged_snapshot_is_ignored(self) -> None:
+        """The load falls back to the events and reports the damage."""
         head = await claim(self.journal)
         head = await write(self.journal, head, b"1", snapshot=Snapshot(1, b"shape", b"state"))
         await self.damage("snapshot", head, None)
@@ -471,6 +499,7 @@ class JournalContract:
         assert isinstance(loaded.snapshot_error, JournalDamagedError)
 
     async def test_a_damaged_receipt_or_reminder_is_reported(self) -> None:
+        """The error names the stream and the key."""
         head = await claim(self.journal)
         receipts = {b"k": RECEIPT, b"intact": RECEIPT}
         head = await write(self.journal, head, receipts=receipts, reminders={b"k": DUE})
@@ -485,6 +514,7 @@ class JournalContract:
     # Races
 
     async def test_a_racing_claim_sees_the_commit_or_fences_it(self) -> None:
+        """A commit is DONE exactly if the next writer loads it."""
         rival = await self.another()
         for name in names(self.rounds):
             old = await claim(self.journal, name)
@@ -495,6 +525,7 @@ class JournalContract:
             assert await rival.head(name) == new
 
     async def test_racing_claims_of_new_streams_have_one_winner_each(self) -> None:
+        """The claimants create one stream and get different epochs."""
         rival, wanted = await self.another(), names(self.rounds * 4)
         ours, theirs = await asyncio.gather(
             claim_all(self.journal, wanted), claim_all(rival, wanted[::-1])
@@ -505,6 +536,7 @@ class JournalContract:
             assert [await settle(rival, check(each)) for each in (loser, winner)] == [FENCED, DONE]
 
     async def test_a_racing_erase_leaves_no_event_behind(self) -> None:
+        """The commit is either erased or fenced."""
         rival = await self.another()
         for name in names(self.rounds):
             head = await claim(self.journal, name)
@@ -516,6 +548,7 @@ class JournalContract:
         assert await read_all(rival) == []
 
     async def test_competing_writers_leave_one_history_that_readers_see_whole(self) -> None:
+        """Three writers take streams from each other while two readers follow."""
         acknowledged: dict[tuple[bytes, int], bytes] = {}
 
         async def compete(number: int) -> None:

@@ -143,13 +143,16 @@ class MemoryJournal(Journal):
 
     @property
     def location(self) -> str:
+        """See `Journal`."""
         return "memory:"
 
     async def identity(self) -> str:
+        """See `Journal`."""
         async with self._call("identity"):
             return self._data.identity
 
     async def claim(self, names: Sequence[Name]) -> list[Head | None]:
+        """See `Journal`."""
         for name in names:
             rows.check_name(name)
         async with self._call("claim", writes=True):
@@ -157,11 +160,13 @@ class MemoryJournal(Journal):
             return rows.claimed(names, heads)
 
     async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
+        """See `Journal`."""
         rows.check_spans(spans)
         async with self._call("load"):
             return [self._load(span) for span in spans]
 
     async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
+        """See `Journal`."""
         rows.Batch(commits)  # validates the whole batch before any of it is stored
         async with self._call("append", writes=any(c.version is not None for c in commits)):
             return [self._append(commit) for commit in commits]
@@ -169,6 +174,7 @@ class MemoryJournal(Journal):
     async def receipts(
         self, keys: Sequence[tuple[Head, bytes]]
     ) -> list[Receipt | JournalDamagedError | None]:
+        """See `Journal`."""
         rows.check_keys(keys)
         async with self._call("receipts"):
             found = [self._stream(head).receipts.get(key) for head, key in keys]
@@ -178,6 +184,7 @@ class MemoryJournal(Journal):
             ]
 
     async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
+        """See `Journal`."""
         age_us = rows.microseconds("age", age_s)
         rows.check_number("limit", limit, 1)
         async with self._call("expire_receipts", writes=True):
@@ -202,6 +209,7 @@ class MemoryJournal(Journal):
         after: Due | None = None,
         limit: int = 1000,
     ) -> list[Due]:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_shards(shards, shard_count)
         async with self._call("due"):
@@ -219,6 +227,7 @@ class MemoryJournal(Journal):
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_number("position", after, 0)
         async with self._call("read"):
@@ -231,6 +240,7 @@ class MemoryJournal(Journal):
             return rows.page(cluster, type_name, after, found, self._data.kinds)
 
     async def erase(self, head: Head) -> Outcome:
+        """See `Journal`."""
         async with self._call("erase", writes=True):
             stream = self._data.by_id.get(head.id)
             if stream is None or head.epoch not in (stream.head.epoch, stream.erased_by):
@@ -246,6 +256,7 @@ class MemoryJournal(Journal):
             return Outcome.DONE
 
     async def head(self, name: Name) -> Head | None:
+        """See `Journal`."""
         rows.check_name(name)
         async with self._call("head"):
             stream = self._data.by_name.get(name)
@@ -259,6 +270,7 @@ class MemoryJournal(Journal):
         after: Name | None = None,
         limit: int = 1000,
     ) -> list[Head]:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit, after)
         async with self._call("streams"):
             return sorted(
@@ -270,6 +282,7 @@ class MemoryJournal(Journal):
             )[:limit]
 
     async def close(self) -> None:
+        """See `Journal`."""
         self._closed = True
 
     @contextlib.asynccontextmanager

@@ -66,6 +66,7 @@ class PostgresJournal(Journal):
 
     @property
     def location(self) -> str:
+        """See `Journal`."""
         return self._location
 
     @property
@@ -74,9 +75,11 @@ class PostgresJournal(Journal):
         return sum(client.requests for client in self._clients)
 
     async def identity(self) -> str:
+        """See `Journal`."""
         return await self._identify(self._recoveries)
 
     async def claim(self, names: Sequence[Name]) -> list[Head | None]:
+        """See `Journal`."""
         self._check_writable()
         for name in names:
             rows.check_name(name)
@@ -87,6 +90,7 @@ class PostgresJournal(Journal):
         return rows.claimed(names, heads)
 
     async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
+        """See `Journal`."""
         rows.check_spans(spans)
         results: list[Loaded | JournalDamagedError | None] = []
         while len(results) < len(spans):  # a reply covers at least one span
@@ -98,6 +102,7 @@ class PostgresJournal(Journal):
         return results
 
     async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
+        """See `Journal`."""
         batch = rows.Batch(commits)
         if batch.heads:
             self._check_writable()
@@ -114,6 +119,7 @@ class PostgresJournal(Journal):
     async def receipts(
         self, keys: Sequence[tuple[Head, bytes]]
     ) -> list[Receipt | JournalDamagedError | None]:
+        """See `Journal`."""
         rows.check_keys(keys)
         arguments = pack_tables([(head.id, key) for head, key in keys])
         results: list[Receipt | JournalDamagedError | None] = [None] * len(keys)
@@ -123,6 +129,7 @@ class PostgresJournal(Journal):
         return results
 
     async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
+        """See `Journal`."""
         self._check_writable()
         age_us = rows.microseconds("age", age_s)
         rows.check_number("limit", limit, 1)
@@ -139,6 +146,7 @@ class PostgresJournal(Journal):
         after: Due | None = None,
         limit: int = 1000,
     ) -> list[Due]:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_shards(shards, shard_count)
         start = (-rows.INT_MAX, 0) if after is None else after[:2]
@@ -153,6 +161,7 @@ class PostgresJournal(Journal):
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_number("position", after, 0)
         type_id = rows.type_id(cluster, type_name)
@@ -168,11 +177,13 @@ class PostgresJournal(Journal):
         return rows.page(cluster, type_name, after, found, self._kinds)
 
     async def erase(self, head: Head) -> Outcome:
+        """See `Journal`."""
         self._check_writable()
         refused = await self._call(self._background, "erase", head.id, head.epoch)
         return _REFUSALS[int(refused[0][1])] if refused else Outcome.DONE
 
     async def head(self, name: Name) -> Head | None:
+        """See `Journal`."""
         rows.check_name(name)
         found = await self._list(name.cluster, name.type_name, name, 1)
         return found[0] if found and found[0].name == name else None
@@ -185,10 +196,12 @@ class PostgresJournal(Journal):
         after: Name | None = None,
         limit: int = 1000,
     ) -> list[Head]:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit, after)
         return await self._list(cluster, type_name, rows.first_after(after), limit)
 
     async def close(self) -> None:
+        """See `Journal`."""
         await asyncio.gather(*(client.close() for client in self._clients))
 
     async def _call(

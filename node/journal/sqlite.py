@@ -74,12 +74,15 @@ class SqliteJournal(Journal):
 
     @property
     def location(self) -> str:
+        """See `Journal`."""
         return f"sqlite://{self.path}"
 
     async def identity(self) -> str:
+        """See `Journal`."""
         return await self._run(lambda: self._db.identity)
 
     async def claim(self, names: Sequence[Name]) -> list[Head | None]:
+        """See `Journal`."""
         for name in names:
             rows.check_name(name)
         by_key = {(rows.type_id(*name[:2]), name.entity_id): name for name in names}
@@ -94,10 +97,12 @@ class SqliteJournal(Journal):
         return rows.claimed(names, await self._run(work, writes=True))
 
     async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
+        """See `Journal`."""
         rows.check_spans(spans)
         return await self._run(lambda: [self._load(span) for span in spans])
 
     async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
+        """See `Journal`."""
         batch = rows.Batch(commits)
         fenced = await self._run(lambda: self._append(batch), writes=bool(batch.heads))
         if not fenced:
@@ -107,6 +112,7 @@ class SqliteJournal(Journal):
     async def receipts(
         self, keys: Sequence[tuple[Head, bytes]]
     ) -> list[Receipt | JournalDamagedError | None]:
+        """See `Journal`."""
         rows.check_keys(keys)
         wanted = [(head.id, key) for head, key in keys]
         stored = await self._run(lambda: self._db.for_rows(sql.RECEIPTS, wanted))
@@ -114,6 +120,7 @@ class SqliteJournal(Journal):
         return [rows.receipt(head, key, found.get((head.id, key))) for head, key in keys]
 
     async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
+        """See `Journal`."""
         age_us = rows.microseconds("age", age_s)
         rows.check_number("limit", limit, 1)
         return await self._run(
@@ -130,6 +137,7 @@ class SqliteJournal(Journal):
         after: Due | None = None,
         limit: int = 1000,
     ) -> list[Due]:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_shards(shards, shard_count)
         type_id = rows.type_id(cluster, type_name)
@@ -143,6 +151,7 @@ class SqliteJournal(Journal):
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_number("position", after, 0)
 
@@ -154,6 +163,8 @@ class SqliteJournal(Journal):
         return await self._run(work)
 
     async def erase(self, head: Head) -> Outcome:
+        """See `Journal`."""
+
         def work() -> Outcome:
             epoch, erased_by = self._db.execute(sql.EPOCHS, head.id).fetchone() or (None, None)
             if epoch == head.epoch:
@@ -166,6 +177,7 @@ class SqliteJournal(Journal):
         return await self._run(work, writes=True)
 
     async def head(self, name: Name) -> Head | None:
+        """See `Journal`."""
         rows.check_name(name)
         key = (rows.type_id(*name[:2]), name.entity_id)
         row = await self._run(lambda: self._db.execute(sql.HEAD, *key).fetchone())
@@ -179,6 +191,7 @@ class SqliteJournal(Journal):
         after: Name | None = None,
         limit: int = 1000,
     ) -> list[Head]:
+        """See `Journal`."""
         rows.check_query(cluster, type_name, limit, after)
         first = rows.first_after(after)
 
@@ -196,6 +209,7 @@ class SqliteJournal(Journal):
         return await self._run(work)
 
     async def close(self) -> None:
+        """See `Journal`."""
         if not self._closed:
             self._closed = True
             closed = asyncio.wrap_future(self._thread.submit(self._db.close))
