@@ -1,4 +1,4 @@
-"""Names and paths, dead letters, path handlers, the event stream, the shutdown."""
+"""The actor runtime: names and paths, dead letters, path routers, events and shutdown."""
 
 from __future__ import annotations
 
@@ -55,14 +55,14 @@ def test_names() -> None:
         runtime.spawn_at("singleton/a", Worker, ([],))
 
 
-def test_arguments_are_checked_where_they_are_given() -> None:
+def test_spawn_checks_the_constructor_arguments() -> None:
     stage = Stage()
     with pytest.raises(TypeError, match=r"Worker\(\): missing a required argument: 'log'"):
         stage.runtime.spawn(Worker)
     with pytest.raises(TypeError, match="too many positional arguments"):
         stage.runtime.spawn(Worker, [], 1.0, 2)
     with pytest.raises(TypeError, match="is not an Actor class"):
-        stage.runtime.spawn(int)  # type: ignore[arg-type]  # that is the test
+        stage.runtime.spawn(int)  # type: ignore[arg-type]  # deliberately wrong
 
 
 @pytest.mark.parametrize(
@@ -94,7 +94,7 @@ def test_any_constructor_is_checked(parameters: str, fitting: set[int]) -> None:
     assert stage.failures == []
 
 
-def test_generations_are_bounded() -> None:
+def test_hierarchy_depth_is_bounded() -> None:
     class Parent(Actor):
         def __init__(self, errors: list[str]) -> None:
             self.errors = errors
@@ -132,17 +132,17 @@ def test_addresses_resolve(address: str, node: NodeId | None, path: str) -> None
 
 
 @pytest.mark.parametrize("address", ["", "user", "host/user", "host:0/user", "host:99999/user"])
-def test_what_is_no_address_is_refused(address: str) -> None:
+def test_invalid_address_is_refused(address: str) -> None:
     with pytest.raises(ValueError, match="invalid actor address"):
         Stage().runtime.resolve(address)
 
 
-def test_message_to_nobody_is_a_dead_letter_and_an_ask_fails_at_once() -> None:
+def test_message_to_a_missing_actor_is_a_dead_letter_and_an_ask_fails_at_once() -> None:
     stage = Stage()
-    nobody = stage.runtime.resolve("/user/nobody")
-    nobody.tell(Greet("x"), sender=stage.runtime.resolve("/user/me"))
+    missing = stage.runtime.resolve("/user/nobody")
+    missing.tell(Greet("x"), sender=stage.runtime.resolve("/user/me"))
     with pytest.raises(DeadActorError, match="/user/nobody: there is no actor at this path"):
-        stage.run(nobody.ask(Add(1)))
+        stage.run(missing.ask(Add(1)))
     assert stage.loop.time() == 0.0
     assert stage.whys() == ["NO_ACTOR", "NO_ACTOR"]
     first = stage.letters[0]
@@ -179,7 +179,7 @@ def test_full_mailbox_drops_the_newest() -> None:
     assert stage.whys() == ["MAILBOX_FULL", "MAILBOX_FULL"]
 
 
-def test_turn_is_bounded_so_that_others_get_theirs() -> None:
+def test_actors_take_turns_in_bounded_batches() -> None:
     stage = Stage()
     order: list[Any] = []
     for _ in range(2):
@@ -192,7 +192,7 @@ def test_turn_is_bounded_so_that_others_get_theirs() -> None:
     assert order == first + first + second + second
 
 
-def test_async_handlers_that_never_wait_leave_room_for_others() -> None:
+def test_async_handler_that_never_suspends_does_not_starve_the_loop() -> None:
     class Busy(Actor):
         async def receive(self, msg: Any, /) -> None:
             if not others:
@@ -209,14 +209,14 @@ def test_async_handlers_that_never_wait_leave_room_for_others() -> None:
 def test_dead_letters_are_logged_once_per_period_and_counted_each(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    """I-79: one line, not one per message."""
+    """I-79."""
     stage = Stage()
-    nobody = stage.runtime.resolve("/user/nobody")
+    missing = stage.runtime.resolve("/user/nobody")
     with caplog.at_level(logging.WARNING):
         for _ in range(1000):
-            nobody.tell(Greet("x"))
+            missing.tell(Greet("x"))
         stage.run_for(11.0)
-        nobody.tell(Greet("x"))
+        missing.tell(Greet("x"))
     assert len(stage.letters) == 1001
     assert [record.message for record in caplog.records] == [
         "dead letter: there is no actor at this path"
@@ -225,17 +225,17 @@ def test_dead_letters_are_logged_once_per_period_and_counted_each(
     assert caplog.records[0].__dict__["path"] == "/user/nobody"
 
 
-def test_subscriber_of_dead_letters_whose_own_message_dies_is_not_called_for_ever() -> None:
+def test_dead_letter_from_a_dead_letter_subscriber_does_not_recurse() -> None:
     stage = Stage()
-    nobody = stage.runtime.resolve("/user/nobody")
+    missing = stage.runtime.resolve("/user/nobody")
     calls: list[DeadLetter] = []
 
     def report(letter: DeadLetter) -> None:
         calls.append(letter)
-        nobody.tell(letter)
+        missing.tell(letter)
 
     stage.runtime.events.subscribe(DeadLetter, report)
-    nobody.tell(Greet("x"))
+    missing.tell(Greet("x"))
     assert len(calls) == 1
     assert stage.runtime.counters["dead letters: no_actor"] == 2
 
@@ -247,7 +247,7 @@ def test_event_stream_isolates_its_subscribers(caplog: pytest.LogCaptureFixture)
     def broken(event: object) -> None:
         raise ValueError("broken")
 
-    stream.publish("nobody listens")
+    stream.publish("no subscriber")
     stream.subscribe(str, broken)
     end = stream.subscribe(str, lambda event: heard.append(f"str {event}"))
     stream.subscribe(object, lambda event: heard.append(f"object {event}"))
@@ -264,25 +264,25 @@ def test_event_stream_isolates_its_subscribers(caplog: pytest.LogCaptureFixture)
 def test_spawn_at_reports_start_and_end() -> None:
     stage = Stage()
     log: list[str] = []
-    facts: list[Any] = []
+    events: list[Any] = []
     ref = stage.runtime.spawn_at(
         "/singleton/w",
         Worker,
         (log,),
-        on_started=lambda: facts.append("started"),
-        on_stopped=facts.append,
+        on_started=lambda: events.append("started"),
+        on_stopped=events.append,
     )
-    assert facts == []
+    assert events == []
     stage.settle()
-    assert facts == ["started"]
+    assert events == ["started"]
     reason = StopReason(StopCause.HANDED_OVER, "to b")
     stage.runtime.stop(ref, reason)
     stage.settle()
-    assert facts == ["started", reason]
+    assert events == ["started", reason]
     assert log == ["/singleton/w HANDED_OVER"]
 
 
-def test_callback_that_raises_hurts_nobody(caplog: pytest.LogCaptureFixture) -> None:
+def test_failing_lifecycle_callback_is_isolated(caplog: pytest.LogCaptureFixture) -> None:
     def broken(*_: object) -> None:
         raise ValueError("broken")
 
@@ -295,18 +295,18 @@ def test_callback_that_raises_hurts_nobody(caplog: pytest.LogCaptureFixture) -> 
     assert "callback failed" in caplog.text
 
 
-def test_path_handler_takes_whoever_is_there_and_may_answer_hold_or_hand_on() -> None:
+def test_path_router_can_buffer_deliver_or_reply() -> None:
     stage = Stage()
     taken: list[tuple[NodeId | None, Delivery]] = []
     Intercept(stage.runtime, lambda node, delivery: taken.append((node, delivery)))
-    whoever = stage.runtime.resolve("/singleton/w")
-    asking = stage.loop.create_task(whoever.ask(Add(4)))
-    told: ActorRef[Any] = whoever
-    told.tell(Greet("x"), sender=whoever)
+    by_path = stage.runtime.resolve("/singleton/w")
+    asking = stage.loop.create_task(by_path.ask(Add(4)))
+    untyped: ActorRef[Any] = by_path
+    untyped.tell(Greet("x"), sender=by_path)
     stage.settle()
     (_, greet), (node, add) = taken
     assert node is None
-    assert (greet.message, greet.sender, greet.asker) == (Greet("x"), whoever, None)
+    assert (greet.message, greet.sender, greet.asker) == (Greet("x"), by_path, None)
     assert not asking.done()
 
     instance = stage.runtime.spawn_at("/singleton/w", Worker, ([],))
@@ -316,7 +316,7 @@ def test_path_handler_takes_whoever_is_there_and_may_answer_hold_or_hand_on() ->
     stage.settle()
     assert asking.result() == 5
 
-    held = stage.loop.create_task(whoever.ask(Add(4)))
+    held = stage.loop.create_task(by_path.ask(Add(4)))
     stage.settle()
     asker = taken[-1][1].asker
     assert asker is not None
@@ -326,7 +326,7 @@ def test_path_handler_takes_whoever_is_there_and_may_answer_hold_or_hand_on() ->
     assert str(held.exception()) == "X: y"
 
 
-def test_message_for_a_path_handler_must_be_able_to_travel() -> None:
+def test_message_for_a_path_router_must_be_registered() -> None:
     """The same message is refused on every node, wherever the host is."""
     stage = Stage()
     Intercept(stage.runtime, lambda _node, _delivery: None)
@@ -336,7 +336,7 @@ def test_message_for_a_path_handler_must_be_able_to_travel() -> None:
         stage.runtime.resolve("/singleton/w").tell("text")
 
 
-def test_path_handler_that_raises_makes_a_dead_letter() -> None:
+def test_failing_path_router_produces_a_dead_letter() -> None:
     def broken(node: NodeId | None, delivery: Delivery) -> None:
         raise ValueError("broken")
 
@@ -347,7 +347,7 @@ def test_path_handler_that_raises_makes_a_dead_letter() -> None:
     assert stage.whys() == ["NOT_SENT"]
 
 
-def test_stop_of_somebody_elses_actor_is_refused() -> None:
+def test_stopping_a_remote_actor_is_refused() -> None:
     stage = Stage(A)
     with pytest.raises(ValueError, match="is on another node"):
         stage.runtime.stop(stage.runtime.ref_at(B, "/user/a"))
@@ -355,8 +355,8 @@ def test_stop_of_somebody_elses_actor_is_refused() -> None:
     stage.run(stage.runtime.stopped(stage.runtime.ref_at(None, "/user/nobody")))
 
 
-def test_shutdown_drains_what_reached_a_mailbox_and_ends_users_before_the_system() -> None:
-    """I-150, and: SIGTERM loses no message that reached a mailbox."""
+def test_shutdown_drains_mailboxes_and_stops_user_actors_before_system_actors() -> None:
+    """I-150."""
     stage = Stage()
     log: list[str] = []
     system = stage.runtime.spawn_at("/system/s", Worker, (log,))
@@ -379,7 +379,7 @@ def test_shutdown_drains_what_reached_a_mailbox_and_ends_users_before_the_system
     assert stage.run(stage.runtime.shutdown())
 
 
-def test_shutdown_ends_in_time_whatever_hangs() -> None:
+def test_shutdown_meets_its_timeout_when_an_actor_hangs() -> None:
     stage = Stage(stop_timeout_s=60.0)
     log: list[str] = []
     stuck = stage.runtime.spawn(Worker, log, 3600.0, name="stuck")

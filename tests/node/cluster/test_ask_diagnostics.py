@@ -1,4 +1,4 @@
-"""What an unanswered ask of a singleton or an entity says: where it waited, and for what."""
+"""The timeout of an ask to a singleton or entity reports where the message waited, and why."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ COUNT = 8
 
 @message("silence.hello")
 class Hello(Ask[str]):
-    """Answered with a word."""
+    """Answered immediately."""
 
 
 @message("silence.hang")
@@ -44,14 +44,14 @@ class Till(Actor):
 
 
 class Account(Till):
-    """An entity; those named broken cannot be built."""
+    """An entity whose constructor raises if its id starts with "broken"."""
 
     def __init__(self, account_id: str) -> None:
         super().__init__(fails=account_id.startswith("broken"))
 
 
-def refused(world: World, name: str, ref: ActorRef[Any], ask: Ask[Any] | None = None) -> str:
-    """What the asker is told in the end."""
+def timeout_text(world: World, name: str, ref: ActorRef[Any], ask: Ask[Any] | None = None) -> str:
+    """Ask from node `name` and return the text of the timeout error."""
     with pytest.raises(AskTimeoutError) as caught:
         world.run(ref.ask(ask or Hello(), timeout_s=TIMEOUT_S), node=name, within_s=60.0)
     return str(caught.value)
@@ -85,48 +85,48 @@ def accounts(world: World, name: str, **how: Any) -> Any:
     return found[0]
 
 
-def test_a_singleton_that_nobody_hosts_is_held_here_and_says_for_want_of_whom() -> None:
+def test_singleton_without_a_host_reports_the_missing_role() -> None:
     with World(5, "a b", seeds="a") as world:
         world.until_all_up()
-        told = refused(world, "a", proxy(world, "a", role="zz"))
-        assert told == (
+        text = timeout_text(world, "a", proxy(world, "a", role="zz"))
+        assert text == (
             "no answer from singleton one within 3 s: buffered here; no reachable member with role "
             "'zz' hosts this type"
         )
 
 
-def test_a_singleton_on_another_node_is_named_with_that_node() -> None:
+def test_remote_singleton_reports_its_host() -> None:
     with World(5, "a b", seeds="a") as world:
         world.until_all_up()
         singleton(world, "b")
         ref = proxy(world, "a")
         assert world.run(ref.ask(Hello(), timeout_s=30.0), node="a") == "hello"
-        told = refused(world, "a", ref, Hang())
+        text = timeout_text(world, "a", ref, Hang())
         there = own_address(world, "b")
-        assert told == (
+        assert text == (
             f"no answer from singleton one within 3 s: sent to {there}, which did not reply"
         )
 
 
-def test_a_singleton_here_that_cannot_start_says_its_last_failure() -> None:
+def test_local_singleton_that_cannot_start_reports_its_last_failure() -> None:
     with World(5, "a", seeds="a") as world:
         world.until_all_up()
-        told = refused(world, "a", singleton(world, "a", fails=True))
-        assert told.startswith("no answer from singleton one within 3 s: buffered here; ")
-        assert "it failed 5 times, last: ValueError: no till here" in told
-        assert own_address(world, "a") not in told
+        text = timeout_text(world, "a", singleton(world, "a", fails=True))
+        assert text.startswith("no answer from singleton one within 3 s: buffered here; ")
+        assert "it failed 5 times, last: ValueError: no till here" in text
+        assert own_address(world, "a") not in text
 
 
-def test_a_singleton_here_that_is_busy_is_said_to_run_here() -> None:
+def test_busy_local_singleton_is_reported_as_running() -> None:
     with World(5, "a", seeds="a") as world:
         world.until_all_up()
-        told = refused(world, "a", singleton(world, "a"), Hang())
-        assert told == (
+        text = timeout_text(world, "a", singleton(world, "a"), Hang())
+        assert text == (
             "no answer from singleton one within 3 s: the actor is running here and has not replied"
         )
 
 
-def test_a_singleton_whose_host_is_cut_off_is_held_for_want_of_a_way() -> None:
+def test_singleton_on_a_crashed_host_reports_that_host() -> None:
     with World(5, "a b c", seeds="a") as world:
         world.until_all_up()
         singleton(world, "b")
@@ -134,31 +134,31 @@ def test_a_singleton_whose_host_is_cut_off_is_held_for_want_of_a_way() -> None:
         assert world.run(ref.ask(Hello(), timeout_s=30.0), node="a") == "hello"
         there = own_address(world, "b")
         world.crash("b")
-        told = refused(world, "a", ref)
-        assert told.startswith("no answer from singleton one within 3 s: ")
-        assert there in told
-        assert own_address(world, "a") not in told
+        text = timeout_text(world, "a", ref)
+        assert text.startswith("no answer from singleton one within 3 s: ")
+        assert there in text
+        assert own_address(world, "a") not in text
 
 
-def test_an_entity_without_a_coordinator_is_held_here_and_says_why_there_is_none() -> None:
+def test_entity_without_a_coordinator_reports_the_missing_role() -> None:
     with World(5, "a b", seeds="a") as world:
         world.until_all_up()
-        told = refused(world, "a", accounts(world, "a", hosts=False, role="zz")["e/1"])
-        assert told.startswith("no answer from entity acc/e%2F1 within 3 s: buffered here; no ")
-        assert told.endswith("no reachable member with role 'zz' hosts this type")
+        text = timeout_text(world, "a", accounts(world, "a", hosts=False, role="zz")["e/1"])
+        assert text.startswith("no answer from entity acc/e%2F1 within 3 s: buffered here; no ")
+        assert text.endswith("no reachable member with role 'zz' hosts this type")
 
 
-def test_an_entity_that_cannot_be_built_says_its_last_failure() -> None:
+def test_entity_that_cannot_start_reports_its_last_failure() -> None:
     with World(5, "a", seeds="a") as world:
         world.until_all_up()
-        told = refused(world, "a", accounts(world, "a", actor=Account)["broken"])
-        assert told == (
+        text = timeout_text(world, "a", accounts(world, "a", actor=Account)["broken"])
+        assert text == (
             "no answer from entity acc/broken within 3 s: buffered here; the actor is waiting to "
             "restart; it failed 5 times, last: ValueError: no till here"
         )
 
 
-def test_a_daemon_that_ends_again_and_again_says_its_last_end() -> None:
+def test_repeatedly_failing_daemon_reports_its_last_failure() -> None:
     class Broken(Account):
         def __init__(self, number: str) -> None:
             super().__init__(f"broken{number}")
@@ -173,29 +173,29 @@ def test_a_daemon_that_ends_again_and_again_says_its_last_end() -> None:
             )
         )
         world.run_for(s=10.0)
-        told = refused(world, "a", found[0]["1"])
-        assert told.startswith(
+        text = timeout_text(world, "a", found[0]["1"])
+        assert text.startswith(
             "no answer from entity acc/1 within 3 s: buffered here; the entity is waiting"
         )
-        assert told.endswith("ValueError: no till here")
+        assert text.endswith("ValueError: no till here")
 
 
-def test_an_entity_elsewhere_is_named_with_its_node_and_one_here_is_said_to_run_here() -> None:
+def test_busy_entity_is_reported_as_remote_or_local() -> None:
     with World(5, "a b", seeds="a") as world:
         world.until_all_up()
         refs = accounts(world, "b", actor=Account)
         away = accounts(world, "a", hosts=False)["e1"]
         assert world.run(away.ask(Hello(), timeout_s=30.0), node="a") == "hello"
         there = own_address(world, "b")
-        assert refused(world, "a", away, Hang()) == (
+        assert timeout_text(world, "a", away, Hang()) == (
             f"no answer from entity acc/e1 within 3 s: sent to {there}, which did not reply"
         )
-        assert refused(world, "b", refs["e2"], Hang()) == (
+        assert timeout_text(world, "b", refs["e2"], Hang()) == (
             "no answer from entity acc/e2 within 3 s: the actor is running here and has not replied"
         )
 
 
-def test_what_acts_not_for_want_of_contact_says_so() -> None:
+def test_entity_without_contact_is_reported_as_suspended() -> None:
     settings = Settings(port=0, seeds=("a",), downing="keep-majority")
     with World(5, "a b c", settings=settings, seeds="a") as world:
         world.until_all_up()
@@ -208,26 +208,26 @@ def test_what_acts_not_for_want_of_contact_says_so() -> None:
         world.crash("b")
         world.crash("c")
         world.run_for(s=2.5)
-        told = refused(world, "a", refs["a"][by_shard[here[0]]])
-        assert "buffered here; entities are suspended on this member: " in told
+        text = timeout_text(world, "a", refs["a"][by_shard[here[0]]])
+        assert "buffered here; entities are suspended on this member: " in text
 
 
-def test_an_error_in_the_words_still_ends_the_ask() -> None:
+def test_ask_still_times_out_if_the_diagnostic_raises() -> None:
     with World(5, "a", seeds="a") as world:
         world.until_all_up()
         ref = proxy(world, "a")
 
         def broken(*_: object) -> None:
-            raise RuntimeError("no words")
+            raise RuntimeError("diagnostic failed")
 
         assert world.system("a")._runtime is not None
         runtime = world.system("a")._runtime
         assert runtime is not None
         runtime.explain_timeout = broken
-        assert "no answer from " in refused(world, "a", ref)
+        assert "no answer from " in timeout_text(world, "a", ref)
 
 
-async def test_an_actor_of_this_process_is_named_by_its_address() -> None:
+async def test_plain_actor_is_reported_by_its_path() -> None:
     async with ActorSystem() as system:
         ref = system.spawn(Till, name="till")
         with pytest.raises(AskTimeoutError, match=r"^no answer from \S+/user/till within 0.05 s$"):

@@ -1,4 +1,4 @@
-"""What an operator orders and sees: `cluster.down`, `/cluster`, `/singletons`, a refused join."""
+"""Manual downing, the downing state that operators see, and mismatched downing settings."""
 
 from __future__ import annotations
 
@@ -19,13 +19,15 @@ LEVELS = ("keep-majority", "none")
 
 
 def converged(world: World) -> None:
-    """All up, and told of it."""
+    """Run until every member sees all members up."""
     world.until_all_up()
     world.run_for(s=3)
 
 
-def order(world: World, by: str, target: str, *, timeout_s: float = 30.0) -> asyncio.Task[None]:
-    """`by` orders `target` down; not waited for."""
+def start_down(
+    world: World, by: str, target: str, *, timeout_s: float = 30.0
+) -> asyncio.Task[None]:
+    """Start downing `target` from node `by`, and return the task."""
     node = world[by]
     cluster = world.system(by).cluster
     address = world[target].address
@@ -36,38 +38,39 @@ def order(world: World, by: str, target: str, *, timeout_s: float = 30.0) -> asy
 @pytest.mark.parametrize("downing", LEVELS)
 @pytest.mark.parametrize("by", ["a", "b"])
 @pytest.mark.parametrize("target", ["c", "a"])
-def test_a_reachable_member_is_told_and_ends_with_11(downing: str, by: str, target: str) -> None:
-    """By the leader, by another one, at both levels; also of the leader, and of itself."""
+def test_downed_reachable_member_exits_with_11(downing: str, by: str, target: str) -> None:
+    """The request comes from the leader, another member or the target itself."""
     with World(seed=3, nodes="a b c d", settings=Settings(downing=downing)) as world:
         converged(world)
         begun_s = world.now
-        ordered = order(world, by, target)
-        world.run_until(lambda: not world[target].running and ordered.done())
-        assert ordered.exception() is None
+        request = start_down(world, by, target)
+        world.run_until(lambda: not world[target].running and request.done())
+        assert request.exception() is None
         ended = world[target].ended
         assert ended is not None
         assert ended.exit_code == 11
         assert "an operator ordered it" in ended.reason
         if (downing, by) == ("none", target):
-            # It ends by itself, and so tells nobody: without a strategy another order must follow.
-            other = order(world, "b", target)
+            # The target exits without notifying its peers. With no strategy, a second request is
+            # needed.
+            other = start_down(world, "b", target)
             world.run_until(other.done)
         world.until_all_up(within_s=15)
         assert len(world.running) == 3
-        assert world.now - begun_s < 15, "nothing had to be waited for"
+        assert world.now - begun_s < 15, "downing waited for a timeout"
 
 
 @pytest.mark.parametrize("by", ["b", "c"])
 def test_an_unreachable_member_is_downed_by_promises(by: str) -> None:
-    """Before the strategy would have decided; the member itself ends when it learns it."""
+    """The request takes effect before the strategy would decide. The member exits on healing."""
     settings = Settings(downing="keep-majority", down_after_s=60.0)
     with World(seed=5, nodes="a b c d", settings=settings) as world:
         converged(world)
         world.partition("a | b c d")
         world.run_until(lambda: all(bool(v and v.unreachable) for v in others(world)))
-        ordered = order(world, by, "a")
-        world.run_until(ordered.done, within_s=10)
-        assert ordered.exception() is None
+        request = start_down(world, by, "a")
+        world.run_until(request.done, within_s=10)
+        assert request.exception() is None
         world.run_until(lambda: all(v is not None and len(v.members) == 3 for v in others(world)))
         world.heal_all()
         world.run_until(lambda: world["a"].ended is not None, within_s=60)
@@ -77,12 +80,11 @@ def test_an_unreachable_member_is_downed_by_promises(by: str) -> None:
 
 
 def others(world: World) -> list[MembershipView | None]:
-    """The views of all but a."""
+    """Return the views of b, c and d."""
     return [world[name].view for name in "bcd"]
 
 
 def test_at_level_none_an_unreachable_member_is_downed_at_once() -> None:
-    """Nobody else would ever settle it."""
     with World(seed=5, nodes="a b c", settings=Settings()) as world:
         converged(world)
         world.partition("c | a b")
@@ -90,43 +92,41 @@ def test_at_level_none_an_unreachable_member_is_downed_at_once() -> None:
         shown = world.system("b").cluster.state()["downing"]
         assert (shown["strategy"], shown["contact"]) == ("none", None)
         assert "`python -m node down ADDRESS`" in shown["explain"]
-        ordered = order(world, "b", "c")
-        world.run_until(ordered.done, within_s=5)
-        assert ordered.exception() is None
+        request = start_down(world, "b", "c")
+        world.run_until(request.done, within_s=5)
+        assert request.exception() is None
         view = world["b"].view
         assert view is not None
         member = next((m for m in view.members if m.id.address == world["c"].address), None)
         assert member is None or member.status is Status.DOWN
 
 
-def test_who_is_no_member_cannot_be_downed() -> None:
-    """The refusal names those that can."""
+def test_downing_a_non_member_raises_and_lists_the_members() -> None:
     with World(seed=1, nodes="a b", settings=Settings(downing="down-all")) as world:
         converged(world)
         node, cluster = world["a"], world.system("a").cluster
         work = cluster.down("10.9.9.9:1")
-        ordered = node.call(lambda: node.loop.create_task(work, name="down"))
-        world.run_until(ordered.done)
+        request = node.call(lambda: node.loop.create_task(work, name="down"))
+        world.run_until(request.done)
         with pytest.raises(LookupError, match=rf"members are: .*{world['b'].address}"):
-            ordered.result()
+            request.result()
 
 
-def test_an_order_that_cannot_be_carried_out_says_what_it_waits_for() -> None:
-    """A minority downs nobody, whoever orders it."""
+def test_down_request_in_a_minority_times_out_with_the_reason() -> None:
     settings = Settings(downing="keep-majority", down_after_s=60.0)
     with World(seed=1, nodes="a b c", settings=settings) as world:
         converged(world)
         world.partition("a | b c")
         world.run_until(lambda: len(world["a"].view.unreachable) == 2 if world["a"].view else False)
-        ordered = order(world, "a", "b", timeout_s=5.0)
-        world.run_until(ordered.done, within_s=10)
+        request = start_down(world, "a", "b", timeout_s=5.0)
+        world.run_until(request.done, within_s=10)
         with pytest.raises(TimeoutError, match=r"is not down after 5 s: unreachable: "):
-            ordered.result()
+            request.result()
         assert world["b"].ended is None
 
 
 def test_an_instance_without_contact_is_shown_as_suspended() -> None:
-    """With the reason in words; contact back, it runs."""
+    """The state includes the reason, and the instance resumes when contact returns."""
     log: StepLog | None = None
 
     def setup(system: ActorSystem) -> None:
@@ -159,15 +159,15 @@ def test_an_instance_without_contact_is_shown_as_suspended() -> None:
         assert row["state"] == "running"
 
 
-def test_who_is_downed_is_not_ready_and_says_why() -> None:
-    """From the moment at which it is told until it has ended, while its actors stop."""
+def test_downed_member_is_not_ready_and_reports_why() -> None:
+    """This holds from the notification until the member exits."""
     seen: set[tuple[bool, str]] = set()
     with World(seed=3, nodes="a b c", settings=Settings(downing="keep-majority")) as world:
         converged(world)
         system = world.system("c")
         assert system.ready() == (True, "up")
         address = world["a"].address
-        order(world, "a", "c")
+        start_down(world, "a", "c")
 
         def ended() -> bool:
             seen.add(system.ready())
@@ -180,7 +180,6 @@ def test_who_is_downed_is_not_ready_and_says_why() -> None:
 
 
 def test_lease_majority_without_a_store_is_a_warning(tmp_path: Path) -> None:
-    """It would never decide; with a store there is none."""
     for lease, count in ((None, 1), (f"sqlite://{tmp_path}/leases.db", 0)):
         settings = Settings(downing="lease-majority", lease=lease)
         with World(seed=1, nodes="a b c", settings=settings) as world:
@@ -190,20 +189,19 @@ def test_lease_majority_without_a_store_is_a_warning(tmp_path: Path) -> None:
 
 
 class Mixed(World):
-    """c is started with other settings."""
+    """A world in which c starts with different settings."""
 
     def __init__(self, settings: Settings, other: dict[str, Any]) -> None:
         super().__init__(seed=1, nodes="a b c", settings=settings)
         self.other = other
 
     def settings_of(self, where: Where) -> Settings:
-        """Those of all; of c with its own values."""
         settings = super().settings_of(where)
         return dataclasses.replace(settings, **self.other) if settings.name == "c" else settings
 
 
 @pytest.mark.parametrize(
-    ("other", "words"),
+    ("other", "fragments"),
     [
         ({"downing": "keep-oldest"}, ("downing", "keep-majority", "keep-oldest")),
         ({"downing": "keep-majority:role=core"}, ("downing", "keep-majority:role=core")),
@@ -213,14 +211,14 @@ class Mixed(World):
         ({"downing": "lease-majority", "lease": "sqlite:///a"}, ("lease=sqlite:///a", "lease=-")),
     ],
 )
-def test_other_settings_of_downing_are_refused_at_the_join(
-    other: dict[str, Any], words: tuple[str, ...]
+def test_join_with_different_downing_settings_is_refused(
+    other: dict[str, Any], fragments: tuple[str, ...]
 ) -> None:
-    """I-104: two strategies in one cluster would let two sides live; exit code 3, both values."""
+    """I-104: two strategies could let both sides of a partition survive."""
     with Mixed(Settings(downing="keep-majority"), other) as world:
         world.run_until(lambda: world["c"].ended is not None, within_s=30)
         ended = world["c"].ended
         assert ended is not None
         assert ended.exit_code == 3
-        for word in words:
-            assert word in ended.reason
+        for fragment in fragments:
+            assert fragment in ended.reason

@@ -1,4 +1,4 @@
-"""After a pause what waited in the sockets is read before any timer of the machines acts."""
+"""After a pause, frames queued in the sockets are read before any state machine timer fires."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from node.control.driver import DRAIN_S
 from node.testkit import World
 from tests.conftest import HowMany, loop_name
 
-SLEPT = "this process was paused"
+PAUSE_LOG = "this process was paused"
 
 SLEEPER = """
 import asyncio, json, sys
@@ -35,7 +35,7 @@ async def main(seed):
         while not any(isinstance(event, Paused) for _, event, _ in record):
             await asyncio.sleep(0.01)
         steps, ticks = [], 0
-        while ticks < 3:  # a second pause would be told by then
+        while ticks < 3:  # a second pause would be reported by then
             await asyncio.sleep(0.01)
             steps = [(at, type(event).__name__) for at, event, _ in record]
             names = [name for _, name in steps]
@@ -49,7 +49,7 @@ with asyncio.Runner(loop_factory=LOOPS[sys.argv[2]]) as runner:
 
 
 def check(steps: list[tuple[float, str]]) -> None:
-    """The order that is promised; `steps` begins with the pause."""
+    """Check the order of `steps`, which begin with the pause."""
     woken_at, first = steps[0]
     names = [name for _, name in steps]
     assert first == "Paused"
@@ -60,10 +60,12 @@ def check(steps: list[tuple[float, str]]) -> None:
 
 
 @pytest.mark.parametrize("pause_s", [1.0, 5.0, 60.0])
-def test_in_a_simulated_world(pause_s: float, caplog: pytest.LogCaptureFixture) -> None:
+def test_simulated_pause_reads_frames_before_timers(
+    pause_s: float, caplog: pytest.LogCaptureFixture
+) -> None:
     with World(seed=5, nodes=4) as world, caplog.at_level(logging.WARNING):
         world.until_all_up()
-        world.run_for(s=10.0)  # who has just started probes more slowly
+        world.run_for(s=10.0)  # a new member probes more slowly
         caplog.clear()
         world.pause("c", s=pause_s)
         world.run_for(s=pause_s + 2.0)
@@ -73,12 +75,12 @@ def test_in_a_simulated_world(pause_s: float, caplog: pytest.LogCaptureFixture) 
         record = list(core.record)
         started = next(i for i, (_, event, _) in enumerate(record) if isinstance(event, Paused))
         check([(at, type(event).__name__) for at, event, _ in record[started:]])
-        assert [entry.message for entry in caplog.records].count(SLEPT) == 1
+        assert [entry.message for entry in caplog.records].count(PAUSE_LOG) == 1
         assert daemon.counters["pauses"] == 1
 
 
-async def test_in_a_stopped_process(how_many: HowMany) -> None:
-    """SIGSTOP: the kernel takes frames for it, and libzmq's threads sleep as well."""
+async def test_sigstop_pause_reads_frames_before_timers(how_many: HowMany) -> None:
+    """The kernel keeps receiving frames while libzmq's threads are stopped."""
     seconds = how_many(short=2, long=5)
     async with ActorSystem(port=0, found=True) as seed, asyncio.timeout(30.0 + seconds):
         me = seed.cluster.self_id

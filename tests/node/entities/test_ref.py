@@ -1,4 +1,4 @@
-"""What a ref of an entity promises is the same wherever the entity is."""
+"""An entity ref behaves the same whether the entity is local or remote."""
 
 from __future__ import annotations
 
@@ -16,28 +16,26 @@ FORCE_S = 1.0
 
 @message("test.entity.sleep")
 class Sleep:
-    """Handled for longer than anybody waits."""
+    """Blocks the entity for an hour."""
 
 
 @message("test.entity.note")
 class Note:
-    """To be written down."""
+    """A number to record."""
 
     number: int
 
 
 @message("test.entity.read")
 class Read(Ask[list[int]]):
-    """What this instance has written down."""
+    """Request the numbers that this instance has recorded."""
 
 
 class Unnamed:
-    """No `@message`: it cannot leave its process."""
+    """Lacks the @message decorator."""
 
 
 class Notes(Actor):
-    """Writes down what it gets."""
-
     def __init__(self, entity_id: str) -> None:
         self.numbers: list[int] = []
 
@@ -64,13 +62,12 @@ class Two(World):
         self.until_all_up()
 
     def host(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         self.notes[self.here().name] = system.cluster.sharding.start(
             type_name=TYPE, actor=Notes, **self.more
         )
 
     def one_on(self, name: str) -> str:
-        """An entity that lives there, built."""
+        """Return the id of a running entity on node `name`."""
         for number in range(50):
             entity_id = f"n{number}"
             ref = self.notes[name][entity_id]
@@ -80,7 +77,7 @@ class Two(World):
         raise AssertionError(f"none of 50 entities lives on {name}")
 
     def tell(self, name: str, entity_id: str, *messages: Any) -> None:
-        """From a node, in one step of it."""
+        """Send all messages from node `name` in one step."""
 
         async def tell() -> None:
             for each in messages:
@@ -89,7 +86,7 @@ class Two(World):
         self.run(tell(), node=name)
 
     def vacate(self, name: str) -> None:
-        """Host nothing there any more."""
+        """Stop hosting the type on node `name`."""
         system = self.system(name)
 
         async def stop() -> None:
@@ -98,26 +95,24 @@ class Two(World):
         self.run(stop(), node=name)
 
     def read(self, name: str, entity_id: str) -> list[int]:
-        """Ask it from a node."""
         asked = self.notes[name][entity_id].ask(Read(), timeout_s=30)
         found: list[int] = self.run(asked, node=name, within_s=40)
         return found
 
 
-@pytest.mark.parametrize("teller", ["a", "b"])
-def test_what_an_entity_stopped_by_force_has_not_handled_goes_to_the_next_one(teller: str) -> None:
-    """Told from its own node as well as from another one; in order."""
+@pytest.mark.parametrize("sender", ["a", "b"])
+def test_messages_of_a_force_stopped_entity_go_to_its_successor_in_order(sender: str) -> None:
     with Two() as world:
         entity_id = world.one_on("a")
-        world.read(teller, entity_id)
-        world.tell(teller, entity_id, Sleep(), *map(Note, range(5)))
+        world.read(sender, entity_id)
+        world.tell(sender, entity_id, Sleep(), *map(Note, range(5)))
         world.run_for(s=FORCE_S / 4)
         world.vacate("a")
         world.run_for(s=FORCE_S * 10)
         assert world.read("b", entity_id) == [0, 1, 2, 3, 4]
 
 
-def test_who_waited_for_the_answer_of_one_stopped_by_force_is_answered_by_the_next() -> None:
+def test_ask_to_a_force_stopped_entity_is_answered_by_its_successor() -> None:
     with Two() as world:
         entity_id, system = world.one_on("a"), world.system("a")
         world.tell("a", entity_id, Sleep(), Note(7))
@@ -131,29 +126,27 @@ def test_who_waited_for_the_answer_of_one_stopped_by_force_is_answered_by_the_ne
         assert world.run(ask_and_stop(), node="a", within_s=40) == [7]
 
 
-@pytest.mark.parametrize("teller", ["a", "b"])
-def test_what_cannot_travel_is_refused_wherever_the_entity_is(teller: str) -> None:
+@pytest.mark.parametrize("sender", ["a", "b"])
+def test_unregistered_message_is_refused_wherever_the_entity_is(sender: str) -> None:
     with Two() as world:
         entity_id = world.one_on("a")
         with pytest.raises(MessageError, match="not a registered message"):
-            world.tell(teller, entity_id, Unnamed())
+            world.tell(sender, entity_id, Unnamed())
 
 
-@pytest.mark.parametrize("teller", ["a", "b"])
-def test_who_is_told_something_is_not_idle(teller: str) -> None:
-    """Messages from its own node and from another one keep it; their end does not."""
+@pytest.mark.parametrize("sender", ["a", "b"])
+def test_local_and_remote_messages_reset_the_idle_timeout(sender: str) -> None:
     with Two(idle_s=4.0) as world:
         entity_id = world.one_on("a")
         for number in range(10):
-            world.tell(teller, entity_id, Note(number))
+            world.tell(sender, entity_id, Note(number))
             world.run_for(s=1)
         assert world.read("a", entity_id) == list(range(10))
         world.run_for(s=10)
-        assert world.read(teller, entity_id) == []
+        assert world.read(sender, entity_id) == []
 
 
-def test_messages_from_another_node_follow_it_there_and_back() -> None:
-    """Each of them is handled by whoever is the entity then."""
+def test_messages_follow_an_entity_that_moves() -> None:
     with Two() as world:
         entity_id = world.one_on("a")
         world.tell("b", entity_id, *map(Note, range(3)))
@@ -166,8 +159,7 @@ def test_messages_from_another_node_follow_it_there_and_back() -> None:
         assert world.read("a", entity_id) == world.read("b", entity_id) == [0, 1, 2]
 
 
-def test_with_a_limit_the_least_recently_told_one_goes() -> None:
-    """Told from another node, without an ask in between."""
+def test_remote_tells_update_the_least_recently_used_order() -> None:
     with Two(entities_max=2, shard_count=1) as world:
         world.read("a", "n0")
         is_a = world.system("a").cluster.sharding.state()[0]["here"]

@@ -30,7 +30,7 @@ COUNT = 8
 
 @message("regions.put", entity_id="cart_id")
 class Put:
-    """Written down."""
+    """A number to record."""
 
     cart_id: str
     number: int = 0
@@ -38,31 +38,31 @@ class Put:
 
 @message("regions.count")
 class Count(Ask[int]):
-    """Answered with how many messages this very instance has taken."""
+    """Request the number of messages that this instance has counted."""
 
 
 @message("regions.who")
 class Who(Ask[str]):
-    """Answered with what its context says of it."""
+    """Request the entity's identity."""
 
 
 @message("regions.where", entity_id="cart_id")
 class Where(Ask[str]):
-    """Answered with the name of its node."""
+    """Request the name of the entity's node."""
 
     cart_id: str
 
 
 @message("regions.rest")
 class Rest:
-    """It passivates itself; with `s` it takes so long in its last hook."""
+    """Passivate the entity, which then spends `s` seconds in post_stop."""
 
     s: float = 0.0
 
 
 @message("regions.hang")
 class Hang:
-    """It never comes back from this one."""
+    """The handler never returns."""
 
 
 @message("regions.child")
@@ -72,7 +72,7 @@ class Child(Ask[str]):
 
 @message("regions.give")
 class Give:
-    """Here is a ref of an entity: tell it."""
+    """Carries a ref to an entity."""
 
     to: ActorRef[Put]
     number: int
@@ -80,7 +80,7 @@ class Give:
 
 @message("regions.end")
 class End:
-    """It stops for good, or fails."""
+    """Stop the entity, or make it fail."""
 
     fails: bool = False
 
@@ -94,7 +94,7 @@ class Helper(Actor):
 
 
 class Cart(Actor):
-    """Writes down, for the whole world, what it took."""
+    """Records its lifecycle and messages in the world."""
 
     def __init__(self, cart_id: str, carts: Carts) -> None:
         carts.built.append(cart_id)
@@ -154,7 +154,7 @@ class Cart(Actor):
 
 
 class Carts(World):
-    """Nodes on each of which the type is started."""
+    """A world in which every node starts the cart type."""
 
     def __init__(self, nodes: str = "a b c", *, absent: str = "", **settings: Any) -> None:
         self.on: dict[str, Entities[Any]] = {}
@@ -166,31 +166,28 @@ class Carts(World):
         super().__init__(5, nodes, setup=self.begin, absent=absent, seeds="a")
 
     def begin(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         self.on[self.here().name] = system.cluster.sharding.start(
             type_name=TYPE, actor=Cart, args=(self,), **self.start_settings
         )
 
     def tell(self, name: str, cart_id: str, message: object) -> None:
-        """From this node."""
         self[name].call(self.on[name][cart_id].tell, message)
 
     def ask(self, name: str, cart_id: str, message: Ask[Any], **how: Any) -> Any:
-        """From this node."""
         return self.run(self.on[name][cart_id].ask(message, **how), node=name)
 
     def home(self, cart_id: str, asked_at: str = "a") -> str:
-        """Where an entity lives."""
+        """Return the name of the node that hosts the entity."""
         name: str = self.ask(asked_at, cart_id, Where(cart_id), timeout_s=30.0)
         return name
 
     def state(self, name: str) -> dict[str, Any]:
-        """What `/shards` says there."""
+        """Return the node's `/shards` entry."""
         (state,) = self.system(name).cluster.sharding.state()
         return state
 
     def spread(self) -> Carts:
-        """All up, each shard has a home, evenly."""
+        """Run until all members are up and the shards are allocated evenly."""
         self.until_all_up()
         ids = [an_id(shard) for shard in range(self.start_settings["shard_count"])]
         for cart_id in ids:
@@ -203,12 +200,12 @@ class Carts(World):
 
 
 def an_id(shard: int, count: int = COUNT) -> str:
-    """An id that belongs there."""
+    """Return an entity id in `shard`."""
     return next(f"c{n}" for n in range(10_000) if shard_of(f"c{n}", count) == shard)
 
 
 def id_at(world: Carts, name: str) -> str:
-    """An id whose shard lives on this node."""
+    """Return an entity id whose shard is on node `name`."""
     shard: int = world.state(name)["here"][0]
     return an_id(shard)
 
@@ -239,14 +236,14 @@ ODD = [
 @example("%2F")
 @example("%252F")
 @example("/%")
-def test_ids_are_escaped_so_that_none_becomes_another(cart_id: str) -> None:
+def test_id_escaping_round_trips(cart_id: str) -> None:
     """I-121."""
     assert unescaped(escaped(cart_id)) == cart_id
     assert "/" not in escaped(cart_id)
 
 
-def test_an_entity_has_the_id_it_was_asked_for_by_whatever_that_is() -> None:
-    """I-121: here and on another node."""
+def test_unusual_ids_reach_their_entities() -> None:
+    """I-121: locally and remotely."""
     with Carts("a b") as world:
         world.spread()
         for cart_id in ODD:
@@ -258,14 +255,14 @@ def test_an_entity_has_the_id_it_was_asked_for_by_whatever_that_is() -> None:
 
 
 @pytest.mark.parametrize("cart_id", ["", "a" * 257, 7, None])
-def test_what_can_be_no_id_is_refused(cart_id: Any) -> None:
+def test_invalid_id_is_refused(cart_id: Any) -> None:
     with Carts("a") as world:
         world.system("a")
         with pytest.raises(ValueError, match="invalid entity id"):
             world.on["a"][cart_id]
 
 
-def test_a_message_names_its_entity() -> None:
+def test_message_field_selects_the_entity() -> None:
     with Carts("a b") as world:
         world.spread()
         for name in "ab":
@@ -277,14 +274,14 @@ def test_a_message_names_its_entity() -> None:
             world["a"].call(world.on["a"].tell, Rest())
 
 
-def test_an_actor_that_is_no_entity_has_no_entity_id() -> None:
+def test_entity_id_raises_in_a_plain_actor() -> None:
     with World(seed=1) as world:
         ref = world.spawn(Helper)
         with pytest.raises(Exception, match="no sharded entity"):
             world.run(ref.ask(Child()))
 
 
-def test_children_of_entities_know_whose_they_are() -> None:
+def test_child_of_an_entity_sees_its_entity_id_and_shard_id() -> None:
     with Carts("a b") as world:
         world.spread()
         for cart_id in ("a/b", "c1"):
@@ -304,7 +301,7 @@ def test_each_entity_runs_once_wherever_it_is_asked_from() -> None:
         assert sorted(len(world.state(name)["here"]) for name in "abc") == [2, 3, 3]
 
 
-def test_refs_of_entities_travel_and_reach_them() -> None:
+def test_serialized_entity_ref_reaches_the_entity() -> None:
     """I-123: also after the entity has moved."""
     with Carts() as world:
         world.spread()
@@ -329,8 +326,8 @@ def test_refs_of_entities_travel_and_reach_them() -> None:
         assert world.taken == [("x", 1), ("x", 2)]
 
 
-def test_a_ref_of_an_entity_outlives_the_node_that_sent_it() -> None:
-    """I-123: it is of the entity, wherever that is, and not of a way over its sender."""
+def test_entity_ref_outlives_the_node_that_sent_it() -> None:
+    """I-123."""
     with Carts() as world:
         world.spread()
         cart_id = id_at(world, "b")
@@ -353,8 +350,8 @@ def test_a_ref_of_an_entity_outlives_the_node_that_sent_it() -> None:
         assert got[0] == world.on["c"][cart_id]
 
 
-def test_of_two_that_have_a_shard_the_loser_ends_in_the_middle_of_its_work() -> None:
-    """At level none both sides of a cut have it; after the heal one stops at once."""
+def test_duplicate_entity_is_stopped_mid_handler_after_a_split_brain() -> None:
+    """At level none, both sides of a partition host the shard until it heals."""
     with Carts("a b c", hand_off_timeout_s=60.0) as world:
         world.spread()
         cart_id = id_at(world, "c")
@@ -372,10 +369,10 @@ def test_of_two_that_have_a_shard_the_loser_ends_in_the_middle_of_its_work() -> 
 # holding
 
 
-def test_what_is_held_is_bounded_with_one_warning_and_dead_letters(
+def test_full_buffer_warns_once_and_produces_dead_letters(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    """I-118: and what fits arrives in order, once there is a home."""
+    """I-118: the buffered messages arrive in order once the shard is allocated."""
     with Carts("a b", absent="a", buffer_size=3) as world:
         world.system("b")
         with caplog.at_level(logging.WARNING, logger="node.entities"):
@@ -392,15 +389,18 @@ def test_what_is_held_is_bounded_with_one_warning_and_dead_letters(
         assert world.taken == [("c1", 0), ("c1", 1), ("c1", 2)]
 
 
-def test_an_ask_that_is_held_for_too_long_ends_at_the_asker() -> None:
+def test_buffered_ask_times_out_at_the_caller() -> None:
     with Carts("a b", absent="a") as world:
         world.system("b")
         with pytest.raises(AskTimeoutError):
             world.ask("b", "c1", Count(), timeout_s=0.5)
 
 
-def numbered(world: Carts, cart_id: str, *names: str, every_s: float = 0.01) -> Callable[[], int]:
-    """These nodes send 1, 2, … to an entity for as long as it goes; returns the count so far."""
+def send_numbers(
+    world: Carts, cart_id: str, *names: str, every_s: float = 0.01
+) -> Callable[[], int]:
+    """Send 1, 2, … to an entity from each node. Return a function that stops and returns the
+    count."""
     count = 0
     runs = True
 
@@ -421,37 +421,36 @@ def numbered(world: Carts, cart_id: str, *names: str, every_s: float = 0.01) -> 
     return stop
 
 
-def in_order(world: Carts, name: str) -> list[int]:
-    """What came from there."""
+def received_from(world: Carts, name: str) -> list[int]:
+    """Return the numbers received from node `name`, in order of arrival."""
     return [number for sender, number in world.taken if sender == name]
 
 
-def test_order_is_kept_over_a_move_by_a_leave() -> None:
-    """I-114: none is lost, none comes twice, per sender in order."""
+def test_order_is_kept_when_the_host_leaves() -> None:
+    """I-114: each message is delivered exactly once, in order per sender."""
     with Carts() as world:
         world.spread()
         cart_id = id_at(world, "b")
-        stop = numbered(world, cart_id, "a", "c")
+        stop = send_numbers(world, cart_id, "a", "c")
         world.run_for(s=0.5)
         world.leave("b")
         world.run_for(s=2.0)
         count = stop()
         world.run_for(s=2.0)
-        assert in_order(world, "a") == list(range(1, count + 1))
-        assert in_order(world, "c") == list(range(1, count + 1))
+        assert received_from(world, "a") == list(range(1, count + 1))
+        assert received_from(world, "c") == list(range(1, count + 1))
         assert set(world.acting) == {1}
         assert world.home(cart_id) in ("a", "c")
         assert world.dead_letters == []
 
 
-def test_order_is_kept_while_shards_move_to_a_node_that_joins() -> None:
-    """By rebalance."""
+def test_no_message_is_lost_in_a_rebalance_to_a_new_node() -> None:
     with Carts(absent="c") as world:
         world.until_all_up()
         for cart_id in map(an_id, range(COUNT)):
             world.home(cart_id)
         world.run_for(s=3.0)
-        stops = [numbered(world, an_id(s), "a", "b", every_s=0.02) for s in range(COUNT)]
+        stops = [send_numbers(world, an_id(s), "a", "b", every_s=0.02) for s in range(COUNT)]
         world.taken.clear()
         world.start("c")
         world.until_all_up()
@@ -462,13 +461,13 @@ def test_order_is_kept_while_shards_move_to_a_node_that_joins() -> None:
             stop()
         world.run_for(s=2.0)
         for name in "ab":
-            numbers = in_order(world, name)
+            numbers = received_from(world, name)
             assert sorted(numbers) == sorted([*range(1, count + 1)] * COUNT)
         assert set(world.acting) == {1}
         assert world.dead_letters == []
 
 
-def test_asks_held_over_a_move_are_answered_once() -> None:
+def test_asks_buffered_during_a_move_are_answered_once() -> None:
     with Carts() as world:
         world.spread()
         cart_id = id_at(world, "b")
@@ -490,8 +489,8 @@ def test_asks_held_over_a_move_are_answered_once() -> None:
 # the end of an entity
 
 
-def test_what_comes_while_an_entity_stops_is_handled_by_the_next_one() -> None:
-    """I-122: in order, also what is told from elsewhere."""
+def test_messages_to_a_stopping_entity_go_to_its_successor() -> None:
+    """I-122: in order, from local and remote senders."""
     with Carts("a b") as world:
         world.spread()
         cart_id = id_at(world, "b")
@@ -504,7 +503,7 @@ def test_what_comes_while_an_entity_stops_is_handled_by_the_next_one() -> None:
         world.run_for(s=0.5)
         assert world.taken == []
         world.run_for(s=1.0)
-        assert in_order(world, "a") == in_order(world, "b") == [0, 1, 2]
+        assert received_from(world, "a") == received_from(world, "b") == [0, 1, 2]
         assert world.built.count(cart_id) == 2
         assert world.ask("a", cart_id, Count()) == 7
         assert world.dead_letters == []
@@ -527,8 +526,8 @@ def test_an_idle_entity_is_passivated_and_never_too_early() -> None:
         assert world.ask("a", "c1", Count()) == 1
 
 
-def test_of_too_many_the_least_recently_used_go() -> None:
-    """I-122: as many stay as may, whatever comes while others stop."""
+def test_least_recently_used_entities_are_passivated_at_the_limit() -> None:
+    """I-122: the limit holds even if messages arrive while entities stop."""
     with Carts("a", shard_count=1, entities_max=3) as world:
         world.until_all_up()
         for number in range(10):
@@ -546,7 +545,8 @@ def test_of_too_many_the_least_recently_used_go() -> None:
 
 @message("regions.busy")
 class Busy(Ask[int]):
-    """It takes so long: in its handler, or beside it, or put aside until there is another."""
+    """Keep the entity busy: for `s` seconds in the handler or in a pipe, or with a stashed
+    message."""
 
     how: str
     s: float = 0.0
@@ -554,12 +554,10 @@ class Busy(Ask[int]):
 
 @message("regions.done")
 class Done:
-    """What it did beside its handler is done."""
+    """The piped work has finished."""
 
 
 class Worker(Actor):
-    """Is at work in one way or another."""
-
     def __init__(self, _id: str, log: list[str]) -> None:
         self.id = _id
         self.log = log
@@ -586,7 +584,7 @@ class Worker(Actor):
 
 
 def workers(world: World, log: list[str], **settings: Any) -> Entities[Any]:
-    """They, on a."""
+    """Start the worker type on node a."""
     world.until_all_up()
     start = world.system("a").cluster.sharding.start
     refs: Entities[Any] = world["a"].call(
@@ -597,8 +595,8 @@ def workers(world: World, log: list[str], **settings: Any) -> Entities[Any]:
 
 
 @pytest.mark.parametrize("how", ["handles", "pipes", "stashes"])
-def test_of_too_many_those_that_have_something_to_do_stay(how: str) -> None:
-    """I-122: and go once they have nothing to do; others are not built in vain meanwhile."""
+def test_busy_entities_are_not_passivated_at_the_limit(how: str) -> None:
+    """I-122: they are passivated when they finish."""
     log: list[str] = []
     with World(5, "a") as world:
         refs = workers(world, log, entities_max=2)
@@ -618,8 +616,8 @@ def test_of_too_many_those_that_have_something_to_do_stay(how: str) -> None:
 
 
 @pytest.mark.parametrize("how", ["handles", "pipes"])
-def test_one_that_works_is_not_idle_however_long_it_takes(how: str) -> None:
-    """I-122: it is passivated once that is done."""
+def test_busy_entity_is_not_idle(how: str) -> None:
+    """I-122."""
     log: list[str] = []
     with World(5, "a") as world:
         refs = workers(world, log, idle_s=4.0)
@@ -630,8 +628,8 @@ def test_one_that_works_is_not_idle_however_long_it_takes(how: str) -> None:
         assert log == ["w begins", "w is done", "w ends"]
 
 
-def test_one_that_puts_aside_what_it_got_is_not_idle() -> None:
-    """I-122: it would be built again for that."""
+def test_entity_with_stashed_messages_is_not_idle() -> None:
+    """I-122: passivating it would only restart it for those messages."""
     log: list[str] = []
     with World(5, "a") as world:
         refs = workers(world, log, idle_s=4.0)
@@ -640,7 +638,7 @@ def test_one_that_puts_aside_what_it_got_is_not_idle() -> None:
         assert log == ["w begins"]
 
 
-def test_a_limit_may_come_with_a_second_start() -> None:
+def test_second_start_can_set_the_entity_limit() -> None:
     with Carts("a", shard_count=1) as world:
         world.until_all_up()
         for number in range(5):
@@ -659,7 +657,7 @@ def test_a_limit_may_come_with_a_second_start() -> None:
         assert len(world.alive) == 3
 
 
-def test_one_that_stops_or_fails_is_built_anew_by_its_next_message() -> None:
+def test_stopped_or_failed_entity_is_recreated_by_its_next_message() -> None:
     with Carts("a", supervision=Stop()) as world:
         world.spread()
         for fails in (False, True):
@@ -670,7 +668,7 @@ def test_one_that_stops_or_fails_is_built_anew_by_its_next_message() -> None:
         assert world.state("a")["entities_here"] == len(world.alive)
 
 
-def test_an_entity_whose_constructor_raises_is_tried_again_and_bounds_hold() -> None:
+def test_failing_constructors_leave_no_entities_or_buffered_messages() -> None:
     with Carts("a", supervision=Stop()) as world:
         world.spread()
         here = world.state("a")["entities_here"]
@@ -682,7 +680,7 @@ def test_an_entity_whose_constructor_raises_is_tried_again_and_bounds_hold() -> 
         assert world.state("a")["held"] == 0
 
 
-def test_one_that_hangs_is_stopped_by_force_and_what_waits_is_handled_elsewhere() -> None:
+def test_hung_entity_is_force_stopped_and_its_messages_are_handled_elsewhere() -> None:
     """I-120: after `hand_off_timeout_s`, and in order."""
     with Carts("a b", hand_off_timeout_s=2.0) as world:
         world.spread()
@@ -701,13 +699,13 @@ def test_one_that_hangs_is_stopped_by_force_and_what_waits_is_handled_elsewhere(
         assert world.taken == []
         world.run_until(lambda: world.state("a")["here"] == list(range(COUNT)), within_s=10)
         world.run_for(s=1.0)
-        # What came from a comes from b once more: behind what a itself has held meanwhile.
-        assert sorted(in_order(world, "a")) == in_order(world, "b") == [0, 1, 2, 3]
+        # b returns a's earlier messages, so they may follow those that a buffered in the meantime.
+        assert sorted(received_from(world, "a")) == received_from(world, "b") == [0, 1, 2, 3]
         assert world.home(cart_id) == "a"
 
 
 class Refuses(Actor):
-    """Ends without having handled what it got, in one way or another, unless it is willing."""
+    """Stops without handling its messages while `willing` is empty. Its id selects how."""
 
     def __init__(
         self, cart_id: str, built: list[str], taken: list[int], willing: list[int]
@@ -733,7 +731,7 @@ class Refuses(Actor):
 
 
 def refusing(world: World, built: list[str], taken: list[int], willing: list[int]) -> Entities[Any]:
-    """The type, of one shard, on a."""
+    """Start the type with one shard on node a."""
     world.until_all_up()
     refs: Entities[Any] = world["a"].call(
         world.system("a").cluster.sharding.start,
@@ -747,10 +745,10 @@ def refusing(world: World, built: list[str], taken: list[int], willing: list[int
 
 
 @pytest.mark.parametrize("how", ["ends", "stashes"])
-def test_one_that_ends_without_having_handled_anything_is_built_again_ever_more_rarely(
+def test_entity_that_stops_without_progress_restarts_with_backoff(
     how: str,
 ) -> None:
-    """I-118, I-122: what waits for it is bounded, and handled in order by the first that does."""
+    """I-118, I-122: the first instance that makes progress handles its messages in order."""
     built, taken, willing = list[str](), list[int](), list[int]()
     with World(5, "a") as world:
         refs = refusing(world, built, taken, willing)
@@ -766,16 +764,15 @@ def test_one_that_ends_without_having_handled_anything_is_built_again_ever_more_
         assert taken == [0, 1, 2, 3]
 
 
-def test_an_ask_that_waits_for_one_that_handles_nothing_says_how_it_ended() -> None:
-    """It is not about a store, and not about a home."""
+def test_ask_timeout_reports_the_last_stop_reason_of_the_entity() -> None:
     with World(5, "a") as world:
         refs = refusing(world, [], [], [])
         with pytest.raises(AskTimeoutError, match="last stopped with: stopped"):
             world.run(refs["ends"].ask(Count(), 2.5), node="a")
 
 
-def test_one_that_ends_after_each_message_is_built_again_at_once() -> None:
-    """I-122: the backoff is for who gets nothing done."""
+def test_entity_that_stops_after_each_message_restarts_at_once() -> None:
+    """I-122: backoff applies only to entities that make no progress."""
     built, taken = list[str](), list[int]()
     with World(5, "a") as world:
         refs = refusing(world, built, taken, [])
@@ -786,13 +783,8 @@ def test_one_that_ends_after_each_message_is_built_again_at_once() -> None:
         assert len(built) == 50
 
 
-@message("regions.state")
-class Kept(Ask[int]):
-    """Answered with what was handed over."""
-
-
 class Keeps(Actor):
-    """Would hand its state over, as a singleton does."""
+    """Implements the hand-over hooks of a singleton."""
 
     def __init__(self, cart_id: str) -> None:
         self.cart_id = cart_id
@@ -813,8 +805,8 @@ class Keeps(Actor):
         self.context.passivate()
 
 
-def test_the_state_of_one_entity_never_comes_to_another() -> None:
-    """All entities of a node share what a singleton has for itself."""
+def test_hand_over_state_is_never_restored_into_an_entity() -> None:
+    """The entities of a region share one HandOver object."""
     with World(5, "a") as world:
         world.until_all_up()
         carts = world["a"].call(
@@ -831,7 +823,7 @@ def test_the_state_of_one_entity_never_comes_to_another() -> None:
 
 
 class Daemon(Actor):
-    """Runs by itself."""
+    """Logs each start, and stops at once if `fails` is set."""
 
     def __init__(self, number: str, log: list[tuple[float, str]], fails: bool = False) -> None:
         self.number = number
@@ -853,7 +845,7 @@ class Daemon(Actor):
 
 
 class Daemons(World):
-    """Nodes on each of which the daemons are started."""
+    """A world in which every node starts five daemons."""
 
     def __init__(self, nodes: str, *, fails: bool = False) -> None:
         self.log: list[tuple[float, str]] = []
@@ -867,14 +859,14 @@ class Daemons(World):
         )
 
     def state_of(self, name: str) -> list[int]:
-        """The daemons there."""
+        """Return the numbers of the daemons on node `name`."""
         (state,) = self.system(name).cluster.sharding.state()
         here: list[int] = state["here"]
         return here
 
 
-def test_daemons_run_without_a_message_each_in_the_shard_of_its_number() -> None:
-    """I-124: spread evenly."""
+def test_daemons_start_unprompted_in_the_shard_of_their_number() -> None:
+    """I-124."""
     with Daemons("a b") as world:
         world.until_all_up()
         world.run_for(s=20.0)
@@ -884,8 +876,8 @@ def test_daemons_run_without_a_message_each_in_the_shard_of_its_number() -> None
         assert world.run(world.on["b"]["3"].ask(Who()), node="b") == "3"
 
 
-def test_a_proxy_of_daemons_knows_their_shards_by_number() -> None:
-    """I-124: and not by a hash, which would send each by way of another node."""
+def test_daemon_proxy_uses_the_number_as_the_shard() -> None:
+    """I-124: hashing the id would route messages through the wrong node."""
     with Daemons("a b") as world:
         world.until_all_up()
         world.run_for(s=5.0)
@@ -899,15 +891,15 @@ def test_a_proxy_of_daemons_knows_their_shards_by_number() -> None:
 
 
 @pytest.mark.parametrize("daemon_id", ["5", "-1", "x", "", "03", "٣", "1.0"])
-def test_there_are_no_daemons_but_those(daemon_id: str) -> None:
-    """I-124: and no second one under another spelling of its number."""
+def test_invalid_daemon_id_is_refused(daemon_id: str) -> None:
+    """I-124: another spelling of a number must not create a second daemon."""
     with Daemons("a") as world:
         world.system("a")
         with pytest.raises(ValueError, match=r"the 5 daemons|invalid entity id ''"):
             world.on["a"][daemon_id]
 
 
-def test_a_daemon_that_ends_is_built_again_ever_more_rarely() -> None:
+def test_stopping_daemon_restarts_with_backoff() -> None:
     with Daemons("a", fails=True) as world:
         world.until_all_up()
         world.run_for(s=100.0)
@@ -916,8 +908,7 @@ def test_a_daemon_that_ends_is_built_again_ever_more_rarely() -> None:
         assert gaps[:6] == [1, 2, 4, 8, 16, 30]
 
 
-def test_a_daemon_that_ran_for_long_is_built_again_soon() -> None:
-    """A backoff is for what fails again and again."""
+def test_backoff_resets_after_a_daemon_has_run_for_long() -> None:
     with Daemons("a") as world:
         world.until_all_up()
         world.run_for(s=1.0)
@@ -938,8 +929,8 @@ def test_daemons_are_never_idle() -> None:
 
 
 @pytest.mark.parametrize("count", [0, -1, 1.5, 20_000, 6])
-def test_a_wrong_count_of_daemons_is_named_as_it_was_given(count: Any) -> None:
-    """`start_daemons` has no `shard_count`. Six are wrong because five run already."""
+def test_invalid_daemon_count_is_reported_as_count(count: Any) -> None:
+    """`start_daemons` has no `shard_count`. Six is invalid because five are already running."""
     with Daemons("a") as world:
         world.until_all_up()
         sharding = world.system("a").cluster.sharding
@@ -953,21 +944,20 @@ def test_a_wrong_count_of_daemons_is_named_as_it_was_given(count: Any) -> None:
 
 
 def start(world: Carts, name: str, **settings: Any) -> Entities[Any]:
-    """Start it on a node once more."""
+    """Start the cart type on node `name`, possibly again."""
     given = {"shard_count": COUNT, "type_name": TYPE, "actor": Cart, "args": (world,), **settings}
     entities: Entities[Any] = world[name].call(world.system(name).cluster.sharding.start, **given)
     return entities
 
 
 def proxy(world: World, name: str, **settings: Any) -> Entities[Any]:
-    """Start a proxy on a node."""
     given = {"shard_count": COUNT, "type_name": TYPE, **settings}
     sharding = world.system(name).cluster.sharding
     entities: Entities[Any] = world[name].call(sharding.start_proxy, **given)
     return entities
 
 
-def test_started_twice_it_is_the_same() -> None:
+def test_second_start_is_accepted_only_with_the_same_arguments() -> None:
     with Carts("a") as world:
         world.spread()
         start(world, "a")
@@ -978,8 +968,8 @@ def test_started_twice_it_is_the_same() -> None:
         assert world.ask("a", "c1", Count()) >= 1
 
 
-def test_a_start_that_is_refused_leaves_nothing_behind() -> None:
-    """I-127: the one that is right works afterwards."""
+def test_refused_start_leaves_no_state() -> None:
+    """I-127."""
     with World(5, "a") as world:
         world.until_all_up()
         carts = Carts.__new__(Carts)
@@ -998,7 +988,7 @@ def test_a_start_that_is_refused_leaves_nothing_behind() -> None:
         assert world.run(entities["c1"].ask(Count()), node="a") == 1
 
 
-def test_a_start_whose_lease_is_none_leaves_nothing_behind() -> None:
+def test_start_with_an_invalid_lease_leaves_no_state() -> None:
     with Carts("a") as world:
         world.spread()
         with pytest.raises(SettingsError):
@@ -1007,8 +997,8 @@ def test_a_start_whose_lease_is_none_leaves_nothing_behind() -> None:
         assert world.run(entities["c1"].ask(Count()), node="a") == 1
 
 
-class Halves(Carts):
-    """The type is started on a alone; b is a proxy."""
+class HostAndProxy(Carts):
+    """Node a hosts the type; node b has only a proxy."""
 
     def begin(self, system: ActorSystem) -> None:
         if self.here().name == "a":
@@ -1017,9 +1007,9 @@ class Halves(Carts):
             self.on["b"] = system.cluster.sharding.start_proxy(type_name=TYPE, shard_count=COUNT)
 
 
-def test_a_proxy_that_is_started_hosts_from_then_on() -> None:
-    """I-127: proxy and region of one node are one."""
-    with Halves("a b") as world:
+def test_start_turns_a_proxy_into_a_host() -> None:
+    """I-127."""
+    with HostAndProxy("a b") as world:
         world.until_all_up()
         for cart_id in map(an_id, range(COUNT)):
             assert world.home(cart_id, "b") == "a"
@@ -1030,7 +1020,7 @@ def test_a_proxy_that_is_started_hosts_from_then_on() -> None:
         assert {world.home(cart_id, "b") for cart_id in map(an_id, range(COUNT))} == {"a", "b"}
 
 
-def test_a_proxy_of_other_shards_is_refused_and_told_why() -> None:
+def test_region_with_a_different_shard_count_is_refused_with_the_reason() -> None:
     """I-104."""
     with Carts("a b", absent="b") as world:
         world.until_all_up()
@@ -1045,8 +1035,8 @@ def test_a_proxy_of_other_shards_is_refused_and_told_why() -> None:
         assert world.state("b")["held"] == 1
 
 
-def test_asks_of_a_node_that_is_refused_fail_at_once_and_what_was_told_waits() -> None:
-    """I-104: also an ask that waits already; whoever has its count may take all of it later."""
+def test_refused_region_fails_asks_at_once_and_buffers_tells() -> None:
+    """I-104: buffered asks fail too. The tells are delivered once the region is admitted."""
     with Carts("a b", absent="b") as world:
         world.until_all_up()
         world.start_settings["shard_count"] = 16
@@ -1064,7 +1054,7 @@ def test_asks_of_a_node_that_is_refused_fail_at_once_and_what_was_told_waits() -
 
 @pytest.mark.parametrize("hand_off_timeout_s", [10.0, 0.5])
 def test_order_is_kept_over_a_move_while_an_entity_is_passivated(hand_off_timeout_s: float) -> None:
-    """I-120: what waits at its former home for the next one is handled there, in time."""
+    """I-120: the former host handles the waiting messages unless the hand-off times out."""
     with Carts("a b", hand_off_timeout_s=hand_off_timeout_s) as world:
         world.spread()
         cart_id = id_at(world, "b")
@@ -1076,14 +1066,14 @@ def test_order_is_kept_over_a_move_while_an_entity_is_passivated(hand_off_timeou
         world.run_for(s=0.3)
         world.tell("a", cart_id, Put("a", 1))
         world.run_for(s=5.0)
-        taken = in_order(world, "a")
+        taken = received_from(world, "a")
         assert sorted(taken) == [0, 1]
         assert taken == [0, 1] or hand_off_timeout_s < 1.0
         assert world.home(cart_id) == "a"
 
 
-def test_a_leaver_waits_for_the_homes_of_what_it_has_still_to_send() -> None:
-    """I-112: the shard moves between two others, and takes its time."""
+def test_leaving_node_waits_to_deliver_its_buffered_messages() -> None:
+    """I-112: the shard is moving slowly between two other nodes."""
     with Carts("a b c") as world:
         world.spread()
         cart_id = id_at(world, "c")
@@ -1096,12 +1086,12 @@ def test_a_leaver_waits_for_the_homes_of_what_it_has_still_to_send() -> None:
         task = world["b"].call(lambda: world["b"].loop.create_task(asked))
         world.leave("b")
         assert task.result() == 2
-        assert in_order(world, "b") == [1]
+        assert received_from(world, "b") == [1]
         assert not [each for each in world.dead_letters if isinstance(each.message, Put)]
 
 
-def test_a_node_that_ends_waits_for_no_entity_that_nobody_hosts() -> None:
-    """An actor that asks one would hold up the end until its timeout."""
+def test_leaving_node_fails_asks_to_a_type_without_hosts() -> None:
+    """Otherwise an actor waiting for such an ask would delay the shutdown."""
     with Carts("a", role="carts") as world:
         world.until_all_up()
         asked = world.on["a"]["c1"].ask(Count(), 60.0)
@@ -1114,13 +1104,13 @@ def test_a_node_that_ends_waits_for_no_entity_that_nobody_hosts() -> None:
         assert "no other member took over" in str(task.exception())
 
 
-def test_a_type_that_is_stopped_moves_away_and_takes_part_again_when_started() -> None:
-    """I-116: messages from where it was stopped still arrive."""
+def test_stopped_type_moves_its_shards_away_and_can_be_started_again() -> None:
+    """I-116: messages sent from the node that stopped hosting still arrive."""
     with Carts() as world:
         world.spread()
         sharding = world.system("b").cluster.sharding
         cart_id = id_at(world, "b")
-        stop = numbered(world, cart_id, "a", "b")
+        stop = send_numbers(world, cart_id, "a", "b")
         world.run_for(s=0.2)
         world["b"].call(sharding.stop, type_name=TYPE)
         world["b"].call(sharding.stop, type_name=TYPE)
@@ -1129,7 +1119,7 @@ def test_a_type_that_is_stopped_moves_away_and_takes_part_again_when_started() -
         world.run_for(s=5.0)
         count = stop()
         world.run_for(s=2.0)
-        assert in_order(world, "a") == in_order(world, "b") == list(range(1, count + 1))
+        assert received_from(world, "a") == received_from(world, "b") == list(range(1, count + 1))
         assert all(name != "b" for _, name in world.alive)
         start(world, "b")
         world.run_until(lambda: len(world.state("b")["here"]) >= 2, within_s=30)
@@ -1139,8 +1129,7 @@ def test_a_type_that_is_stopped_moves_away_and_takes_part_again_when_started() -
         assert world.dead_letters == []
 
 
-def test_all_stop_and_one_starts_again() -> None:
-    """Meanwhile what is sent is held."""
+def test_messages_are_buffered_while_no_node_hosts_the_type() -> None:
     with Carts("a b") as world:
         world.spread()
         for name in "ab":
@@ -1159,8 +1148,8 @@ def test_all_stop_and_one_starts_again() -> None:
 
 
 @pytest.mark.parametrize("protection", ["none", "downing"])
-def test_the_entities_of_one_that_crashes_are_built_elsewhere(protection: str) -> None:
-    """And so is its coordinator."""
+def test_entities_of_a_crashed_node_restart_elsewhere(protection: str) -> None:
+    """The crashed node also hosted the coordinator."""
     with Carts() as world:
         world.settings = Settings(protection=protection)
         world.spread()
@@ -1173,8 +1162,8 @@ def test_the_entities_of_one_that_crashes_are_built_elsewhere(protection: str) -
         assert world.taken == [("c1", 1)]
 
 
-def test_what_is_sent_to_a_home_that_is_cut_off_waits_for_it() -> None:
-    """I-119: a short cut loses nothing."""
+def test_messages_survive_a_short_partition() -> None:
+    """I-119."""
     with Carts() as world:
         world.spread()
         cart_id = id_at(world, "c")
@@ -1185,10 +1174,10 @@ def test_what_is_sent_to_a_home_that_is_cut_off_waits_for_it() -> None:
             world.run_for(s=0.2)
         world.heal_all()
         world.run_for(s=10.0)
-        assert in_order(world, "b") == [0, 1, 2, 3, 4]
+        assert received_from(world, "b") == [0, 1, 2, 3, 4]
 
 
-def test_what_is_held_when_a_node_ends_is_a_dead_letter() -> None:
+def test_buffered_messages_become_dead_letters_on_shutdown() -> None:
     with Carts("a b", absent="a") as world:
         world.system("b")
         world.tell("b", "c1", Put("c1", 1))
@@ -1210,7 +1199,7 @@ def test_what_is_held_when_a_node_ends_is_a_dead_letter() -> None:
         ),
     ],
 )
-def test_what_can_only_fail_later_is_refused_at_the_start(
+def test_invalid_options_are_refused_at_the_start(
     wrong: dict[str, Any], error: type[Exception], says: str
 ) -> None:
     with World(5, "a") as world:
@@ -1221,8 +1210,8 @@ def test_what_can_only_fail_later_is_refused_at_the_start(
         assert world["a"].call(start, type_name="late", actor=Keeps, shard_count=2) is not None
 
 
-def test_an_id_that_cannot_travel_is_none() -> None:
-    """I-121: a lone surrogate is no text."""
+def test_id_with_a_lone_surrogate_is_refused() -> None:
+    """I-121: it cannot be encoded as UTF-8."""
     with Carts("a") as world:
         world.until_all_up()
         with pytest.raises(ValueError, match="invalid entity id"):

@@ -1,7 +1,4 @@
-"""A type that is started again, otherwise, or while its node leaves.
-
-Guards I-104, I-116, I-127.
-"""
+"""Starting a type again, with other options, or while its node leaves (I-104, I-116, I-127)."""
 
 from __future__ import annotations
 
@@ -25,7 +22,7 @@ from tests.scenarios.subject import SUBJECT
 
 
 def stop(world: World, name: str, type_name: str) -> None:
-    """Stop the type there, and let its shards move."""
+    """Stop the type on node `name` and let its shards move."""
     world[name].call(world.system(name).cluster.sharding.stop, type_name=type_name)
     world.run_for(s=10.0)
 
@@ -39,10 +36,10 @@ def stop(world: World, name: str, type_name: str) -> None:
         ({"shard_count": 9, "role": "carts"}, "shard_count and role"),
     ],
 )
-def test_what_all_that_host_it_must_have_alike_does_not_change_while_it_runs(
+def test_cluster_wide_options_cannot_change_while_the_type_runs(
     given: dict[str, Any], word: str
 ) -> None:
-    """I-104: the node would be refused by its own coordinator."""
+    """I-104: the coordinator would refuse the node."""
     with Carts("a") as world:
         world.spread()
         with pytest.raises(SettingsError, match=f"different {word}; "):
@@ -51,7 +48,6 @@ def test_what_all_that_host_it_must_have_alike_does_not_change_while_it_runs(
 
 
 def meter(world: Meters, name: str, store: MemoryEntityStore | None) -> None:
-    """Start meters there."""
     start_: Callable[..., object] = world.system(name).cluster.sharding.start
     world[name].call(
         lambda: start_(
@@ -61,8 +57,8 @@ def meter(world: Meters, name: str, store: MemoryEntityStore | None) -> None:
 
 
 @pytest.mark.parametrize("remembers", [True, False])
-def test_once_it_was_stopped_it_may_be_started_with_another_store(remembers: bool) -> None:
-    """Its coordinator is the one that was there before, and goes by what holds now."""
+def test_stopped_type_can_restart_with_another_store(remembers: bool) -> None:
+    """The coordinator is the same instance and uses the new store."""
     with Meters("a") as world:
         world.ready(2)
         stop(world, "a", METER)
@@ -77,7 +73,7 @@ def test_once_it_was_stopped_it_may_be_started_with_another_store(remembers: boo
 
 
 def test_the_store_of_the_latest_start_is_written() -> None:
-    """I-104: one that began with the wrong one is mended by a stop and a start."""
+    """I-104: a stop and a start fix a node that began with the wrong store."""
     with Apart() as world:
         world.until_all_up()
         world.run_for(s=10)
@@ -95,8 +91,8 @@ def test_the_store_of_the_latest_start_is_written() -> None:
         assert world.stored() == first | more
 
 
-def test_one_that_still_stops_is_not_started_with_another_store() -> None:
-    """What is here is written where it was read."""
+def test_stopping_type_cannot_restart_with_another_store() -> None:
+    """Running shards must write to the store that they were loaded from."""
     with Meters("a") as world:
         world.ready(12)
         world.store.is_down = True
@@ -110,8 +106,8 @@ def test_one_that_still_stops_is_not_started_with_another_store() -> None:
         meter(world, "a", MemoryEntityStore())
 
 
-def test_another_allocation_counts_from_the_next_start_on() -> None:
-    """By hash: whoever starts first, each shard comes to the same node."""
+def test_new_allocation_strategy_applies_from_the_next_start() -> None:
+    """Rendezvous hashing places the shards regardless of which node starts first."""
     with Carts("a b") as world:
         world.spread()
         homes = []
@@ -128,8 +124,8 @@ def test_another_allocation_counts_from_the_next_start_on() -> None:
         assert homes[0].count("a") != COUNT // 2, "least-shard would make it even"
 
 
-def test_stopped_and_started_at_once_it_stops_no_entity_later() -> None:
-    """I-116: the wait for somebody to move its shards is over."""
+def test_start_right_after_stop_cancels_the_pending_stop() -> None:
+    """I-116."""
     with Carts() as world:
         world.spread()
         world["b"].call(world.system("b").cluster.sharding.stop, type_name=TYPE)
@@ -149,7 +145,7 @@ class Idle(Actor):
 
 
 def again(system: ActorSystem, world: Carts) -> object:
-    """The type that runs."""
+    """Start the running type again."""
     return system.cluster.sharding.start(
         type_name=TYPE, actor=Cart, args=(world,), shard_count=COUNT
     )
@@ -168,7 +164,6 @@ STARTS: dict[str, Callable[[ActorSystem, Carts], object]] = {
 
 @pytest.mark.parametrize("which", STARTS)
 def test_a_start_while_the_node_leaves_does_not_hold_it_up(which: str) -> None:
-    """Nothing starts on a leaver any more."""
     with Carts("a b") as world:
         world.spread()
         world.tell("b", id_at(world, "b"), Rest(1.0))
@@ -182,10 +177,10 @@ def test_a_start_while_the_node_leaves_does_not_hold_it_up(which: str) -> None:
 
 
 @pytest.mark.parametrize("is_another", [False, True])
-def test_a_singleton_that_was_leased_here_is_not_started_with_another_lease(
+def test_leased_singleton_cannot_restart_with_another_lease(
     is_another: bool,
 ) -> None:
-    """What the first start gave is what its instances here act under, and may be held yet."""
+    """The lease of the first start may still be held."""
     with Leased(1) as world:
         world.ready()
         system = world.system("a")
@@ -209,8 +204,8 @@ def test_a_singleton_that_was_leased_here_is_not_started_with_another_lease(
         assert world.acting == ["a"]
 
 
-def test_a_sharded_type_that_was_leased_here_is_not_started_without() -> None:
-    """Its coordinator would wait for a lease that nobody asks for."""
+def test_leased_sharded_type_cannot_restart_without_its_lease() -> None:
+    """Its coordinator would wait for a lease that is never requested."""
     with Carts("a") as world:
         world.spread()
         system = world.system("a")

@@ -19,7 +19,7 @@ from node import ActorRef, Ask, message
 
 
 class Releases(dict):
-    """Replaces the registry of wire names, and answers from the release that the caller runs."""
+    """A registry of wire names that resolves each name in the release that the caller runs."""
 
     def __init__(self, shared):
         super().__init__(shared)

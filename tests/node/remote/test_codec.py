@@ -1,4 +1,4 @@
-"""Envelopes and bytes: what is read, what is refused, what bounds it."""
+"""Envelope encoding and decoding: invalid input and size limits."""
 
 from __future__ import annotations
 
@@ -64,9 +64,7 @@ def test_appended_fields_are_ignored() -> None:
         (7, None),
     ],
 )
-def test_what_is_no_envelope_is_refused_and_its_neighbours_are_read(
-    place: int, value: object
-) -> None:
+def test_invalid_envelope_is_refused_and_its_neighbours_are_read(place: int, value: object) -> None:
     wrong = [*GOOD[:place], value, *GOOD[place + 1 :]]
     found, refused = read(b"".join(map(msgpack.packb, (GOOD, wrong, GOOD))))
     assert len(found) == 2
@@ -100,7 +98,7 @@ def test_bad_bytes_are_refused_and_the_next_frame_is_read(frame: bytes) -> None:
     assert len(refused) >= 3
 
 
-def test_sizes_are_bounded_both_ways() -> None:
+def test_size_limits_apply_to_encoding_and_decoding() -> None:
     found, refused = read(b"\x00" * 101, frame_bytes_max=100)
     assert (found, refused) == ([], ["frame too large"])
     _, refused = read(b"\xdd" + (ITEMS_MAX + 1).to_bytes(4, "big"))
@@ -118,7 +116,7 @@ def test_failed_encoding_leaves_the_packer_usable() -> None:
     assert writer.encode(good) == msgpack.packb([0, "/user/a", 0, None, 0, "t", ["x"], 0])
 
 
-def test_refs_travel_as_an_extension() -> None:
+def test_refs_are_serialized_as_a_msgpack_extension() -> None:
     pair = Pair()
     far = pair.far.ref_at(None, "/user/a", 7)
     envelope = Envelope(Kind.TELL, "/user/a", 0, far, 0, "t", [], 0)

@@ -18,20 +18,20 @@ from node.transport.interface import LinkMemory
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Stage
 
 
-@message("test.watch.look")
-class Look:
+@message("test.watch.command")
+class Watch:
     ref: ActorRef[Any]
     watch: bool = True
 
 
 class Watcher(Actor):
-    """Keeps what it is told of the end of others."""
+    """Records the Terminated messages that it receives."""
 
     def __init__(self, seen: list[Terminated]) -> None:
         self.seen = seen
 
-    @on(Look)
-    def look(self, msg: Look) -> None:
+    @on(Watch)
+    def watch(self, msg: Watch) -> None:
         if msg.watch:
             self.context.watch(msg.ref)
         else:
@@ -49,14 +49,14 @@ class Watcher(Actor):
 def watching(stage: Stage, ref: ActorRef[Any]) -> tuple[ActorRef[Any], list[Terminated]]:
     seen: list[Terminated] = []
     watcher = stage.runtime.spawn(Watcher, seen)
-    watcher.tell(Look(ref))
-    watcher.tell(Look(ref))
+    watcher.tell(Watch(ref))
+    watcher.tell(Watch(ref))
     stage.run_for(0.01)
     return watcher, seen
 
 
 @pytest.mark.parametrize("by_uid", [True, False])
-def test_end_of_a_local_actor_is_told_once_with_the_ref_that_was_watched(by_uid: bool) -> None:
+def test_local_termination_is_reported_once_with_the_watched_ref(by_uid: bool) -> None:
     stage = Stage()
     target = stage.runtime.spawn(Collector, [], name="t")
     ref = target if by_uid else stage.runtime.resolve("/user/t")
@@ -67,14 +67,14 @@ def test_end_of_a_local_actor_is_told_once_with_the_ref_that_was_watched(by_uid:
     assert seen == [Terminated(ref, reason)]
 
 
-def test_watch_of_what_is_not_there_is_answered_at_once() -> None:
+def test_watching_a_missing_actor_reports_termination_at_once() -> None:
     stage = Stage()
     _, seen = watching(stage, stage.runtime.resolve("/user/nobody"))
     assert len(seen) >= 1
     assert {end.reason for end in seen} == {StopReason(StopCause.GONE, "there is no such actor")}
 
 
-def test_restart_is_no_end() -> None:
+def test_restart_is_not_reported_as_termination() -> None:
     class Broken(Actor):
         def receive(self, msg: Any, /) -> None:
             raise ValueError
@@ -88,33 +88,33 @@ def test_restart_is_no_end() -> None:
 
 
 @pytest.mark.parametrize("is_remote", [False, True])
-def test_unwatch_takes_back_even_what_waits_in_the_mailbox(is_remote: bool) -> None:
+def test_unwatch_discards_a_queued_terminated_message(is_remote: bool) -> None:
     pair = Pair()
     runtime = pair.far if is_remote else pair.runtime
     target = runtime.spawn(Collector, [], name="t")
     ref = pair.to_far("/user/t") if is_remote else target
     watcher, seen = watching(pair, ref)
-    watcher.tell(Look(ref, watch=False))
+    watcher.tell(Watch(ref, watch=False))
     runtime.stop(target)
     pair.run_for(1.0)
     assert seen == []
     assert pair.far.cell_at("/user/t", 0) is None
 
 
-def test_end_of_a_remote_actor_is_told_across_nodes() -> None:
+def test_remote_termination_is_reported() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
-    whoever, exact = pair.to_far("/user/t"), pair.to_far("/user/t", target.uid)
-    _, first = watching(pair, whoever)
+    by_path, exact = pair.to_far("/user/t"), pair.to_far("/user/t", target.uid)
+    _, first = watching(pair, by_path)
     _, second = watching(pair, exact)
     assert first == second == []
     pair.far.stop(target, StopReason(StopCause.FAILED, "broke"))
     pair.run_for(0.01)
-    assert first == [Terminated(whoever, StopReason(StopCause.FAILED, "broke"))]
+    assert first == [Terminated(by_path, StopReason(StopCause.FAILED, "broke"))]
     assert second == [Terminated(exact, StopReason(StopCause.FAILED, "broke"))]
 
 
-def test_watch_of_a_remote_actor_that_is_not_there() -> None:
+def test_watching_a_missing_remote_actor_reports_termination() -> None:
     pair = Pair()
     _, seen = watching(pair, pair.to_far("/user/nobody"))
     assert seen[0] == Terminated(
@@ -122,7 +122,7 @@ def test_watch_of_a_remote_actor_that_is_not_there() -> None:
     )
 
 
-def test_removed_node_ends_watches_and_is_forgotten() -> None:
+def test_node_removal_terminates_its_watched_actors_once() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     ref = pair.to_far("/user/t", target.uid)
@@ -141,7 +141,7 @@ def test_removed_node_ends_watches_and_is_forgotten() -> None:
     assert by_address != ref
 
 
-def test_watch_that_cannot_be_sent_ends_at_once() -> None:
+def test_watch_that_cannot_be_sent_reports_termination_at_once() -> None:
     pair = Pair()
     pair.far.spawn(Collector, [], name="t")
     pair.cut = True
@@ -149,7 +149,7 @@ def test_watch_that_cannot_be_sent_ends_at_once() -> None:
     assert str(seen[0].reason) == "gone: 10.0.0.2:25520 cannot be reached"
 
 
-def test_news_of_an_end_is_sent_again_until_it_gets_through() -> None:
+def test_termination_is_resent_until_delivered() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     _, seen = watching(pair, pair.to_far("/user/t"))
@@ -164,8 +164,7 @@ def test_news_of_an_end_is_sent_again_until_it_gets_through() -> None:
 
 
 @pytest.mark.parametrize("away_s", [5.0, 60.0, 86_400.0])
-def test_news_of_an_end_outlasts_any_absence_of_the_watchers_node(away_s: float) -> None:
-    """A node that was away and not removed hears of every end, with its cause."""
+def test_termination_reaches_a_watcher_after_a_partition_of_any_length(away_s: float) -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     _, seen = watching(pair, pair.to_far("/user/t"))
@@ -181,11 +180,11 @@ def test_news_of_an_end_outlasts_any_absence_of_the_watchers_node(away_s: float)
     pair.run_for(60.0)
     before = len(pair.sent)
     pair.run_for(60.0)
-    assert len(pair.sent) == before, "confirmed, and sent no more"
+    assert len(pair.sent) == before, "an acknowledged termination was resent"
 
 
-def test_news_of_an_end_that_the_link_swallowed_is_sent_again() -> None:
-    """A link may take a frame and lose it: only the confirmation counts."""
+def test_silently_lost_termination_is_resent() -> None:
+    """A link can accept a frame and then lose it, so only an acknowledgement counts."""
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     _, seen = watching(pair, pair.to_far("/user/t"))
@@ -198,7 +197,7 @@ def test_news_of_an_end_that_the_link_swallowed_is_sent_again() -> None:
     assert len(seen) == 1
 
 
-def test_watch_that_the_link_swallowed_is_made_good_when_the_node_can_be_reached() -> None:
+def test_silently_lost_watch_is_resent_when_the_node_becomes_reachable() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     pair.lossy = True
@@ -212,7 +211,7 @@ def test_watch_that_the_link_swallowed_is_made_good_when_the_node_can_be_reached
     assert [len(ends) for ends in seen] == [1, 1]
 
 
-def test_watch_sent_again_survives_another_cut() -> None:
+def test_resent_watch_survives_another_partition() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     _, seen = watching(pair, pair.to_far("/user/t"))
@@ -226,14 +225,14 @@ def test_watch_sent_again_survives_another_cut() -> None:
     assert len(seen) == 1
 
 
-def test_thousands_of_watches_and_ends_are_sent_again_in_portions() -> None:
+def test_many_watches_and_terminations_are_resent_in_batches() -> None:
     pair = Pair()
     count = 3 * AT_ONCE
     targets = [pair.far.spawn(Collector, [], name=f"t{i}") for i in range(count)]
     seen: list[Terminated] = []
     watcher = pair.runtime.spawn(Watcher, seen)
     for i in range(count):
-        watcher.tell(Look(pair.to_far(f"/user/t{i}")))
+        watcher.tell(Watch(pair.to_far(f"/user/t{i}")))
     pair.run_for(0.01)
     pair.lossy = True
     for target in targets:
@@ -247,7 +246,7 @@ def test_thousands_of_watches_and_ends_are_sent_again_in_portions() -> None:
     assert len({end.ref.path for end in seen}) == count
 
 
-def test_late_repetition_of_an_end_does_not_end_a_new_watch_of_the_same_path() -> None:
+def test_duplicate_termination_does_not_end_a_new_watch_of_the_same_path() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     ref = pair.to_far("/user/t")
@@ -258,7 +257,7 @@ def test_late_repetition_of_an_end_does_not_end_a_new_watch_of_the_same_path() -
     ended = next(payload for sender, _, payload in pair.sent[before:] if sender == B)
     assert len(seen) == 1
     again = pair.far.spawn(Collector, [], name="t")
-    watcher.tell(Look(ref))
+    watcher.tell(Watch(ref))
     pair.run_for(0.1)
     pair.runtime.remote.inbound.frame(B, ended, LinkMemory(1 << 20))
     pair.run_for(0.1)
@@ -268,7 +267,7 @@ def test_late_repetition_of_an_end_does_not_end_a_new_watch_of_the_same_path() -
     assert len(seen) == 2
 
 
-def test_news_for_a_removed_node_is_given_up() -> None:
+def test_termination_is_not_resent_to_a_removed_node() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     watching(pair, pair.to_far("/user/t"))
@@ -283,14 +282,14 @@ def test_news_for_a_removed_node_is_given_up() -> None:
     assert pair.far_letters == []
 
 
-def test_unconfirmed_news_of_ends_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unacknowledged_terminations_are_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(remote, "ENDS_MAX", 3)
     pair = Pair()
     seen: list[Terminated] = []
     watcher = pair.runtime.spawn(Watcher, seen)
     targets = [pair.far.spawn(Collector, [], name=f"t{i}") for i in range(5)]
     for i in range(5):
-        watcher.tell(Look(pair.to_far(f"/user/t{i}")))
+        watcher.tell(Watch(pair.to_far(f"/user/t{i}")))
     pair.run_for(0.01)
     pair.cut = True
     for target in targets:
@@ -302,10 +301,10 @@ def test_unconfirmed_news_of_ends_is_bounded(monkeypatch: pytest.MonkeyPatch) ->
     assert [end.ref.path for end in seen] == ["/user/t2", "/user/t3", "/user/t4"]
     pair.runtime.remote.death_watch.node_reachable(B)
     pair.run_for(1.0)
-    assert len(seen) == 5, "those are made good by the watches"
+    assert len(seen) == 5, "resent watches recover the dropped terminations"
 
 
-def test_watcher_that_ends_or_whose_node_is_removed_is_forgotten() -> None:
+def test_watch_is_dropped_when_the_watcher_stops_or_its_node_is_removed() -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     cell = pair.far.cell_at("/user/t", 0)
@@ -326,30 +325,29 @@ def test_watcher_that_ends_or_whose_node_is_removed_is_forgotten() -> None:
     assert len(pair.sent) == before
 
 
-def test_nobody_speaks_for_another_node() -> None:
-    """A termination counts only from the node of the watched actor; a watch only for the own
-    node's watcher (identity of a frame is its connection)."""
+def test_watch_and_termination_on_behalf_of_another_node_are_ignored() -> None:
+    """The connection identifies the sender of a frame."""
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")
     watcher, seen = watching(pair, pair.to_far("/user/t", target.uid))
-    liar = NodeId("10.0.0.3", 25520, 3)
+    impostor = NodeId("10.0.0.3", 25520, 3)
     codec = Codec(lambda node, path, uid: pair.runtime.ref_at(node, path, uid))
     body = ["/user/t", target.uid, 0, ""]
     ended = Envelope(Kind.TERMINATED, watcher.path, watcher.uid, None, 0, "", body, 0)
-    pair.runtime.remote.inbound.frame(liar, codec.encode(ended), LinkMemory(1 << 20))
+    pair.runtime.remote.inbound.frame(impostor, codec.encode(ended), LinkMemory(1 << 20))
     watch = Envelope(Kind.WATCH, "/user/t", 0, watcher, 0, "", [], 0)
-    pair.far.remote.inbound.frame(liar, codec.encode(watch), LinkMemory(1 << 20))
+    pair.far.remote.inbound.frame(impostor, codec.encode(watch), LinkMemory(1 << 20))
     pair.run_for(0.01)
     assert seen == []
     assert [reason for reason, _ in pair.refused] == ["bad watch"]
 
 
-def test_end_is_told_past_a_full_mailbox() -> None:
+def test_termination_is_delivered_to_a_full_mailbox() -> None:
     stage = Stage()
     target = stage.runtime.spawn(Collector, [])
     seen: list[Terminated] = []
     watcher = stage.runtime.spawn(Watcher, seen, mailbox_max=1)
-    watcher.tell(Look(target))
+    watcher.tell(Watch(target))
     stage.settle()
     watcher.tell(Greet("fills"))
     stage.runtime.stop(target)

@@ -1,4 +1,4 @@
-"""Golden bytes of the data lane: what other versions read. Change them only with the protocol."""
+"""Golden bytes of the data lane. Other versions read them: change them only with the protocol."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_golden_envelopes(name: str) -> None:
     assert codec.decode(payload, lambda *_: None) == [envelope]
 
 
-SAID = [
+FULL = [
     "98 00 a72f757365722f78 00 c0 00 aa746573742e6772656574 91a3616e6e 00",
     "98 01 a72f757365722f78 00 c71501 95 a831302e302e302e31 cd63b0 0b a52f74656d70 00 01 "
     "a8746573742e616464 9102 00",
@@ -47,23 +47,23 @@ SHORT = [
 REFUSED = "98 03 a52f74656d70 00 c0 01 a0 93 03 a0 d927"
 
 
-@pytest.mark.parametrize(("version", "said"), [(1, SAID), (2, SHORT)])
-def test_golden_conversation(version: int, said: list[str]) -> None:
-    """An ask that fails and a told message, as they leave the nodes; in version 2 with numbers."""
+@pytest.mark.parametrize(("version", "frames"), [(1, FULL), (2, SHORT)])
+def test_golden_conversation(version: int, frames: list[str]) -> None:
+    """The frames of a tell and a failed ask. Version 2 replaces paths and tags with numbers."""
     pair = Pair(version)
-    nobody = pair.to_far("/user/x")
-    nobody.tell(Greet("ann"))
-    asking = pair.loop.create_task(nobody.ask(Add(2)))
+    missing = pair.to_far("/user/x")
+    missing.tell(Greet("ann"))
+    asking = pair.loop.create_task(missing.ask(Add(2)))
     pair.run_for(0.01)
     assert asking.exception() is not None
     error = "/user/x: there is no actor at this path"
     assert pair.sent == [
-        *((A, B, bytes.fromhex(text)) for text in said),
+        *((A, B, bytes.fromhex(text)) for text in frames),
         (B, A, bytes.fromhex(REFUSED) + error.encode() + b"\x00"),
     ]
 
 
-def test_golden_answer_and_sender() -> None:
+def test_golden_reply_and_sender() -> None:
     pair = Pair()
     adder = pair.far.spawn(Adder, name="x")
     collector = pair.runtime.spawn(Collector, [], name="c")
@@ -85,11 +85,9 @@ def test_golden_answer_and_sender() -> None:
 
 
 class Adder(Actor):
-    """Sums."""
-
     @on(Add)
     def add(self, msg: Add) -> int:
         return msg.amount
 
     def receive(self, message: object, /) -> None:
-        """Anything."""
+        """Ignore other messages."""

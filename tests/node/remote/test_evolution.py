@@ -34,7 +34,7 @@ OLD = "@dataclass\nclass Price: net: int" + TEMPLATE.format(
 NEW = "@dataclass\nclass Price: gross: int" + TEMPLATE.format(
     receipt="cents: int; tip: int", pay="cents: int; fee: int = 0", strict="b: int"
 )
-SIZES = [0, 40_000, 700_000]  # inline, one piece, several pieces
+SIZES = [0, 40_000, 700_000]  # inline, one chunk, several chunks
 
 
 class Bank(Actor):
@@ -86,7 +86,7 @@ def test_every_form_of_message_and_reply_is_matched_by_name(
     app, bank = cluster.apps[source], ref_to(cluster, source, target)
 
     async def talk():
-        # The largest comes first, so the later shapes are defined while its pieces are sent.
+        # The largest comes first, so the later shapes are defined while its chunks are sent.
         messages = [
             cls(fee=30, cents=size + 1, blob=bytes(size))
             for cls in (app.Pay, app.PayAny)

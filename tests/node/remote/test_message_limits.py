@@ -237,7 +237,7 @@ class HugeShape(Ask[int]):
 
 
 async def test_definitions_fit_the_smallest_frame_on_real_sockets():
-    """libzmq would close the connection, and lose what is on it, at a frame that is too large."""
+    """libzmq closes the connection on an oversized frame, losing the messages in flight."""
     async with ActorSystem(port=0, found=True, frame_bytes_max=65536) as far:
         far.spawn(Sink, name="sink")
         address = far.cluster.self_id.address

@@ -1,4 +1,4 @@
-"""Two runtimes back to back: tell, ask, forward, errors, and whatever a peer may send."""
+"""Remote messaging between two runtimes: tell, ask, forward, errors and invalid input."""
 
 from __future__ import annotations
 
@@ -104,8 +104,7 @@ def test_ask_across_nodes_with_messages_lists_and_plain_values() -> None:
     assert pair.refused == []
 
 
-def test_refs_in_messages_lead_home() -> None:
-    """A ref to one of ours comes back as the very ref of the actor."""
+def test_ref_in_a_message_reaches_the_original_actor() -> None:
     pair, ref = shop()
     seen: list[Any] = []
 
@@ -162,7 +161,7 @@ def test_ask_fails_at_once_when_the_node_is_gone(how: str) -> None:
         assert pair.letters[0].message == Buy(7)
 
 
-def test_own_mistakes_raise_where_the_message_is_sent() -> None:
+def test_invalid_message_raises_at_the_sender() -> None:
     pair, ref = shop()
 
     class Unnamed:
@@ -173,18 +172,19 @@ def test_own_mistakes_raise_where_the_message_is_sent() -> None:
         ("text", "str is not a registered message"),
         (Greet("\ud800"), "test.greet: cannot be encoded"),
         (Greet("x" * 20_000_000), "the limit is 8384512; send it in parts"),
-        (Buy("3"), r"Buy\.amount: expected int, got str"),  # type: ignore[arg-type]  # the test
+        # deliberately wrong
+        (Buy("3"), r"Buy\.amount: expected int, got str"),  # type: ignore[arg-type]
     ]:
         with pytest.raises(MessageError, match=text):
             ref.tell(wrong)
     with pytest.raises(MessageError, match=r"Buy\.amount"):
-        pair.run(ref.ask(Buy("3")))  # type: ignore[arg-type]  # that is the test
+        pair.run(ref.ask(Buy("3")))  # type: ignore[arg-type]  # deliberately wrong
     assert pair.sent == []
     assert pair.run(ref.ask(Buy(1))).amount == 1
 
 
-def test_message_type_unknown_on_the_other_side() -> None:
-    """Counted, a dead letter there, and the ask learns it; the link lives on (I-132)."""
+def test_unreadable_message_is_a_dead_letter_and_the_link_stays_open() -> None:
+    """I-132."""
     pair, ref = shop()
     known = msgpack.packb([1, "/user/shop", 0, None, 77, "nobody.knows", [1], 0], use_bin_type=True)
     pair.far.remote.inbound.frame(A, known, LinkMemory(1 << 20))
@@ -201,8 +201,7 @@ def test_message_type_unknown_on_the_other_side() -> None:
     assert pair.run(ref.ask(Buy(1))).amount == 1
 
 
-def test_held_ask_is_forwarded_to_another_node_and_answered_from_there() -> None:
-    """An ask of B that reached A's proxy is answered by whoever hosts; and one of A's own."""
+def test_forwarded_local_and_remote_asks_are_answered_by_the_host() -> None:
     pair, _ = shop()
     held: list[tuple[NodeId | None, Delivery]] = []
     Intercept(pair.runtime, lambda node, what: held.append((node, what)))
@@ -223,12 +222,12 @@ def test_held_ask_is_forwarded_to_another_node_and_answered_from_there() -> None
     assert [letter.recipient for letter in pair.far_letters] == ["10.0.0.2:25520/user/x"]
 
 
-def test_forwarded_ask_that_is_dropped_fails_at_its_asker() -> None:
+def test_dropped_forwarded_ask_fails_at_the_caller() -> None:
     pair, _ = shop()
     gone = NodeId("10.0.0.3", 25520, 3)
 
     def forward(_node, delivery):
-        delivery.path = "/user/shop"  # no router takes this path back
+        delivery.path = "/user/shop"  # no path router buffers this path
         pair.runtime.forward(delivery, gone)
 
     Intercept(pair.runtime, forward)
@@ -240,8 +239,8 @@ def test_forwarded_ask_that_is_dropped_fails_at_its_asker() -> None:
         assert "10.0.0.3:25520/user/shop cannot be reached" in str(asking.exception())
 
 
-def test_forward_of_what_cannot_be_encoded_is_a_dead_letter() -> None:
-    """I-134: nobody who could be told is there when a buffer is flushed."""
+def test_forwarded_message_that_cannot_be_encoded_is_a_dead_letter() -> None:
+    """I-134: when a buffer is flushed, there is no caller to raise to."""
     pair, _ = shop()
     pair.runtime.forward(Delivery(Greet("\ud800"), None, None, "/singleton/x"), B)
     assert pair.whys() == ["NOT_SENT"]
@@ -259,7 +258,7 @@ def test_two_envelopes_in_one_frame() -> None:
     assert seen == [Greet("a"), Greet("b")]
 
 
-def test_own_node_is_reached_without_the_wire() -> None:
+def test_local_message_is_not_serialized() -> None:
     pair, _ = shop()
     seen: list[Any] = []
     ref = pair.runtime.spawn(Collector, seen, name="c")
@@ -293,7 +292,7 @@ ENVELOPES = st.tuples(
 @settings(max_examples=150, deadline=None)
 @given(st.lists(ENVELOPES | st.binary(max_size=40), max_size=4))
 def test_no_frame_raises_or_stops_the_node(parts: list[Any]) -> None:
-    """I-132, I-133: whatever a peer sends, also between good envelopes."""
+    """I-132, I-133: arbitrary input, also between valid envelopes."""
     pair, ref = shop()
     frame = b"".join(p if isinstance(p, bytes) else msgpack.packb(p) for p in parts)
     pair.far.remote.inbound.frame(A, frame, LinkMemory(1 << 20))
@@ -312,8 +311,7 @@ def test_thousands_of_random_frames() -> None:
 
 
 @pytest.mark.parametrize("when_full", ["drop", "fail", "wait"])
-def test_an_ask_of_a_full_mailbox_on_another_node_says_so(when_full: WhenFull) -> None:
-    """Busy is not dead."""
+def test_ask_to_a_full_remote_mailbox_raises_mailbox_full_error(when_full: WhenFull) -> None:
 
     class Slow(Actor):
         async def receive(self, message: object, /) -> int:
@@ -333,7 +331,7 @@ def test_an_ask_of_a_full_mailbox_on_another_node_says_so(when_full: WhenFull) -
     assert [type(answer) for answer in answers if answer != 7] == [MailboxFullError] * 4
 
 
-def test_a_full_link_is_no_dead_actor() -> None:
+def test_ask_over_a_full_link_raises_link_full_error() -> None:
     pair = Pair()
     pair.settle()
     link = pair.link(A, B)

@@ -1,4 +1,4 @@
-"""Numbers in place of paths and tags: defined once, renewed, and never guessed (I-136)."""
+"""Interning: numbers replace paths and tags on a connection (I-136)."""
 
 from __future__ import annotations
 
@@ -26,8 +26,6 @@ from tests.support.runtimes import A, B, Collector, Greet, Pair
 
 @message("short.blob")
 class Blob:
-    """Large, if asked to be."""
-
     data: bytes
 
 
@@ -35,8 +33,8 @@ def frame(*values: object) -> bytes:
     return b"".join(msgpack.packb(value) for value in values)
 
 
-def scene() -> tuple[Pair, list[Any], LinkMemory]:
-    """Node b has an actor "x", and a connection from node a that said nothing yet."""
+def connected() -> tuple[Pair, list[Any], LinkMemory]:
+    """Return a pair whose node b has an actor "x", its messages, and a new connection's state."""
     pair = Pair()
     got: list[Any] = []
     pair.far.spawn(Collector, got, name="x")
@@ -49,8 +47,8 @@ TAG = [DEFINE_TAG, 2, "test.greet"]
 TELL = [SHORT_TELL, 1, 2, ["ann"]]
 
 
-def test_what_was_defined_is_understood_as_long_as_the_connection_lasts() -> None:
-    pair, got, memory = scene()
+def test_definitions_last_as_long_as_the_connection() -> None:
+    pair, got, memory = connected()
     pair.far.remote.inbound.frame(A, frame(TARGET, TAG, TELL), memory)
     pair.far.remote.inbound.frame(A, frame(TELL, TELL), memory)
     pair.settle()
@@ -61,8 +59,8 @@ def test_what_was_defined_is_understood_as_long_as_the_connection_lasts() -> Non
     assert pair.refused == [("bad envelope", "a short message whose target or tag is not defined")]
 
 
-def test_a_number_may_be_defined_anew() -> None:
-    pair, got, memory = scene()
+def test_number_can_be_redefined() -> None:
+    pair, got, memory = connected()
     other: list[Any] = []
     pair.far.spawn(Collector, other, name="y")
     pair.settle()
@@ -73,9 +71,9 @@ def test_a_number_may_be_defined_anew() -> None:
 
 
 @pytest.mark.parametrize("piece", [False, True])
-def test_what_a_refused_frame_defines_holds_for_the_next_one(*, piece: bool) -> None:
-    """The cluster may become ours on the same connection: its names must not be lost."""
-    pair, got, memory = scene()
+def test_definitions_in_a_refused_frame_apply_to_later_frames(*, piece: bool) -> None:
+    """The peer may join this cluster later and keep using the same connection."""
+    pair, got, memory = connected()
     first = frame(TARGET, TAG, TELL)
     if piece:
         made = only_piece(first, b"x" * 40_000)
@@ -90,9 +88,8 @@ def test_what_a_refused_frame_defines_holds_for_the_next_one(*, piece: bool) -> 
     assert got == [Greet("ann")], "the refused message itself is not delivered"
 
 
-def test_more_names_than_numbers() -> None:
-    """A full table begins anew, in the middle of a stream of messages."""
-    pair, got, _ = scene()
+def test_full_table_is_reset_without_losing_messages() -> None:
+    pair, got, _ = connected()
     refs = [pair.to_far(f"/user/{number}") for number in range(NAMES_MAX + 500)]
     x = pair.to_far("/user/x")
     for number, ref in enumerate(refs):
@@ -109,8 +106,8 @@ def test_more_names_than_numbers() -> None:
     }
 
 
-def test_a_cell_that_ended_gives_its_number_to_its_successor() -> None:
-    pair, got, _ = scene()
+def test_interned_path_reaches_a_new_actor_with_the_same_name() -> None:
+    pair, got, _ = connected()
     x = pair.to_far("/user/x")
     x.tell(Greet("one"))
     pair.run_for(0.1)
@@ -130,7 +127,7 @@ def test_a_cell_that_ended_gives_its_number_to_its_successor() -> None:
     "values",
     [
         [[SHORT_TELL, 1, 2, ["ann"]]],  # not defined
-        [TARGET, TAG, [SHORT_TELL, 2, 1, ["ann"]]],  # a tag is no target
+        [TARGET, TAG, [SHORT_TELL, 2, 1, ["ann"]]],  # target and tag are swapped
         [TARGET, TAG, [SHORT_TELL, True, 2, ["ann"]]],
         [TARGET, TAG, [SHORT_TELL, [1], 2, ["ann"]]],
         [TARGET, TAG, [SHORT_TELL, -1, 2, ["ann"]]],
@@ -151,8 +148,8 @@ def test_a_cell_that_ended_gives_its_number_to_its_successor() -> None:
         [[99, 1, 2]],
     ],
 )
-def test_nonsense_is_refused_and_the_next_message_is_read(values: list[Any]) -> None:
-    pair, got, memory = scene()
+def test_invalid_short_form_is_refused_and_the_next_message_is_read(values: list[Any]) -> None:
+    pair, got, memory = connected()
     pair.far.remote.inbound.frame(A, frame(*values), memory)
     pair.far.remote.inbound.frame(A, frame(TARGET, TAG, TELL), memory)
     pair.settle()
@@ -160,9 +157,9 @@ def test_nonsense_is_refused_and_the_next_message_is_read(values: list[Any]) -> 
     assert got == [Greet("ann")]
 
 
-def test_nobody_defines_an_actor_of_another_node_as_its_sender() -> None:
-    """Identity is the connection, never a field in the payload (I-67)."""
-    pair, got, memory = scene()
+def test_peer_cannot_define_a_sender_on_another_node() -> None:
+    """I-67: the connection identifies the sender, never a field of the payload."""
+    pair, got, memory = connected()
     codec = pair.runtime.remote._codec
     forged = pair.runtime.ref_at(B._replace(uid=3), "/user/boss", 1)
     pair.far.remote.inbound.frame(A, codec.pack([DEFINE_SENDER, 5, forged]), memory)
@@ -172,16 +169,16 @@ def test_nobody_defines_an_actor_of_another_node_as_its_sender() -> None:
     assert [reason for reason, _ in pair.refused] == ["bad envelope"] * 2
 
 
-def test_an_answer_nobody_waits_for_is_counted() -> None:
-    pair, _, memory = scene()
+def test_unexpected_reply_is_counted() -> None:
+    pair, _, memory = connected()
     pair.far.remote.inbound.frame(A, frame([SHORT_REPLY, 7, 1], [SHORT_REPLY, "7", 1]), memory)
     assert pair.far.counters["late answers"] == 2
 
 
 @pytest.mark.parametrize("size", [32 * 1024 - 1, 32 * 1024, 256 * 1024, 256 * 1024 + 1])
-def test_bytes_of_any_size_come_out_as_they_went_in(size: int) -> None:
-    """Inline, as one piece, and in pieces."""
-    pair, got, memory = scene()
+def test_bytes_of_any_size_round_trip(size: int) -> None:
+    """Inline, as one chunk, and as several chunks."""
+    pair, got, memory = connected()
     data = bytes(range(256)) * (size // 256 + 1)
     pair.to_far("/user/x").tell(Blob(data[:size]))
     link = pair.links[A, B]
@@ -199,30 +196,28 @@ def test_bytes_of_any_size_come_out_as_they_went_in(size: int) -> None:
 
 @message("short.list")
 class Numbers:
-    """Large without a large field."""
+    """A large message with no single large field."""
 
     values: list[int]
 
 
 @message("short.blob.ask")
 class GiveBlob(Ask[bytes]):
-    """Answered with so many bytes."""
+    """Request `size` bytes."""
 
     size: int
     data: bytes = b""
 
 
 class Giver(Actor):
-    """Answers."""
-
     @on(GiveBlob)
     def give(self, msg: GiveBlob) -> bytes:
         return bytes(msg.size)
 
 
 @pytest.mark.parametrize("limit", [20_000, 50_000, 300_000])
-def test_what_is_too_large_is_refused_in_every_form(limit: int) -> None:
-    """The receiver would end the connection: inline, as a part, asked, told, or as an answer."""
+def test_oversized_message_is_refused_in_every_form(limit: int) -> None:
+    """The receiver would close the connection on an oversized tell, ask or reply."""
     pair = Pair(envelope_bytes_max=limit)
     pair.far.spawn(Giver, name="g")
     pair.settle()
@@ -235,4 +230,4 @@ def test_what_is_too_large_is_refused_in_every_form(limit: int) -> None:
         pair.run(ref.ask(GiveBlob(1, bytes(limit + 1))))
     with pytest.raises(ActorFailedError, match="the limit is"):
         pair.run(ref.ask(GiveBlob(limit + 1)))
-    assert pair.run(ref.ask(GiveBlob(7))) == bytes(7), "and nothing of it is left over"
+    assert pair.run(ref.ask(GiveBlob(7))) == bytes(7), "a refused message left data behind"

@@ -1,7 +1,4 @@
-"""Messages to a singleton: held, forwarded, and in order.
-
-Guards I-53 to I-58, I-60 (as far as the proxy goes).
-"""
+"""The singleton proxy: buffering, forwarding and message order (I-53 to I-58, part of I-60)."""
 
 from __future__ import annotations
 
@@ -38,7 +35,7 @@ C = NodeId("10.0.0.3", 25520, 3)
 
 
 class Ledger(Actor):
-    """Keeps what it is told, and the sum of what it is asked to add."""
+    """Logs its messages and keeps a running total."""
 
     def __init__(self, log: list[str]) -> None:
         self.log = log
@@ -46,21 +43,20 @@ class Ledger(Actor):
 
     @on(Greet)
     def greet(self, msg: Greet) -> None:
-        """Write it down."""
         self.log.append(msg.name)
 
     @on(Add)
     def add(self, msg: Add) -> int:
-        """Answer with the sum."""
         self.log.append(f"+{msg.amount}")
         self.total += msg.amount
         return self.total
 
 
 class Trio(Stage):
-    """Three nodes on one loop, each with its proxies; links keep order, `delay_s` says how slow.
+    """Three nodes with proxies on one loop, connected by ordered links with delays of `delay_s`.
 
-    `cut` links drop and say so; `lossy` ones drop silently. `log` is what instances handled.
+    Links in `cut` report dropped frames; those in `lossy` drop them silently. `log` lists the
+    messages that instances handled.
     """
 
     def __init__(self) -> None:
@@ -100,16 +96,15 @@ class Trio(Stage):
             self.loop.call_later(delay_s, self.nodes[to].remote.inbound.frame, me, data, memory)
 
     def ref(self, node: NodeId) -> ActorRef[Any]:
-        """What a user on this node holds."""
         return self.proxies[node].get(TYPE).ref
 
     def route(self, host: NodeId | None, *nodes: NodeId, in_reach: bool = True) -> None:
-        """These nodes learn who hosts; without any, all do."""
+        """Announce `host` to `nodes`, or to all nodes by default."""
         for node in nodes or self.nodes:
             self.proxies[node].route(RouteSingleton(TYPE, host, 1, former_in_reach=in_reach))
 
     def start(self, node: NodeId) -> ActorRef[Any]:
-        """Start the instance there."""
+        """Start an instance on `node`."""
         instance = self.nodes[node].spawn_at(
             PREFIX + TYPE,
             Ledger,
@@ -121,12 +116,11 @@ class Trio(Stage):
         return instance
 
     def stop(self, node: NodeId, cause: StopCause = StopCause.STOPPED) -> None:
-        """Order the instance there to stop."""
         runtime = self.nodes[node]
         runtime.stop(runtime.ref_at(None, PREFIX + TYPE), StopReason(cause))
 
     def greet(self, node: NodeId, *names: str) -> None:
-        """Tell the singleton from this node."""
+        """Send one Greet per name from `node`."""
         for name in names:
             self.ref(node).tell(Greet(name))
 
@@ -137,7 +131,7 @@ def trio() -> Trio:
 
 
 def test_messages_wait_for_the_first_host_and_keep_their_order(trio: Trio) -> None:
-    """I-53: also those that were sent to a host that is only elected."""
+    """I-53: this includes messages sent to a host whose instance has not started yet."""
     trio.route(B, A, C)
     trio.greet(A, "a1", "a2")
     trio.greet(B, "b1")
@@ -154,8 +148,8 @@ def test_messages_wait_for_the_first_host_and_keep_their_order(trio: Trio) -> No
     assert trio.letters == []
 
 
-def test_an_ask_is_answered_straight_to_the_asker(trio: Trio) -> None:
-    """I-57: a forwards to b; the answer does not come back through a."""
+def test_reply_to_a_forwarded_ask_goes_directly_to_the_caller(trio: Trio) -> None:
+    """I-57."""
     trio.start(B)
     trio.route(B, A, B)
     trio.route(A, C)
@@ -164,7 +158,7 @@ def test_an_ask_is_answered_straight_to_the_asker(trio: Trio) -> None:
     assert trio.frames == [(C, A), (A, B), (B, C)]
 
 
-def test_a_held_ask_is_answered_when_there_is_a_host(trio: Trio) -> None:
+def test_buffered_ask_is_answered_once_there_is_a_host(trio: Trio) -> None:
     asks = [trio.loop.create_task(trio.ref(A).ask(Add(amount))) for amount in (1, 2)]
     trio.run_for(1.0)
     trio.start(B)
@@ -173,7 +167,7 @@ def test_a_held_ask_is_answered_when_there_is_a_host(trio: Trio) -> None:
     assert [ask.result() for ask in asks] == [1, 3]
 
 
-def test_a_late_answer_is_dropped_where_it_was_asked(trio: Trio) -> None:
+def test_late_reply_is_dropped_at_the_caller(trio: Trio) -> None:
     trio.route(B, A)
     with pytest.raises(AskTimeoutError):
         trio.run(trio.ref(A).ask(Add(1), timeout_s=0.5))
@@ -220,8 +214,9 @@ def test_an_ask_that_finds_the_buffer_full_fails_at_once(trio: Trio) -> None:
         trio.run(trio.ref(A).ask(Add(1)), within_s=0.001)
 
 
-def test_views_that_differ_do_not_make_a_message_circle(trio: Trio) -> None:
-    """It is held after the last hop, and goes one on each `RETRY_S`, or by a new route."""
+def test_conflicting_routes_do_not_cause_a_forwarding_loop(trio: Trio) -> None:
+    """At the hop limit the message is buffered. It then makes one hop per `RETRY_S` or new
+    route."""
     trio.route(B, A)
     trio.route(A, B)
     trio.greet(A, "once")
@@ -237,30 +232,29 @@ def test_views_that_differ_do_not_make_a_message_circle(trio: Trio) -> None:
     assert trio.log == ["once"]
 
 
-def test_a_message_at_its_last_hop_goes_on_where_the_route_was_right_all_the_time(
+def test_message_at_the_hop_limit_is_retried_without_a_route_change(
     trio: Trio,
 ) -> None:
-    """Two views differed while it made its hops, and they agree on the one that is here."""
     trio.route(B, A)
     trio.start(B)
-    trio.proxies[A].deliver(C, Delivery(Greet("tired"), None, None, PREFIX + TYPE, hops=HOPS_MAX))
+    trio.proxies[A].deliver(C, Delivery(Greet("looped"), None, None, PREFIX + TYPE, hops=HOPS_MAX))
     trio.route(B, B)
     trio.run_for(RETRY_S + 0.1)
-    assert trio.log == ["tired"]
+    assert trio.log == ["looped"]
 
 
-def test_a_message_at_its_last_hop_does_not_block_others(trio: Trio) -> None:
+def test_message_at_the_hop_limit_does_not_block_others(trio: Trio) -> None:
     trio.start(A)
     trio.route(A, A, B)
-    tired = Delivery(Greet("tired"), None, None, PREFIX + TYPE, hops=HOPS_MAX)
-    trio.proxies[B].deliver(C, tired)
+    at_hop_limit = Delivery(Greet("looped"), None, None, PREFIX + TYPE, hops=HOPS_MAX)
+    trio.proxies[B].deliver(C, at_hop_limit)
     trio.greet(B, "fresh")
     trio.run_for(0.1)
     assert trio.log == ["fresh"]
 
 
-def test_what_could_not_be_sent_waits_for_the_next_host(trio: Trio) -> None:
-    """The host died, and nobody has said so yet."""
+def test_unsent_messages_wait_for_the_next_host(trio: Trio) -> None:
+    """The host has died, but the failure has not been detected yet."""
     trio.start(A)
     trio.route(A)
     trio.cut |= {(C, A)}
@@ -278,8 +272,8 @@ def test_what_could_not_be_sent_waits_for_the_next_host(trio: Trio) -> None:
     assert trio.letters == []
 
 
-def test_what_could_not_be_sent_is_tried_again(trio: Trio) -> None:
-    """A link that comes back needs no new route; until then one attempt per `RETRY_S`."""
+def test_unsent_messages_are_retried(trio: Trio) -> None:
+    """There is one attempt per `RETRY_S`, so a restored link needs no new route."""
     trio.start(A)
     trio.route(A)
     trio.cut |= {(C, A)}
@@ -292,8 +286,8 @@ def test_what_could_not_be_sent_is_tried_again(trio: Trio) -> None:
     assert trio.log == ["c1", "c2", "c3"]
 
 
-def test_what_could_not_be_forwarded_is_taken_back_too(trio: Trio) -> None:
-    """C asks over A, whose link to the host B is gone: A keeps it, and C is answered."""
+def test_message_that_cannot_be_forwarded_is_buffered_again(trio: Trio) -> None:
+    """C asks through A, whose link to the host B is down."""
     trio.start(B)
     trio.route(B, A, B)
     trio.route(A, C)
@@ -306,7 +300,7 @@ def test_what_could_not_be_forwarded_is_taken_back_too(trio: Trio) -> None:
     assert asked.result() == 2
 
 
-def test_what_comes_back_after_the_route_changed_goes_the_new_way(trio: Trio) -> None:
+def test_message_returned_after_a_route_change_takes_the_new_route(trio: Trio) -> None:
     trio.start(B)
     trio.route(A)
     trio.cut |= {(C, A)}
@@ -317,7 +311,7 @@ def test_what_comes_back_after_the_route_changed_goes_the_new_way(trio: Trio) ->
 
 
 def planned_move(trio: Trio, *, slow_s: float) -> None:
-    """a hosts and moves to b, and its messages to b are slow; c sends all the time."""
+    """Move the singleton from A to B over a slow link while C keeps sending."""
     trio.start(A)
     trio.route(A)
     trio.greet(C, "c1")
@@ -325,7 +319,7 @@ def planned_move(trio: Trio, *, slow_s: float) -> None:
     trio.delay_s[A, B] = slow_s
     trio.stop(A)
     trio.route(B, A)
-    trio.greet(C, "c2", "c3")  # c does not know yet
+    trio.greet(C, "c2", "c3")  # C still routes to A
     trio.run_for(0.01)
     trio.start(B)
     trio.route(B, B, C)
@@ -334,19 +328,18 @@ def planned_move(trio: Trio, *, slow_s: float) -> None:
 
 
 def test_order_is_kept_over_a_planned_move(trio: Trio) -> None:
-    """What went over the former host arrives before what goes straight to the new one."""
+    """Messages forwarded by the former host arrive before those sent directly to the new one."""
     planned_move(trio, slow_s=0.3)
     assert trio.log == ["c1", "c2", "c3", "c4", "c5"]
     assert trio.letters == []
 
 
-def test_nobody_waits_for_a_drain_that_takes_too_long(trio: Trio) -> None:
-    """At most a second, then order is given up."""
+def test_drain_timeout_gives_up_message_order(trio: Trio) -> None:
     planned_move(trio, slow_s=1.5 * DRAIN_TIMEOUT_S)
     assert trio.log == ["c1", "c4", "c5", "c2", "c3"]
 
 
-def test_nobody_waits_after_a_crash(trio: Trio) -> None:
+def test_no_drain_after_a_crash(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)
     trio.greet(C, "c1")
@@ -359,7 +352,7 @@ def test_nobody_waits_after_a_crash(trio: Trio) -> None:
     assert trio.log == ["c1", "c2"]
 
 
-def test_nobody_waits_when_nothing_was_sent_to_the_former_host(trio: Trio) -> None:
+def test_no_drain_when_nothing_was_sent_to_the_former_host(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)
     trio.run_for(0.1)
@@ -371,7 +364,7 @@ def test_nobody_waits_when_nothing_was_sent_to_the_former_host(trio: Trio) -> No
     assert trio.log == ["c1"]
 
 
-def test_a_mark_that_cannot_be_sent_holds_nothing_up(trio: Trio) -> None:
+def test_unsendable_drain_marker_delays_nothing(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)
     trio.greet(C, "c1")
@@ -384,8 +377,8 @@ def test_a_mark_that_cannot_be_sent_holds_nothing_up(trio: Trio) -> None:
     assert trio.log == ["c1", "c2"]
 
 
-def test_the_new_host_may_be_the_sender_s_own_node(trio: Trio) -> None:
-    """The mark, and an ask on its way, come back to where they began."""
+def test_order_is_kept_when_the_sender_becomes_the_host(trio: Trio) -> None:
+    """The drain marker and an ask in flight return to the node that sent them."""
     trio.start(A)
     trio.route(A)
     trio.greet(C, "c1")
@@ -426,8 +419,8 @@ def test_two_moves_in_a_row_keep_the_order_too(trio: Trio) -> None:
     assert trio.letters == []
 
 
-def test_what_is_passed_on_keeps_its_order_when_the_next_host_changes(trio: Trio) -> None:
-    """c notices nothing, so it is for a to wait."""
+def test_forwarded_messages_keep_their_order_when_the_route_changes(trio: Trio) -> None:
+    """C's route does not change, so A has to drain."""
     trio.route(A, C)
     trio.route(B, A)
     trio.greet(C, "c1")
@@ -441,7 +434,7 @@ def test_what_is_passed_on_keeps_its_order_when_the_next_host_changes(trio: Trio
     assert trio.log == ["c1", "c2"]
 
 
-def test_time_without_a_host_does_not_count_against_a_mark(trio: Trio) -> None:
+def test_time_without_a_host_does_not_count_towards_the_drain_timeout(trio: Trio) -> None:
     trio.route(A, C)
     trio.greet(C, "c1")
     trio.route(B, C)
@@ -456,7 +449,7 @@ def test_time_without_a_host_does_not_count_against_a_mark(trio: Trio) -> None:
     assert trio.log == ["c1", "c2"]
 
 
-def test_a_message_outlasts_more_hops_than_the_wire_counts(trio: Trio) -> None:
+def test_message_survives_more_hops_than_the_wire_format_can_count(trio: Trio) -> None:
     trio.route(B, A)
     trio.route(A, B)
     trio.greet(A, "once")
@@ -467,8 +460,8 @@ def test_a_message_outlasts_more_hops_than_the_wire_counts(trio: Trio) -> None:
     assert trio.log == ["once"]
 
 
-def test_what_comes_over_another_node_does_not_wait_for_our_drain(trio: Trio) -> None:
-    """It may be what the mark follows; to hold it would be a deadlock."""
+def test_forwarded_message_does_not_wait_for_the_local_drain(trio: Trio) -> None:
+    """The drain marker may be queued behind it, so buffering it could deadlock."""
     trio.start(A)
     trio.route(A)
     trio.greet(C, "c1")
@@ -485,7 +478,7 @@ def test_what_comes_over_another_node_does_not_wait_for_our_drain(trio: Trio) ->
     assert trio.log == ["c1", "foreign", "c2"]
 
 
-def test_a_mark_is_answered_and_never_seen_by_the_actor(trio: Trio) -> None:
+def test_drain_marker_is_answered_without_reaching_the_actor(trio: Trio) -> None:
     trio.start(B)
     trio.route(B)
     assert trio.run(trio.ref(A).ask(DrainMark())) is True
@@ -495,8 +488,8 @@ def test_a_mark_is_answered_and_never_seen_by_the_actor(trio: Trio) -> None:
     assert trio.letters == []
 
 
-def test_an_instance_that_ended_by_itself_loses_nothing_that_comes_later(trio: Trio) -> None:
-    """Between its end and its manager's word the messages wait."""
+def test_messages_are_buffered_after_an_instance_stops_itself(trio: Trio) -> None:
+    """They arrive before the singleton manager has updated the route."""
     trio.start(A)
     trio.route(A)
     trio.stop(A)
@@ -512,7 +505,7 @@ def test_an_instance_that_ended_by_itself_loses_nothing_that_comes_later(trio: T
     assert trio.letters == []
 
 
-def test_what_reached_the_mailbox_is_handled_before_the_stop(trio: Trio) -> None:
+def test_queued_messages_are_handled_before_the_stop(trio: Trio) -> None:
     """I-27."""
     trio.start(A)
     trio.route(A, A)
@@ -522,8 +515,8 @@ def test_what_reached_the_mailbox_is_handled_before_the_stop(trio: Trio) -> None
     assert trio.log == [str(number) for number in range(100)]
 
 
-def test_a_type_without_a_proxy_here(trio: Trio) -> None:
-    """I-41: a peer may believe that this node hosts; the message is a dead letter."""
+def test_message_for_a_type_without_a_proxy_is_a_dead_letter(trio: Trio) -> None:
+    """I-41: a peer may wrongly consider this node the host."""
     trio.nodes[A].ref_at(B, PREFIX + "unknown").tell(Greet("hello"))
     trio.proxies[B].route(RouteSingleton("unknown", A, 1))
     trio.run_for(0.1)
@@ -534,19 +527,19 @@ def test_a_type_without_a_proxy_here(trio: Trio) -> None:
     assert trio.letters[1].why is Why.NOT_SENT
 
 
-def test_a_message_that_cannot_travel_is_refused_wherever_the_host_is(trio: Trio) -> None:
+def test_unregistered_message_is_refused_wherever_the_host_is(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)
 
-    class Untravelled:
-        """No @message."""
+    class Unregistered:
+        """Lacks the @message decorator."""
 
     for node in (A, B):
         with pytest.raises(MessageError):
-            trio.ref(node).tell(Untravelled())
+            trio.ref(node).tell(Unregistered())
 
 
-def test_the_proxy_of_a_type_is_one(trio: Trio) -> None:
+def test_each_type_has_one_proxy(trio: Trio) -> None:
     """I-59."""
     proxies = trio.proxies[A]
     assert proxies.get(TYPE) is proxies.get(TYPE)
@@ -554,7 +547,7 @@ def test_the_proxy_of_a_type_is_one(trio: Trio) -> None:
     assert proxies.get("other") is not proxies.get(TYPE)
 
 
-def test_at_the_end_what_is_held_becomes_dead_letters(trio: Trio) -> None:
+def test_buffered_messages_become_dead_letters_on_close(trio: Trio) -> None:
     trio.greet(A, "a1")
     asked = trio.loop.create_task(trio.ref(A).ask(Add(1)))
     trio.settle()
@@ -566,7 +559,7 @@ def test_at_the_end_what_is_held_becomes_dead_letters(trio: Trio) -> None:
 
 
 def test_asks_without_a_host_fail_at_once_when_the_node_leaves(trio: Trio) -> None:
-    """Nobody waits out the time of an ask that nobody will answer; told messages stay held."""
+    """Tells and asks from other nodes stay buffered."""
     trio.greet(A, "held")
     held = trio.loop.create_task(trio.ref(A).ask(Add(1), timeout_s=60.0))
     foreign = trio.loop.create_task(trio.nodes[B].ref_at(A, PREFIX + TYPE).ask(Add(2)))
@@ -586,7 +579,7 @@ def test_asks_without_a_host_fail_at_once_when_the_node_leaves(trio: Trio) -> No
     assert (foreign.result(), answered.result()) == (2, 6)
 
 
-def test_asks_for_the_instance_here_that_has_ended_fail_when_the_node_leaves(trio: Trio) -> None:
+def test_asks_for_a_stopped_local_instance_fail_when_the_node_leaves(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)
     trio.stop(A)
@@ -599,25 +592,25 @@ def test_asks_for_the_instance_here_that_has_ended_fail_when_the_node_leaves(tri
     assert isinstance(asking.exception(), DeadActorError)
 
 
-def test_drain_mark_that_is_lost_is_no_dead_letter_of_the_user(trio: Trio) -> None:
+def test_lost_drain_marker_is_not_a_dead_letter(trio: Trio) -> None:
     for path in (PREFIX + TYPE, PREFIX + "unknown", "/user/nobody"):
         trio.nodes[A].dead_letter(Delivery(DrainMark(), None, None, path), path, Why.SHUTDOWN)
     assert trio.letters == []
     assert trio.nodes[A].counters == {"own messages lost: shutdown": 3}
 
 
-# Handed back
+# Messages that a stopping instance returns to the proxy
 
 
-def lose(trio: Trio, node: NodeId, cause: StopCause = StopCause.LEASE_LOST) -> None:
-    """The instance there may not act any more, and is told to stop."""
+def revoke_and_stop(trio: Trio, node: NodeId, cause: StopCause = StopCause.LEASE_LOST) -> None:
+    """Revoke the authority of the instance on `node` and stop it."""
     trio.nodes[node].gate.extend(0.0)
     trio.stop(node, cause)
     trio.settle()
 
 
-def test_what_an_instance_has_not_handled_goes_to_the_next_one_in_its_order(trio: Trio) -> None:
-    """Before what came later; and asks are answered from there."""
+def test_unhandled_messages_go_to_the_next_instance_in_order(trio: Trio) -> None:
+    """They precede later messages, and the next instance replies to the asks."""
     trio.start(A)
     trio.route(A)
     trio.nodes[A].gate.extend(0.0)
@@ -639,12 +632,12 @@ def test_what_an_instance_has_not_handled_goes_to_the_next_one_in_its_order(trio
     trio.run_for(0.1)
     assert sorted(trio.log) == ["+1", "+1", "a1", "a2", "c1", "c2"]
     assert trio.log.index("a1") < trio.log.index("a2")
-    assert trio.log.index("c1") < trio.log.index("c2"), "though c2 is held where the instance is"
+    assert trio.log.index("c1") < trio.log.index("c2"), "c2 was buffered on the new host"
     assert sorted(ask.result() for ask in asks) == [1, 2]
     assert trio.letters == []
 
 
-def test_where_the_next_host_is_known_they_leave_at_once(trio: Trio) -> None:
+def test_returned_messages_are_forwarded_at_once_if_the_next_host_is_known(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)
     trio.nodes[A].gate.extend(0.0)
@@ -652,12 +645,12 @@ def test_where_the_next_host_is_known_they_leave_at_once(trio: Trio) -> None:
     trio.settle()
     trio.start(B)
     trio.route(B)
-    lose(trio, A)
+    revoke_and_stop(trio, A)
     trio.run_for(0.1)
     assert trio.log == ["a1", "a2"]
 
 
-def test_with_a_full_buffer_the_newest_are_dropped(trio: Trio) -> None:
+def test_returned_messages_displace_the_newest_from_a_full_buffer(trio: Trio) -> None:
     proxy = trio.proxies[A].get(TYPE, buffer_size=3)
     trio.start(A)
     trio.route(A)
@@ -666,7 +659,7 @@ def test_with_a_full_buffer_the_newest_are_dropped(trio: Trio) -> None:
     trio.settle()
     trio.route(None)
     trio.greet(A, "3", "4")
-    lose(trio, A)
+    revoke_and_stop(trio, A)
     assert proxy.held_count == 3
     assert [letter.message for letter in trio.letters] == [Greet("4")]
 
@@ -681,29 +674,31 @@ def test_with_a_full_buffer_the_newest_are_dropped(trio: Trio) -> None:
         (StopCause.FAILED, 1),
     ],
 )
-def test_only_what_has_a_successor_hands_back(trio: Trio, cause: StopCause, letters: int) -> None:
+def test_messages_are_returned_unless_the_instance_failed(
+    trio: Trio, cause: StopCause, letters: int
+) -> None:
     trio.start(A)
     trio.route(A)
     trio.nodes[A].gate.extend(0.0)
     trio.greet(A, "1")
     trio.settle()
-    lose(trio, A, cause)
+    revoke_and_stop(trio, A, cause)
     assert len(trio.letters) == letters
     assert trio.proxies[A].get(TYPE).held_count == 1 - letters
 
 
-def test_what_is_meant_for_this_very_instance_is_not_handed_on(trio: Trio) -> None:
+def test_message_addressed_to_one_instance_is_not_forwarded(trio: Trio) -> None:
     instance = trio.start(A)
     trio.route(A)
     trio.nodes[A].gate.extend(0.0)
     instance.tell(Greet("you"))
     trio.greet(A, "anybody")
     trio.settle()
-    lose(trio, A)
+    revoke_and_stop(trio, A)
     assert [letter.message for letter in trio.letters] == [Greet("you")]
     assert trio.proxies[A].get(TYPE).held_count == 1
 
 
-def test_without_a_proxy_they_are_dead_letters(trio: Trio) -> None:
+def test_returned_messages_without_a_proxy_are_dead_letters(trio: Trio) -> None:
     trio.proxies[A].hand_back("unknown", [Delivery(Greet("1"), None, None, PREFIX + "unknown")])
     assert [(letter.message, letter.why) for letter in trio.letters] == [(Greet("1"), Why.STOPPED)]

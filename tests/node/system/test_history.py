@@ -1,4 +1,4 @@
-"""A history line is one write: whole, in order, and there after a SIGKILL."""
+"""The history file: each line is written atomically and in order, and survives SIGKILL."""
 
 from __future__ import annotations
 
@@ -16,12 +16,11 @@ from node.system.history import LINE_BYTES_MAX, History, boottime_s
 
 
 def lines(path: Path) -> list[dict[str, object]]:
-    """The file's lines, decoded."""
     return [json.loads(line) for line in path.read_text().splitlines()]
 
 
 def test_a_line_has_all_fields(tmp_path: Path) -> None:
-    """Each line has all seven keys; values that were not given are null."""
+    """Omitted values are null."""
     path = tmp_path / "history"
     history = History(str(path), node="127.0.0.1:25520", clock=lambda: 12.3456789)
     history.write("started", singleton="counter", instance_id="7", detail="taken over")
@@ -49,8 +48,8 @@ def test_a_line_has_all_fields(tmp_path: Path) -> None:
     ]
 
 
-def test_lines_are_stamped_with_the_clock_all_processes_share(tmp_path: Path) -> None:
-    """CLOCK_BOOTTIME: instants of two histories on one host can be subtracted."""
+def test_timestamps_use_the_boot_time_clock(tmp_path: Path) -> None:
+    """CLOCK_BOOTTIME makes the histories of processes on one host comparable."""
     path = tmp_path / "history"
     before_s = boottime_s()
     History(str(path)).write("bound")
@@ -59,8 +58,7 @@ def test_lines_are_stamped_with_the_clock_all_processes_share(tmp_path: Path) ->
     assert before_s - 1e-6 <= at_s <= boottime_s() + 1e-6
 
 
-def test_it_appends(tmp_path: Path) -> None:
-    """A restarted process goes on in the same file."""
+def test_reopened_history_appends(tmp_path: Path) -> None:
     path = tmp_path / "history"
     for event in ("first", "second"):
         history = History(str(path))
@@ -69,8 +67,7 @@ def test_it_appends(tmp_path: Path) -> None:
     assert [line["event"] for line in lines(path)] == ["first", "second"]
 
 
-def test_a_long_or_odd_detail_stays_one_bounded_line(tmp_path: Path) -> None:
-    """Line breaks are escaped, length is cut and says so."""
+def test_detail_is_escaped_and_truncated_to_one_line(tmp_path: Path) -> None:
     path = tmp_path / "history"
     history = History(str(path))
     history.write("downed", detail="one\ntwo ü \x00")
@@ -83,7 +80,6 @@ def test_a_long_or_odd_detail_stays_one_bounded_line(tmp_path: Path) -> None:
 
 
 def test_lines_survive_sigkill(tmp_path: Path) -> None:
-    """What was written before the kill is read whole after it, by another process."""
     path = tmp_path / "history"
     program = (
         "import sys; from node.system.history import History; h = History(sys.argv[1])\n"
@@ -105,8 +101,7 @@ def test_lines_survive_sigkill(tmp_path: Path) -> None:
     assert details == [str(number + 1) for number in range(len(details))]
 
 
-def test_a_file_that_cannot_be_opened_names_setting_and_mend(tmp_path: Path) -> None:
-    """A wrong setting stops the start: key, value, what to do."""
+def test_unopenable_file_raises_with_the_setting_and_a_fix(tmp_path: Path) -> None:
     missing = str(tmp_path / "nowhere" / "history")
     with pytest.raises(SettingsError, match=r"history='.*nowhere/history'.*existing directory"):
         History(missing)
@@ -123,7 +118,7 @@ def test_a_lost_line_is_counted_and_logged_once(caplog: pytest.LogCaptureFixture
 
 
 def test_writing_after_close_is_counted(tmp_path: Path) -> None:
-    """Closing twice is harmless, a late fact is no exception."""
+    """Closing twice is also harmless."""
     history = History(str(tmp_path / "history"))
     history.close()
     history.close()

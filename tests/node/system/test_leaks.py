@@ -1,4 +1,4 @@
-"""Hours of random traffic in virtual time leave nothing behind: objects are counted."""
+"""Hours of random traffic in virtual time leak no objects."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ COUNTED = (Cell, Delivery, LocalAsk, RemoteAsk, TimerTick, Pipe, Terminated, asy
 
 @message("test.leaks.do")
 class Do(Ask[int]):
-    """One of many things."""
+    """Run the action that `what` selects."""
 
     what: int
 
 
 class Anything(Actor):
-    """Does whatever it is told to, also wrong things."""
+    """Exercises most of the actor API, including failures."""
 
     def __init__(self, depth: int) -> None:
         self.depth = depth
@@ -87,10 +87,10 @@ def counted() -> Counter[str]:
     return Counter(type(found).__name__ for found in gc.get_objects() if type(found) in COUNTED)
 
 
-def test_random_traffic_leaves_nothing_behind(
+def test_random_traffic_leaks_no_objects(
     how_many: HowMany, caplog: pytest.LogCaptureFixture
 ) -> None:
-    caplog.set_level(logging.CRITICAL, "node")  # a record that is kept keeps what was raised
+    caplog.set_level(logging.CRITICAL, "node")  # a captured record keeps its exception alive
     rng = random.Random(5)
     before = counted()
     pair = Pair()
@@ -138,7 +138,7 @@ def test_random_traffic_leaves_nothing_behind(
         assert not runtime.ask_timers.is_armed
         assert not runtime.turns
     assert pair.loop._timers == [] or all(timer[2].cancelled() for timer in pair.loop._timers)
-    pair.memories.clear()  # what a link has learnt of names ends with the link
+    pair.memories.clear()  # interned names are released with their link
     pair.letters.clear()
     pair.far_letters.clear()
     pair.failures.clear()

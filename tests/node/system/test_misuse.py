@@ -1,4 +1,4 @@
-"""Where a system is used that cannot be: on another thread, in a forked child."""
+"""Using an actor system from another thread or from a forked child."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ async def started() -> tuple[Runtime, Any]:
     return runtime, ref
 
 
-async def test_tell_from_another_thread_is_refused_with_the_mend() -> None:
+async def test_use_from_another_thread_raises_with_a_fix() -> None:
     runtime, ref = await started()
 
     def elsewhere() -> list[str]:
@@ -50,12 +50,12 @@ async def test_tell_from_another_thread_is_refused_with_the_mend() -> None:
     texts = await asyncio.get_running_loop().run_in_executor(None, elsewhere)
     assert all("loop.call_soon_threadsafe(ref.tell, message)" in text for text in texts)
     assert runtime.actor_count == 1
-    # Nothing was left half done: it goes on as if nothing had been.
+    # The refused calls left no partial state.
     assert await ref.ask(Add(3)) == 3
     assert await runtime.shutdown()
 
 
-async def test_ask_on_another_loop_is_refused_with_the_mend() -> None:
+async def test_ask_on_another_loop_raises_with_a_fix() -> None:
     runtime, ref = await started()
 
     def elsewhere() -> None:
@@ -67,7 +67,7 @@ async def test_ask_on_another_loop_is_refused_with_the_mend() -> None:
     assert await runtime.shutdown()
 
 
-async def test_what_the_text_advises_works() -> None:
+async def test_suggested_thread_safe_calls_work() -> None:
     runtime, ref = await started()
     loop = asyncio.get_running_loop()
     seen: list[Any] = []
@@ -82,7 +82,7 @@ async def test_what_the_text_advises_works() -> None:
     assert await runtime.shutdown()
 
 
-def test_whoever_sets_up_before_the_loop_runs_may_do_so_on_any_thread() -> None:
+def test_setup_before_the_loop_runs_may_use_any_thread() -> None:
     loop = asyncio.new_event_loop()
     runtime = Runtime(loop=loop, clock=loop.time, rng=random.Random(1))
     ref = runtime.spawn(Adder)
@@ -100,14 +100,14 @@ def test_whoever_sets_up_before_the_loop_runs_may_do_so_on_any_thread() -> None:
 
 
 def forked(child: Callable[[], None]) -> str:
-    """What a child that was forked here writes: the name and text of what it raised."""
+    """Run `child` in a forked process and return the type and text of its exception."""
     reader, writer = os.pipe()
     pid = os.fork()
     if pid == 0:
         try:
             child()
             text = "nothing raised"
-        except BaseException as error:  # noqa: BLE001 - all of it is told
+        except BaseException as error:  # noqa: BLE001  # reported to the parent
             text = f"{type(error).__name__}: {error}"
         os.write(writer, text.encode())
         os._exit(0)
@@ -130,7 +130,7 @@ def _ask(ref: Any) -> Callable[[], None]:
 
 
 @pytest.mark.filterwarnings("ignore:This process .* is multi-threaded:DeprecationWarning")
-def test_forked_child_is_told_so_and_the_parent_goes_on() -> None:
+def test_use_in_a_forked_child_raises_and_the_parent_continues() -> None:
     stage = Stage(A)
     seen: list[Any] = []
     runtime = stage.runtime
@@ -158,7 +158,7 @@ def test_forked_child_is_told_so_and_the_parent_goes_on() -> None:
 
 
 @pytest.mark.filterwarnings("ignore:This process .* is multi-threaded:DeprecationWarning")
-def test_actor_that_forks_finds_its_refs_refused_in_the_child() -> None:
+def test_refs_raise_in_a_child_forked_by_an_actor() -> None:
     class Forks(Actor):
         @on(Greet)
         def greet(self, msg: Greet) -> None:
