@@ -14,7 +14,7 @@ from node.errors import SettingsError
 from node.testkit import World
 from node.testkit.stores import SimStore
 from sharding.settings import shard_of
-from tests.node.entities.test_region import COUNT, TYPE, Cart, Carts, Rest, an_id, id_at, start
+from tests.node.entities.carts import COUNT, TYPE, Cart, Carts, Rest, an_id, id_at, start
 from tests.scenarios.leases.test_leased_singletons import Leased, TokenLedger
 from tests.scenarios.sharding.test_remembered_entities import SHARDS, Apart, Meter, Meters, Read
 from tests.scenarios.sharding.test_remembered_entities import TYPE as METER
