@@ -1,4 +1,4 @@
-"""The subject of the stories: a singleton that writes its own steps into the world's log."""
+"""The singleton that the scenario tests observe. It records its steps in the world's log."""
 
 from __future__ import annotations
 
@@ -15,29 +15,29 @@ STEP_S = 0.1
 
 @message("story.entry")
 class Entry(Ask[int]):
-    """Answered with how many entries the instance has taken."""
+    """Record a number. The reply is the instance's entry count."""
 
     number: int = 0
 
 
 @message("story.beat")
 class Beat:
-    """What the subject tells itself, so that it acts while nobody asks."""
+    """A timer message that keeps the singleton active between requests."""
 
 
 @message("story.grind")
 class Grind:
-    """Work of the subject's coroutine for so many tenths of a second."""
+    """Keep an async handler running for `tenths` tenths of a second."""
 
     tenths: int = 30
 
 
 class Ledger(Actor):
-    """Acts each 0.1 s by itself, and with each entry."""
+    """Records a step every 0.1 s and for each entry."""
 
     def __init__(self, log: StepLog, taken: list[int]) -> None:
         self.log = log
-        self.taken = taken  # by all instances, outside of every node
+        self.taken = taken  # shared by all instances
         self.count = 0
 
     def pre_start(self) -> None:
@@ -79,18 +79,17 @@ class Story(World):
             self.checker.attach(self, self.log, SUBJECT)
 
     def host_ledger(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         self.refs[self.here().name] = system.cluster.singleton.start(
             type_name=SUBJECT, actor=Ledger, args=(self.log, self.taken)
         )
 
     @property
     def hosts(self) -> list[str]:
-        """Names of the nodes where an instance runs now."""
+        """The nodes that currently run an instance."""
         return [instance.node for instance in self.log.running(SUBJECT)]
 
     def until_hosted(self, *, within_s: float = 30.0, but: str = "") -> str:
-        """Let time go by until exactly one instance runs (not on `but`); returns where."""
+        """Run until exactly one instance exists, not on `but`, and return its node."""
 
         def hosted() -> bool:
             return len(self.hosts) == 1 and self.hosts[0] != but
@@ -99,7 +98,7 @@ class Story(World):
         return self.hosts[0]
 
     def ready(self) -> str:
-        """All up and the ledger hosted; returns its host."""
+        """Run until all members are up and the ledger is hosted. Return the host."""
         self.until_all_up()
         return self.until_hosted()
 

@@ -1,4 +1,4 @@
-"""A peer that takes nothing for a while: bounded, dead letters, and then on in order (I-136)."""
+"""Backpressure from a peer that stops reading: bounded memory, dead letters and order (I-136)."""
 
 from __future__ import annotations
 
@@ -15,20 +15,16 @@ FLYING, PENDING = 64 * 1024, 256 * 1024
 
 @message("pressure.item")
 class Item:
-    """One of a long row."""
-
     number: int
     body: bytes
 
 
 @message("pressure.count")
 class Count(Ask[int]):
-    """Answered with how many came."""
+    """Request the number of items received."""
 
 
-class Taker(Actor):
-    """Writes down what comes."""
-
+class Receiver(Actor):
     def __init__(self, taken: list[int]) -> None:
         self.taken = taken
 
@@ -42,15 +38,15 @@ class Taker(Actor):
 
 
 class Scene:
-    """Node a tells an actor of node b; both ends of the link are made small."""
+    """Node a sends to an actor on node b."""
 
     def __init__(self, world: World) -> None:
         self.world = world
         self.taken: list[int] = []
         self.letters: list[int] = []
         world.until_all_up()
-        taker = world.spawn(Taker, self.taken, name="taker", node="b")
-        self.ref: ActorRef[object] = world.system("a").resolve(f"{taker.address}")
+        receiver = world.spawn(Receiver, self.taken, name="receiver", node="b")
+        self.ref: ActorRef[object] = world.system("a").resolve(f"{receiver.address}")
         world.system("a").events.subscribe(DeadLetter, self._letter)
         assert world.run(self.ref.ask(Count()), node="a") == 0
 
@@ -59,7 +55,7 @@ class Scene:
         self.letters.append(letter.message.number)
 
     def tell(self, numbers: range, body: bytes = BODY) -> None:
-        """As one step of node a."""
+        """Send all items in one step of node a."""
 
         def step() -> None:
             for number in numbers:
@@ -69,7 +65,7 @@ class Scene:
 
     @property
     def waiting_bytes(self) -> int:
-        """What waits on node a for node b's data lane."""
+        """The bytes queued on node a for the data lane to node b."""
         lanes = self.world.system("a").cluster.state()["lanes"]
         return sum(lane["waiting_bytes"] for lane in lanes if lane["lane"] == "data")
 
@@ -81,25 +77,25 @@ def scene(monkeypatch: pytest.MonkeyPatch) -> Scene:
     return Scene(World(seed=3, nodes="a b"))
 
 
-def test_a_peer_that_stops_reading_costs_bounded_memory_then_dead_letters(scene: Scene) -> None:
+def test_stalled_peer_causes_dead_letters_instead_of_unbounded_memory(scene: Scene) -> None:
     world = scene.world
     with world:
         world.pause("b", s=1.0)
         scene.tell(range(2000))
         world.run_for(s=0.5)
         assert scene.waiting_bytes <= PENDING + 70_000
-        assert scene.letters, "what does not fit is a dead letter"
-        assert scene.letters == list(range(scene.letters[0], 2000)), "the newest ones are"
+        assert scene.letters, "the overflow becomes dead letters"
+        assert scene.letters == list(range(scene.letters[0], 2000)), "the newest are dropped"
         world.run_for(s=1.0)
         assert scene.taken == list(range(scene.letters[0])), "all others arrive, in order"
         assert scene.waiting_bytes == 0
         scene.tell(range(2000, 2010))
         world.run_for(s=0.5)
-        assert scene.taken[-10:] == list(range(2000, 2010)), "and it goes on"
+        assert scene.taken[-10:] == list(range(2000, 2010)), "delivery resumes"
         assert len(scene.taken) + len(scene.letters) == 2010
 
 
-def test_whoever_waits_for_room_loses_nothing(scene: Scene) -> None:
+def test_send_waits_for_capacity_and_loses_nothing(scene: Scene) -> None:
     world = scene.world
     with world:
         world.pause("b", s=1.0)
@@ -134,7 +130,7 @@ def test_large_and_small_messages_to_one_actor_keep_their_order_over_a_pause(
 
 @pytest.mark.parametrize("seed", range(5))
 def test_a_new_incarnation_gets_nothing_meant_for_the_old_one(seed: int) -> None:
-    """At most once, and never to somebody else (I-84): numbers arrive at one process only."""
+    """I-84: delivery is at most once, to one process."""
     scene = Scene(World(seed=seed, nodes="a b"))
     world = scene.world
     with world:
@@ -147,18 +143,18 @@ def test_a_new_incarnation_gets_nothing_meant_for_the_old_one(seed: int) -> None
         before = len(scene.taken)
         world.until_all_up()
         newer: list[int] = []
-        world.spawn(Taker, newer, name="taker", node="b")
+        world.spawn(Receiver, newer, name="receiver", node="b")
         world.run_for(s=1.0)
-        assert newer == [], "nothing was kept for it"
+        assert newer == [], "the new process received old messages"
         assert scene.taken[:before] == sorted(set(scene.taken[:before]))
         assert set(scene.taken) | set(scene.letters) <= set(range(1000))
         scene.tell(range(5000, 5010))
         world.run_for(s=0.5)
-        assert newer == list(range(5000, 5010)), "the ref by address reaches who is there now"
+        assert newer == list(range(5000, 5010)), "the ref by address reaches the new process"
 
 
-def test_what_was_told_before_a_leave_in_order_arrives() -> None:
-    """The leave is known before the last frame is read: that one is good all the same."""
+def test_messages_sent_before_a_graceful_leave_arrive() -> None:
+    """The receiver learns of the leave before it reads the last frame, and still accepts it."""
     scene = Scene(World(seed=8, nodes="a b c"))
     world = scene.world
     with world:
@@ -169,7 +165,7 @@ def test_what_was_told_before_a_leave_in_order_arrives() -> None:
         assert world["b"].system.counters()["data-refused-frame-from-gone"] == 0
 
 
-def test_a_sender_that_never_has_to_wait_lets_the_loop_go_round() -> None:
+def test_send_yields_to_the_loop_even_when_it_never_blocks() -> None:
     scene = Scene(World(seed=9, nodes="a b"))
     rounds = 0
 

@@ -1,7 +1,7 @@
-"""A witness of membership: what each node published of each process, against what is true.
+"""An external checker that compares each node's membership view with the true state.
 
-Decides when a verdict is a mistake: from outside, by the processes that the world runs and the
-faults that a test ordered, never by what a machine says of itself. Used by the stories.
+It uses the processes that the world runs and the faults that the test injected, never a state
+machine's own account.
 """
 
 from __future__ import annotations
@@ -15,7 +15,8 @@ from node.testkit import CheckFailedError, SimNode, World
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """For how long a node held a process unreachable; `ended_s` is None while it does."""
+    """A period in which a node considered a process unreachable. `ended_s` is None until it
+    ends."""
 
     observer: str
     subject: str
@@ -23,15 +24,14 @@ class Span:
     ended_s: float | None
 
     def duration_s(self, now: float) -> float:
-        """How long, up to now when it has not ended."""
         return (now if self.ended_s is None else self.ended_s) - self.began_s
 
 
 @dataclass(frozen=True, slots=True)
 class Removal:
-    """A node came to hold a process as down or removed, at `at_s`.
+    """A node marked a process as down or removed.
 
-    `was_wrong`: both were up, the process runs, and nobody had told it to leave.
+    `was_wrong`: both were up, and the process is still running and was not asked to leave.
     """
 
     observer: str
@@ -43,10 +43,10 @@ class Removal:
 
 @dataclass(frozen=True, slots=True)
 class End:
-    """A process that was up ended itself, and nobody had told it to leave.
+    """A process that was up exited without being asked to leave.
 
-    `was_known`: it was a member in the view of another node. A part that no other knows of has to
-    stop when they meet, for nothing of it can be merged.
+    `was_known`: another node listed it as a member. A group that no other node knows cannot be
+    merged and must stop when they meet.
     """
 
     node: str
@@ -57,10 +57,7 @@ class End:
 
 
 class Witness:
-    """Looks on after each step of a world, from its making on.
-
-    `spans`, `removals` and `ends` have what was seen, in order.
-    """
+    """Records `spans`, `removals` and `ends`, in order, after each step of a world."""
 
     def __init__(self, world: World) -> None:
         self.world = world
@@ -68,35 +65,38 @@ class Witness:
         self.ends: list[End] = []
         self.spans: list[Span] = []
         self._open: dict[tuple[str, str], tuple[float, NodeId]] = {}
-        self._seats: dict[NodeId, tuple[SimNode, int]] = {}
+        self._processes: dict[NodeId, tuple[SimNode, int]] = {}
         self._were_up: set[NodeId] = set()
         self._leavers: set[tuple[str, int]] = set()
         self._views: dict[str, MembershipView | None] = {}
         self._gone: dict[str, dict[NodeId, Cause]] = {}
         self._ran: list[SimNode] = []
-        self._beheaded = False
-        world.timeline.watchers.append(self.look)
+        self._all_restarted = False
+        world.timeline.watchers.append(self.observe)
 
-    # what a test tells it
+    # Notifications from the test
 
     def leaves(self, name: str) -> None:
-        """The process now on this node was told to leave."""
+        """Record that the current process of this node was asked to leave."""
         self._leavers.add((name, self.world[name].starts))
 
     def all_up_restart(self) -> None:
-        """Every member that is up is restarted at this instant: those that were joining go on in
-        their cluster, the restarted ones found another, and the smaller one stops."""
-        self._beheaded = True
+        """Record that all up members restart at once.
 
-    # what it says
+        Joining members continue in the old cluster, the restarted ones bootstrap a new one, and the
+        smaller cluster stops.
+        """
+        self._all_restarted = True
+
+    # Results
 
     @property
     def wrong(self) -> list[Removal]:
-        """Removals of processes that ran on."""
+        """Removals of processes that were still running."""
         return [removal for removal in self.removals if removal.was_wrong]
 
     def unreachable_max_s(self, *, of: Iterable[str], at: Iterable[str]) -> float:
-        """The longest time for which one of `at` held one of `of` unreachable."""
+        """Return the longest time for which a node in `at` considered one in `of` unreachable."""
         observers, subjects = set(at), set(of)
         spans = [*self.spans, *(self._open_span(key) for key in self._open)]
         return max(
@@ -109,20 +109,20 @@ class Witness:
         )
 
     def check(self) -> None:
-        """Raise CheckFailedError when a process that ran was removed, or stopped by itself."""
-        words = [f"{removal}" for removal in self.wrong]
-        words += [f"{end}" for end in self.ends if end.was_known and not self._may_stop(end)]
-        if words:
-            text = "members that did not end were taken out:\n  " + "\n  ".join(words)
+        """Raise CheckFailedError if a running member was removed or exited by itself."""
+        problems = [f"{removal}" for removal in self.wrong]
+        problems += [f"{end}" for end in self.ends if end.was_known and not self._may_stop(end)]
+        if problems:
+            text = "running members were removed or exited:\n  " + "\n  ".join(problems)
             raise CheckFailedError(self.world.timeline.report(text))
 
     def _may_stop(self, end: End) -> bool:
-        return self._beheaded and end.reason.startswith("two clusters are named")
+        return self._all_restarted and end.reason.startswith("two clusters are named")
 
-    # looking
+    # Observation
 
-    def look(self) -> None:
-        """Compare what is published with what it was at the last step."""
+    def observe(self) -> None:
+        """Compare the published views with those of the previous step."""
         running = self.world.running
         if running != self._ran:
             for node in self._ran:
@@ -150,7 +150,7 @@ class Witness:
             self.ends.append(end)
 
     def _changed(self, node: SimNode, view: MembershipView) -> None:
-        self._seats[view.self_id] = (node, node.starts)
+        self._processes[view.self_id] = (node, node.starts)
         before = self._views.get(node.name)
         for member in view.members:
             if member.status is Status.DOWN:
@@ -168,23 +168,23 @@ class Witness:
         self._follow_reachability(node, view)
 
     def _removed(self, node: SimNode, observer: NodeId, subject: NodeId, cause: Cause) -> None:
-        seat = self._seats.get(subject)
-        name = seat[0].name if seat is not None else f"{subject}"
-        runs = seat is not None and seat[0].running and seat[0].starts == seat[1]
+        process = self._processes.get(subject)
+        name = process[0].name if process is not None else f"{subject}"
+        runs = process is not None and process[0].running and process[0].starts == process[1]
         wrong = (
             runs
             and subject in self._were_up
             and observer in self._were_up
-            and seat is not None
-            and (name, seat[1]) not in self._leavers
+            and process is not None
+            and (name, process[1]) not in self._leavers
         )
         self.removals.append(Removal(node.name, name, cause, self.world.now, wrong))
 
     def _follow_reachability(self, node: SimNode, view: MembershipView) -> None:
         now_unreachable = {
-            (node.name, self._seats[subject][0].name): subject
+            (node.name, self._processes[subject][0].name): subject
             for subject in view.unreachable
-            if subject in self._seats
+            if subject in self._processes
         }
         for key in [key for key in self._open if key[0] == node.name]:
             if now_unreachable.get(key) != self._open[key][1]:

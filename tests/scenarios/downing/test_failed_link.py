@@ -66,8 +66,8 @@ def test_the_younger_end_is_downed_and_all_asks_succeed(strategy):
     ("source", "target", "downed"),
     [("b", "e", "e"), ("e", "b", "e"), ("c", "d", "d"), ("a", "b", "a"), ("d", "a", "a")],
 )
-def test_a_link_that_fails_in_one_direction_counts(strategy, source, target, downed):
-    """b hosts; a leads and is the youngest; the other members host nothing."""
+def test_link_that_fails_in_one_direction_downs_its_younger_end(strategy, source, target, downed):
+    """b is the host. a is the leader and the youngest member."""
     with ordered("b c d e a", strategy) as world:
         world.cut(source, to=target)
         check_downed(world, downed)

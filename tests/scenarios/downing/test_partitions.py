@@ -1,7 +1,6 @@
-"""Downing in whole clusters in virtual time: who lives through a split, and that never two act.
+"""Downing in simulated clusters: which side survives a partition.
 
-Each story ends with the same question: did two instances of the subject ever act at once, by what
-the instances themselves wrote? Schedules D1–D9, L1–L6 and H1–H9 are those of the protocol's model.
+The scenarios also check, from the instances' own step logs, that two never ran at once.
 """
 
 from __future__ import annotations
@@ -28,12 +27,12 @@ from tests.support.marks import slow_after_first
 
 FIVE = "a b c d e"
 CONTACT_S = 2.5
-LONE_HOST_S = 10.0  # until another one acts
+LONE_HOST_S = 10.0  # until a new instance runs
 RESTART_S = 3.0
 
 
 class Downing(Story):
-    """A world with a strategy. `roles`: names of those with the role `core`."""
+    """A world with a downing strategy. `roles` names the nodes that have the role `core`."""
 
     def __init__(
         self,
@@ -52,14 +51,13 @@ class Downing(Story):
         super().__init__(seed, nodes, watch=False, settings=settings, **kw)
 
     def settings_of(self, where: Where) -> Settings:
-        """As of all; some have the role."""
         settings = super().settings_of(where)
         if self[where].name in self._core:
             settings = dataclasses.replace(settings, roles=("core",))
         return settings
 
     def host_ledger(self, system: ActorSystem) -> None:
-        """And listen."""
+        """Start the singleton and record downing events."""
         super().host_ledger(system)
         name = self.here().name
 
@@ -70,13 +68,13 @@ class Downing(Story):
             system.events.subscribe(kind, note)
 
     def ready(self) -> str:
-        """All up, one hosts and acts, and all have agreed; returns the host."""
+        """Run until the singleton is hosted and all members agree. Return the host."""
         host = super().ready()
         self.run_for(s=3.0)
         return host
 
     def apart(self) -> str:
-        """As `ready`, and the leader has been restarted, so that it is not the host."""
+        """Like `ready`, but restart the leader so that it is not the host."""
         self.ready()
         self.restart("a")
         self.until_all_up()
@@ -87,11 +85,11 @@ class Downing(Story):
 
     @property
     def living(self) -> str:
-        """Names of those that run and do not end: "c d e"."""
+        """The running nodes that are not shutting down, such as "c d e"."""
         return " ".join(node.name for node in self.nodes if node.running and node.ended is None)
 
     def facts(self, kind: type, *, held: bool | None = None) -> list[tuple[float, str]]:
-        """When and where; of contacts those gained or lost."""
+        """Return the time and node of each event of a kind. `held` filters contact events."""
         return [
             (at, name)
             for at, name, fact in self.told
@@ -99,11 +97,11 @@ class Downing(Story):
         ]
 
     def codes(self, names: str) -> set[int | None]:
-        """How these ended, None for who has not."""
+        """Return the exit codes of these nodes, with None for a running one."""
         return {node.ended.exit_code if node.ended else None for node in self._group(names)}
 
     def until_taken_over(self, *, within_s: float = 40.0) -> float:
-        """Until a new instance acts; returns how long that took."""
+        """Run until a new instance starts, and return the elapsed time."""
         began_at, before = self.now, len(self.log.instances)
 
         def taken_over() -> bool:
@@ -113,22 +111,23 @@ class Downing(Story):
         return self.now - began_at
 
     def last_step(self, host: str) -> float:
-        """When the instance there last acted."""
+        """Return the time of the last step of the instance on `host`."""
         return max(s.at_s for s in self.log.steps if s.node == host and s.kind != "stop")
 
     def rejoin(self, names: str) -> None:
-        """Their supervisors start them again."""
+        """Restart these nodes after they exit, as a supervisor would."""
         for node in self._group(names):
             self.until_gone(node.name)
             self.restart(node, after_s=RESTART_S)
 
     def until_gone(self, names: str, *, within_s: float = 60.0) -> None:
-        """Until these processes have ended."""
+        """Run until these processes have exited."""
         nodes = self._group(names)
         self.run_until(lambda: not any(node.running for node in nodes), within_s=within_s)
 
     def well(self, *, within_s: float = 60.0) -> None:
-        """One view, one host, it acts; and never two did."""
+        """Run until there is one view and one active host, and check that no instances
+        overlapped."""
         self.until_all_up(within_s=within_s)
         self.until_hosted(within_s=within_s)
         seen = len(self.log.steps)
@@ -136,9 +135,9 @@ class Downing(Story):
         assert self.log.overlaps() == []
 
 
-# the pictures
+# Partition layouts. A * marks a node with the role `core`.
 
-PICTURES = [
+LAYOUTS = [
     ("keep-majority", "a b | c d e", "c d e"),
     ("keep-majority", "a | b c d e", "b c d e"),
     ("keep-majority", "a b | c d", "a b"),  # I-92: the half with the lowest address
@@ -153,23 +152,24 @@ PICTURES = [
     ("keep-oldest", "a | b c d e", "b c d e"),  # I-93
     ("keep-oldest:down_if_alone=false", "a | b c d e", "a"),
     ("keep-referee:referee=10.0.0.3:25520", "a b d e | c", "c"),
-    ("keep-referee:referee=10.0.0.9:25520", "a b | c d e", "c d e"),  # I-95, H8: none there
+    ("keep-referee:referee=10.0.0.9:25520", "a b | c d e", "c d e"),  # I-95: no such member
     ("down-all", "a b | c d e", ""),
 ]
 
 
-@pytest.mark.parametrize(("strategy", "picture", "survivors"), PICTURES)
-def test_a_split_leaves_the_side_that_the_strategy_says(
-    strategy: str, picture: str, survivors: str
+@pytest.mark.parametrize(("strategy", "layout", "survivors"), LAYOUTS)
+def test_partition_leaves_the_side_that_the_strategy_selects(
+    strategy: str, layout: str, survivors: str
 ) -> None:
-    """I-88, I-90, I-92, I-93, I-95, I-98, I-99: one side lives and hosts, all others end with
-    exit code 10 and a reason that names the strategy; after the heal they join again."""
-    names = picture.replace("|", " ").replace("*", "").split()
-    roles = " ".join(word[0] for word in picture.split() if "*" in word)
+    """I-88, I-90, I-92, I-93, I-95, I-98, I-99: the other sides exit with code 10 and a reason that
+    names the strategy. They rejoin after the partition heals.
+    """
+    names = layout.replace("|", " ").replace("*", "").split()
+    roles = " ".join(word[0] for word in layout.split() if "*" in word)
     with Downing(" ".join(sorted(names)), strategy, roles=roles) as world:
         world.ready()
         assert world.told == [] or {type(fact) for *_, fact in world.told} == {ContactChanged}
-        world.partition(picture.replace("*", ""))
+        world.partition(layout.replace("*", ""))
         world.run_for(s=45)
         assert world.living == survivors
         losers = " ".join(name for name in sorted(names) if name not in survivors.split())
@@ -186,8 +186,8 @@ def test_a_split_leaves_the_side_that_the_strategy_says(
         world.well()
 
 
-def test_a_quorum_that_two_sides_could_reach_lets_nothing_act_and_downs_all() -> None:
-    """More members than the quorum can tell apart: a wrong setting, told by a warning."""
+def test_quorum_that_two_sides_could_reach_starts_nothing_and_downs_all() -> None:
+    """The cluster is too large for its quorum size, which is a configuration error."""
     with Downing(strategy="static-quorum:quorum_size=2") as world:
         world.until_all_up()
         world.run_for(s=10)
@@ -200,8 +200,8 @@ def test_a_quorum_that_two_sides_could_reach_lets_nothing_act_and_downs_all() ->
         assert world.log.steps == []
 
 
-def test_i90_a_cluster_below_its_quorum_waits_and_acts_once_it_is_reached() -> None:
-    """I-90: nothing is unreachable, so nobody is downed while it boots."""
+def test_cluster_below_its_quorum_waits_until_it_is_reached() -> None:
+    """I-90: no member is unreachable, so none is downed during startup."""
     with Downing(strategy="static-quorum:quorum_size=3", absent="c d e") as world:
         world.until_all_up()
         world.run_for(s=30)
@@ -211,8 +211,8 @@ def test_i90_a_cluster_below_its_quorum_waits_and_acts_once_it_is_reached() -> N
         world.well()
 
 
-def test_lease_majority_without_an_answer_nobody_acts_and_nobody_ends() -> None:
-    """I-96, review F19; after the heal it goes on as if nothing had been."""
+def test_lease_majority_without_a_store_suspends_the_singleton_and_downs_no_member() -> None:
+    """I-96: the same instance resumes after the partition heals."""
     with Downing(strategy="lease-majority") as world:
         host = world.ready()
         world.partition("a b | c d e")
@@ -228,13 +228,12 @@ def test_lease_majority_without_an_answer_nobody_acts_and_nobody_ends() -> None:
         assert len(world.log.instances) == 1
 
 
-# the host cut off
+# An isolated host
 
 
 @pytest.mark.parametrize("nodes", [3, 5, 7])
-def test_a_host_cut_off_alone_falls_silent_before_it_is_replaced(nodes: int) -> None:
-    """D3, review F1: its last step comes at most `contact_s` after the cut; another one acts
-    within 10 s."""
+def test_isolated_host_is_suspended_before_it_is_replaced(nodes: int) -> None:
+    """Its last step is within `contact_s` of the partition, and a successor runs within 10 s."""
     for seed in range(2):
         with Downing(nodes, seed=seed) as world:
             host = world.ready()
@@ -260,8 +259,8 @@ def test_a_host_in_a_losing_side_of_two_is_replaced_within_15_s() -> None:
             assert world.log.overlaps() == []
 
 
-def test_i85_a_failed_link_between_host_and_leader_does_not_suspend_the_host() -> None:
-    """I-85, H4: for the first 20 s; others reach both, and contact goes through them."""
+def test_failed_link_between_host_and_leader_does_not_suspend_the_host() -> None:
+    """I-85: for the first 20 s, contact is relayed by members that reach both."""
     with Downing() as world:
         host = world.apart()
         contacts = len(world.facts(ContactChanged))
@@ -277,8 +276,8 @@ def test_i85_a_failed_link_between_host_and_leader_does_not_suspend_the_host() -
 
 
 @pytest.mark.parametrize("nodes", [4, 7])
-def test_h4_a_host_cut_from_all_but_one_goes_on(nodes: int) -> None:
-    """H4a: through the one that it reaches, until its links count as failed."""
+def test_host_that_reaches_only_one_member_keeps_running(nodes: int) -> None:
+    """That member relays contact until the other links count as failed."""
     with Downing(nodes) as world:
         host = world.ready()
         contacts = len(world.facts(ContactChanged))
@@ -293,9 +292,11 @@ def test_h4_a_host_cut_from_all_but_one_goes_on(nodes: int) -> None:
 
 
 @pytest.mark.parametrize("seed", [1, 2, 7])
-def test_h4_a_decider_that_reaches_most_through_others_alone_decides(seed: int) -> None:
-    """H4b: the host crashes while the lowest address reaches one other member only. Held to hardly
-    answer (seeds 1 and 7), that one may go; it takes nobody along."""
+def test_leader_that_reaches_most_members_indirectly_still_decides(seed: int) -> None:
+    """The host crashes while the leader reaches only one member directly.
+
+    With seeds 1 and 7 the leader itself may be downed as unresponsive, but no other member is.
+    """
     with Downing("a b c d e f", seed=seed) as world:
         host = world.ready()
         leader = min(name for name in world.younger(host))
@@ -310,8 +311,8 @@ def test_h4_a_decider_that_reaches_most_through_others_alone_decides(seed: int) 
 
 
 @pytest.mark.parametrize("way", ["deaf", "mute"])
-def test_d4_a_host_that_hears_or_is_heard_by_nobody(way: str) -> None:
-    """D4: it is replaced, and does not wake up at the heal before it has heard so."""
+def test_one_way_partition_of_the_host_never_yields_two_instances(way: str) -> None:
+    """The replaced host must not resume when the partition heals."""
     for seed in range(2):
         with Downing(seed=seed) as world:
             host = world.ready()
@@ -328,8 +329,8 @@ def test_d4_a_host_that_hears_or_is_heard_by_nobody(way: str) -> None:
             world.well()
 
 
-def test_h5_a_deaf_member_does_not_stop_the_others() -> None:
-    """H5: its records are void, for whom it accuses refutes them."""
+def test_member_that_receives_nothing_does_not_stop_the_others() -> None:
+    """The members that it suspects refute its reports."""
     for seed in range(2):
         with Downing(seed=seed) as world:
             host = world.ready()
@@ -344,12 +345,12 @@ def test_h5_a_deaf_member_does_not_stop_the_others() -> None:
             assert world.log.overlaps() == []
 
 
-# pauses
+# Pauses
 
 
 @pytest.mark.parametrize("s", [3.0, 8.0, 15.0])
-def test_d5_a_stopped_host_begins_nothing_after_it_wakes(s: float) -> None:
-    """D5, I-86, I-87, review F10: no step before it has contact again, or has ended."""
+def test_paused_host_runs_no_step_after_it_was_replaced(s: float) -> None:
+    """I-86, I-87: it runs again only if it regains contact."""
     with Downing() as world:
         host = world.ready()
         world.pause(host, s=s)
@@ -367,7 +368,7 @@ def test_d5_a_stopped_host_begins_nothing_after_it_wakes(s: float) -> None:
         assert world.log.overlaps() == []
 
 
-def test_d5_the_short_pauses_of_a_host_cost_nothing() -> None:
+def test_short_pauses_of_the_host_cause_no_failover() -> None:
     with Downing() as world:
         host = world.ready()
         for _ in range(10):
@@ -377,8 +378,8 @@ def test_d5_the_short_pauses_of_a_host_cost_nothing() -> None:
         assert len(world.log.instances) == 1
 
 
-def test_i86_who_slept_while_all_the_others_did_their_work_downs_nobody() -> None:
-    """I-86: a resumed node that finds everybody silent is no majority of one."""
+def test_member_that_resumes_after_a_long_pause_downs_no_other() -> None:
+    """I-86: a resumed member that finds all peers silent is not a majority of one."""
     with Downing() as world:
         world.ready()
         world.pause("e", s=40)
@@ -390,13 +391,12 @@ def test_i86_who_slept_while_all_the_others_did_their_work_downs_nobody() -> Non
         assert world.log.overlaps() == []
 
 
-# the schedules of the model
+# Adversarial schedules
 
 
 @pytest.mark.parametrize("into_cut", ["held", "lost"])
-def test_d1_a_restarted_seed_founds_no_island(into_cut: str) -> None:
-    """D1, D2, H1: it asks those it remembers, hears nothing, and waits; stale joins that arrive at
-    the heal merge nothing."""
+def test_restarted_isolated_seed_does_not_bootstrap_a_second_cluster(into_cut: str) -> None:
+    """It waits for the members that it remembers. Stale joins after the heal merge nothing."""
     with Downing("a b c", into_cut=into_cut) as world:
         host = world.ready()
         world.cut(host)
@@ -411,22 +411,22 @@ def test_d1_a_restarted_seed_founds_no_island(into_cut: str) -> None:
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(6)))
-def test_d6_a_view_that_shrinks_in_two_steps_is_no_majority(seed: int) -> None:
-    """D6: a pauses, and the cut comes while b waits to down it."""
-    dice = random.Random(f"d6 {seed}")
+def test_view_that_shrinks_in_two_steps_is_not_a_majority(seed: int) -> None:
+    """a pauses, and the partition starts while b waits to down it."""
+    rng = random.Random(f"d6 {seed}")
     with Downing(seed=seed) as world:
         world.ready()
-        world.pause("a", s=dice.uniform(2.0, 20.0))
-        world.run_for(s=dice.uniform(0.5, 3.0))
+        world.pause("a", s=rng.uniform(2.0, 20.0))
+        world.run_for(s=rng.uniform(0.5, 3.0))
         world.partition("a c e | b d")
         world.run_for(s=45)
         assert world.log.overlaps() == []
-        assert not set("bd") & set(world.living), "two of five live"
+        assert not set("bd") & set(world.living), "a minority survived"
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(8)))
-def test_d7_an_action_of_the_leader_that_nobody_heard_of(seed: int) -> None:
-    """D7: the leader moves a leaver on, and is cut off, or sleeps, in that moment."""
+def test_unannounced_leader_action_never_yields_two_instances(seed: int) -> None:
+    """The leader moves a leaving member to exiting and is isolated or paused at that moment."""
     with Downing("a b c", seed=seed) as world:
         world.ready()
         leaver = world[["b", "c"][seed % 2]]
@@ -448,9 +448,8 @@ def test_d7_an_action_of_the_leader_that_nobody_heard_of(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(3)))
-def test_d7_a_cut_that_falls_on_a_promotion(seed: int) -> None:
-    """D7: a and e count; a is back and has just come up, as e has not heard. Each of them would be
-    a majority of those that it counts."""
+def test_partition_during_a_promotion_never_yields_two_instances(seed: int) -> None:
+    """Only a and e vote. e has not seen a's promotion, so each could count itself a majority."""
     with Downing("a b c d e", "keep-majority:role=core", seed, roles="a e") as world:
         world.ready()
         world.leave("a")
@@ -470,8 +469,8 @@ def test_d7_a_cut_that_falls_on_a_promotion(seed: int) -> None:
         assert world.log.overlaps() == []
 
 
-def test_d8_a_woken_node_and_the_new_processes_of_its_peers_are_no_majority() -> None:
-    """D8: a and c end while b sleeps, and come back; b wakes with their joins in its buffers."""
+def test_resumed_member_and_restarted_peers_are_not_a_majority() -> None:
+    """a and c restart while b is paused. b resumes with their joins in its buffers."""
     with Downing("a b c") as world:
         world.ready()
         world.pause("b", s=60.0)
@@ -487,8 +486,8 @@ def test_d8_a_woken_node_and_the_new_processes_of_its_peers_are_no_majority() ->
         world.well()
 
 
-def test_d9_seeds_that_can_not_hear_each_other_found_no_two_clusters() -> None:
-    """D9: all have ended; a and b hear c alone."""
+def test_seeds_that_cannot_reach_each_other_bootstrap_one_cluster_at_most() -> None:
+    """After a full restart, a and b reach only c."""
     with Downing("a b c") as world:
         world.ready()
         world.partition("a | b | c")
@@ -504,8 +503,8 @@ def test_d9_seeds_that_can_not_hear_each_other_found_no_two_clusters() -> None:
 
 
 @pytest.mark.parametrize("delay_s", [0.0, 0.05, 0.3, 1.0])
-def test_l1_a_cut_right_after_a_promotion(delay_s: float) -> None:
-    """L1: not all have seen that all agreed; the side of three lives all the same."""
+def test_majority_survives_a_partition_right_after_a_promotion(delay_s: float) -> None:
+    """Not every member has seen the view converge yet."""
     with Downing(absent="d e") as world:
         world.until_all_up()
         world.run_for(s=5)
@@ -524,8 +523,7 @@ def test_l1_a_cut_right_after_a_promotion(delay_s: float) -> None:
         assert world.log.overlaps() == []
 
 
-def test_l2_a_joiner_that_hears_nothing_stops_nobody_and_joins_after_the_heal() -> None:
-    """L2, L3."""
+def test_joiner_that_receives_nothing_suspends_no_host_and_joins_after_the_heal() -> None:
     with Downing(absent="e") as world:
         world.until_all_up()
         host = world.until_hosted()
@@ -543,8 +541,8 @@ def test_l2_a_joiner_that_hears_nothing_stops_nobody_and_joins_after_the_heal() 
         world.well()
 
 
-def test_l5_the_leader_and_another_one_leave() -> None:
-    """L5: whoever stays does not count those that left as lost voters."""
+def test_last_member_keeps_running_after_the_leader_and_another_leave() -> None:
+    """Members that left do not count as lost voters."""
     with Downing("a b c") as world:
         world.ready()
         for name in ("b", "a"):
@@ -557,8 +555,7 @@ def test_l5_the_leader_and_another_one_leave() -> None:
 
 
 @pytest.mark.parametrize("nodes", slow_after_first([3, 4, 5, 7]))
-def test_l6_a_single_crash_ends_no_cluster(how_many: HowMany, nodes: int) -> None:
-    """L6, H3: whoever it is, silent or not."""
+def test_single_crash_never_downs_the_cluster(how_many: HowMany, nodes: int) -> None:
     for index in range(min(nodes, how_many(short=3, long=nodes))):
         with Downing(nodes, seed=index) as world:
             world.ready()
@@ -569,8 +566,8 @@ def test_l6_a_single_crash_ends_no_cluster(how_many: HowMany, nodes: int) -> Non
             world.well()
 
 
-def test_h1_all_seeds_on_the_losing_side_found_no_second_cluster() -> None:
-    """H1: every seed answers "looking", and still there are those that they remember."""
+def test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster() -> None:
+    """All seeds are looking for a cluster, but the remembered members do not reply."""
     with Downing("a b c d e f g") as world:
         world.ready()
         world.cut("a b c", to="d e f g")
@@ -584,8 +581,8 @@ def test_h1_all_seeds_on_the_losing_side_found_no_second_cluster() -> None:
         world.well()
 
 
-def test_h2_a_restarted_seed_is_found_by_members_that_are_no_seeds() -> None:
-    """H2: all seeds have gone, the last member that lives is none of them."""
+def test_restarted_seed_is_found_by_non_seed_members() -> None:
+    """No seed survives."""
     with Downing("a b c d e", seeds="a b") as world:
         world.ready()
         world.crash("a b")
@@ -597,8 +594,7 @@ def test_h2_a_restarted_seed_is_found_by_members_that_are_no_seeds() -> None:
         world.well()
 
 
-def test_h6_a_crash_under_heavy_loss_downs_no_cluster() -> None:
-    """H6: rounds complete at 25 % loss."""
+def test_crash_under_heavy_packet_loss_does_not_down_the_cluster() -> None:
     for seed in range(2):
         with Downing(seed=seed) as world:
             host = world.ready()
@@ -614,7 +610,7 @@ def test_h6_a_crash_under_heavy_loss_downs_no_cluster() -> None:
             world.well()
 
 
-def test_h8_the_referee_leaves_for_good_and_the_rest_goes_on() -> None:
+def test_cluster_continues_after_the_referee_leaves() -> None:
     with Downing(strategy="keep-referee:referee=10.0.0.1:25520") as world:
         world.ready()
         world.leave("a")
@@ -624,8 +620,7 @@ def test_h8_the_referee_leaves_for_good_and_the_rest_goes_on() -> None:
         assert len(world.log.steps) > acting + 50
 
 
-def test_h9_three_crashes_some_seconds_apart_are_decided_one_by_one() -> None:
-    """H9: with everything downed when it does not settle for so long, too."""
+def test_three_crashes_seconds_apart_do_not_count_as_an_unstable_cluster() -> None:
     settings = Settings(down_all_when_unstable_s=12.0)
     with Downing(7, settings=settings) as world:
         world.ready()
@@ -638,8 +633,7 @@ def test_h9_three_crashes_some_seconds_apart_are_decided_one_by_one() -> None:
 
 
 @pytest.mark.parametrize("name", ["a", "b", "c"])
-def test_h10_one_leaves_while_it_is_undecided(name: str) -> None:
-    """H10, review F25: a leaver does not take its vote away."""
+def test_member_that_leaves_during_a_partition_still_votes(name: str) -> None:
     with Downing() as world:
         world.ready()
         world.partition("a b c | d e")
@@ -651,11 +645,11 @@ def test_h10_one_leaves_while_it_is_undecided(name: str) -> None:
         assert world.log.overlaps() == []
 
 
-# several at once
+# Simultaneous failures
 
 
 def test_several_that_crash_at_once_are_one_decision() -> None:
-    """Silently, and by the word of the kernel."""
+    """Both for silent crashes and for crashes that the kernel reports."""
     with Downing(7) as world:
         world.ready()
         world.crash("e f g", silent=True)
@@ -673,8 +667,7 @@ def test_several_that_crash_at_once_are_one_decision() -> None:
 
 
 @pytest.mark.slow
-def test_thirty_members_ten_killed_at_once() -> None:
-    """One decision, and the rest live."""
+def test_ten_of_thirty_members_killed_at_once_are_one_decision() -> None:
     with Downing(30) as world:
         world.until_all_up()
         world.until_hosted()
@@ -686,22 +679,18 @@ def test_thirty_members_ten_killed_at_once() -> None:
 
 
 def staggered(world: Downing, minority: str, seed: int) -> None:
-    """Cut these off all others, link by link within 20 s."""
-    dice = random.Random(f"staggered {seed}")
+    """Isolate `minority` from the other nodes, one link at a time within 20 s."""
+    rng = random.Random(f"staggered {seed}")
     rest = [name for name in FIVE.split() if name not in minority.split()]
     for one in minority.split():
         for other in rest:
-            world.after(20.0 * dice.random(), lambda one, other: world.cut(one, from_=other),
+            world.after(20.0 * rng.random(), lambda one, other: world.cut(one, from_=other),
                         one, other)  # fmt: skip
 
 
 @pytest.mark.parametrize("minority", slow_after_first(["a b", "d e"]))
-def test_i88_two_of_five_whose_links_go_one_by_one_never_win(
-    how_many: HowMany, minority: str
-) -> None:
-    """I-88, review F2: detection spread over 20 s; measured elsewhere, such a minority won in 8 of
-    15 rounds. Here it decides against none of the three, and nothing acts there once its last
-    grants are over."""
+def test_minority_whose_links_fail_one_by_one_never_wins(how_many: HowMany, minority: str) -> None:
+    """I-88: the minority downs no majority member, and runs nothing after its contact expires."""
     for seed in range(how_many(short=3, long=200)):
         with Downing(seed=seed) as world:
             world.ready()
@@ -716,15 +705,15 @@ def test_i88_two_of_five_whose_links_go_one_by_one_never_win(
             rest = {name for name in FIVE.split() if name not in side}
             names = {world[name].address: name for name in FIVE.split()}
             for _, name, fact in world.told:
-                # While three hear it, one of them may decide about the other, with the three.
+                # While the majority still reaches it, one minority member may down the other.
                 if isinstance(fact, DowningDecided) and name in side:
                     downed = {names[node.address] for node in fact.downed}
                     assert name in downed or not downed & rest, f"seed {seed}: {name} {fact}"
             assert rest <= set(world.living.split()), f"seed {seed}"
 
 
-def test_two_whose_links_went_one_by_one_end_at_last() -> None:
-    """They hear each other alone, and rarely: that must not pass for news of the others."""
+def test_minority_whose_links_failed_one_by_one_eventually_exits() -> None:
+    """Rare messages from each other must not count as evidence about the other members."""
     with Downing(seed=52) as world:
         world.ready()
         staggered(world, "a b", 52)
@@ -733,8 +722,8 @@ def test_two_whose_links_went_one_by_one_end_at_last() -> None:
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(8)))
-def test_d3_a_heal_right_at_the_decision(seed: int) -> None:
-    """Review F3: the loser does not resume while the winner has promised."""
+def test_heal_at_the_moment_of_the_decision_never_yields_two_instances(seed: int) -> None:
+    """The losing side does not resume while the winning side holds promises."""
     with Downing(seed=seed) as world:
         host = world.ready()
         world.cut(host)
@@ -750,7 +739,7 @@ def test_d3_a_heal_right_at_the_decision(seed: int) -> None:
         world.well()
 
 
-def test_i91_the_same_split_at_the_same_addresses_is_decided_again() -> None:
+def test_repeated_partition_at_the_same_addresses_is_decided_again() -> None:
     """I-91."""
     with Downing() as world:
         world.ready()
@@ -765,8 +754,8 @@ def test_i91_the_same_split_at_the_same_addresses_is_decided_again() -> None:
             world.run_for(s=3)
 
 
-def test_i94_the_oldest_is_who_joined_first_not_the_lowest_address() -> None:
-    """I-94: a is the youngest now."""
+def test_oldest_member_is_chosen_by_join_order_not_by_address() -> None:
+    """I-94: a is the youngest after it rejoins."""
     with Downing(strategy="keep-oldest:down_if_alone=false") as world:
         world.ready()
         world.leave("a")
@@ -781,8 +770,8 @@ def test_i94_the_oldest_is_who_joined_first_not_the_lowest_address() -> None:
         assert world.log.overlaps() == []
 
 
-def test_i103_a_member_that_was_downed_is_no_recovery() -> None:
-    """I-103: it does not come back by itself, only as a new process."""
+def test_downed_member_returns_only_as_a_new_process() -> None:
+    """I-103."""
     with Downing() as world:
         world.ready()
         old = world["e"].view
@@ -798,14 +787,13 @@ def test_i103_a_member_that_was_downed_is_no_recovery() -> None:
             assert old.self_id not in node.view.by_id
 
 
-# health
+# Healthy clusters
 
 
 @pytest.mark.parametrize("nodes", slow_after_first([3, 5, 7]))
 @pytest.mark.parametrize("trouble", ["none", "stalls", "loss"])
 def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: str) -> None:
-    """No contact lost, nobody downed: quiet, with a stall of 1 s of another member each 10 s, and
-    at 1 % loss."""
+    """No contact is lost and no member is downed, even with 1 s stalls of a peer or 1% loss."""
     with Downing(nodes) as world:
         host = world.ready()
         other = world.younger(host)[0]
@@ -821,8 +809,7 @@ def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: st
         assert len(world.log.instances) == 1
 
 
-def test_h7_a_join_storm_does_not_suspend_a_host() -> None:
-    """H7: a new member is asked as soon as it is seen."""
+def test_join_storm_does_not_suspend_the_host() -> None:
     for seed in range(2):
         with Downing("a b c d e f g", seed=seed, absent="d e f g") as world:
             world.until_all_up()
@@ -839,11 +826,11 @@ def test_h7_a_join_storm_does_not_suspend_a_host() -> None:
             assert world.living == "a b c"
 
 
-# operators
+# Manual downing
 
 
 def test_an_operator_downs_a_reachable_host() -> None:
-    """It stops in order, then another one acts."""
+    """The host stops gracefully before its successor starts."""
     with Downing() as world:
         host = world.ready()
         by = world.younger(host)[1]
@@ -856,8 +843,8 @@ def test_an_operator_downs_a_reachable_host() -> None:
 
 
 @pytest.mark.parametrize("downing", ["none", "keep-majority"])
-def test_who_slept_while_an_operator_downed_it_exits_as_ordered(downing: str) -> None:
-    """Not as somebody that its supervisor shall start again."""
+def test_member_downed_by_an_operator_while_paused_exits_with_11(downing: str) -> None:
+    """Exit code 11 tells its supervisor not to restart it."""
     with Downing(strategy=downing) as world:
         host = world.ready()
         by = world.younger(host)[1]
@@ -868,8 +855,8 @@ def test_who_slept_while_an_operator_downed_it_exits_as_ordered(downing: str) ->
         assert world.codes(host) == {11}
 
 
-def test_an_operator_downs_a_host_that_hears_nothing() -> None:
-    """H6: it had grants until a moment ago, so the last of them is waited for."""
+def test_operator_downs_a_host_that_receives_nothing() -> None:
+    """The successor waits until the host's last grant has expired."""
     with Downing() as world:
         host = world.apart()
         by = world.younger(host)[1]
@@ -884,8 +871,8 @@ def test_an_operator_downs_a_host_that_hears_nothing() -> None:
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(6)))
-def test_losers_that_are_heard_once_more_before_they_die_are_replaced(seed: int) -> None:
-    """I-88: a heal long enough to answer a ping, too short to be reachable again."""
+def test_losing_side_that_is_heard_briefly_before_it_dies_is_replaced(seed: int) -> None:
+    """I-88: the heal lasts long enough for a ping, but not to become reachable again."""
     with Downing(seed=seed, into_cut="lost") as world:
         assert world.ready() == "a"
         world.cut("a b")
@@ -901,10 +888,10 @@ def test_losers_that_are_heard_once_more_before_they_die_are_replaced(seed: int)
 
 @pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest"])
 @pytest.mark.parametrize("hosts", [True, False], ids=["host", "standby"])
-def test_who_wakes_to_the_proof_that_all_others_ended_does_not_go_on(
+def test_resumed_member_exits_although_all_known_peers_have_crashed(
     hosts: bool, strategy: str
 ) -> None:
-    """I-88, S7: they had downed it, and their successors are the cluster."""
+    """I-88: they had downed it, and their successors form the cluster."""
     with Downing("a b c d e", strategy, one_host=True, absent="d e", seeds="a b c") as world:
         host = world.ready()
         sleeper = host if hosts else world.younger(host)[-1]
@@ -927,15 +914,14 @@ def test_who_wakes_to_the_proof_that_all_others_ended_does_not_go_on(
 
 
 class SlowToStop(Actor):
-    """Keeps its node running for a while after that has decided to end."""
+    """Delays the shutdown of its node."""
 
     async def post_stop(self, reason: object) -> None:
-        """Take that time."""
         await asyncio.sleep(4.0)
 
 
-def test_who_ends_is_no_part_for_which_another_one_stops() -> None:
-    """I-88: one against one, and the stale member is the older."""
+def test_exiting_member_does_not_stop_the_surviving_cluster() -> None:
+    """I-88: both sides have one member, and the stale one is older."""
     with Downing("a b c d", one_host=True, absent="d", seeds="a b c") as world:
         host = world.ready()
         world.spawn(SlowToStop, node=host)
@@ -950,8 +936,8 @@ def test_who_ends_is_no_part_for_which_another_one_stops() -> None:
 
 
 @pytest.mark.parametrize("before_s", [3.0, 0.3, 0.001, -1.0])
-def test_who_ends_admits_nobody(before_s: float) -> None:
-    """I-88: the joiner would inherit its stale view, and be a cluster of its own."""
+def test_exiting_member_admits_no_joiner(before_s: float) -> None:
+    """I-88: the joiner would inherit its stale view and form a separate cluster."""
     with Downing("a b c d e f", one_host=True, absent="d e f", seeds="a b c") as world:
         world.ready()
         world.spawn(SlowToStop, node="a")
@@ -967,8 +953,7 @@ def test_who_ends_admits_nobody(before_s: float) -> None:
         assert world.codes("d e") == {None}
 
 
-def test_who_was_heard_after_its_pause_outlives_the_proven_crash_of_all_others() -> None:
-    """S7: a standby has no other reason to ask them."""
+def test_member_confirmed_after_its_pause_survives_the_proven_crash_of_all_others() -> None:
     with Downing("a b c", one_host=True) as world:
         host = world.ready()
         other, sleeper = world.younger(host)
@@ -979,25 +964,29 @@ def test_who_was_heard_after_its_pause_outlives_the_proven_crash_of_all_others()
         assert world.living == sleeper
 
 
-PLANTED = [
-    ("no-contact", lambda: test_a_host_cut_off_alone_falls_silent_before_it_is_replaced(5)),
-    ("no-gate", lambda: test_d5_a_stopped_host_begins_nothing_after_it_wakes(15.0)),
-    ("no-joint", lambda: [test_d7_a_cut_that_falls_on_a_promotion(n) for n in range(8)]),
-    ("no-quiet", test_an_operator_downs_a_host_that_hears_nothing),
-    ("found-by-seeds-only", test_h1_all_seeds_on_the_losing_side_found_no_second_cluster),
+INJECTED = [
+    ("no-contact", lambda: test_isolated_host_is_suspended_before_it_is_replaced(5)),
+    ("no-gate", lambda: test_paused_host_runs_no_step_after_it_was_replaced(15.0)),
+    (
+        "no-joint",
+        lambda: [test_partition_during_a_promotion_never_yields_two_instances(n) for n in range(8)],
+    ),
+    ("no-quiet", test_operator_downs_a_host_that_receives_nothing),
+    ("found-by-seeds-only", test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster),
 ]
 
 
-@pytest.mark.parametrize(("fault", "story"), PLANTED, ids=[name for name, _ in PLANTED])
-def test_a_planted_fault_is_found(fault: str, story: Callable[[], object]) -> None:
-    """Each of the rules carries a story."""
+@pytest.mark.parametrize(("fault", "scenario"), INJECTED, ids=[name for name, _ in INJECTED])
+def test_injected_fault_is_detected(fault: str, scenario: Callable[[], object]) -> None:
+    """Disabling a safety rule makes its scenario fail."""
     with sabotage(fault), pytest.raises((AssertionError, WorldError)):
-        story()
+        scenario()
 
 
-def test_who_wakes_when_all_others_were_replaced_soon_knows() -> None:
-    """Nobody it knows is left to tell it that it was removed, and after a pause it doubts itself
-    first; but who asks to join from a member's address shows that this one is gone."""
+def test_resumed_member_exits_soon_after_all_peers_were_replaced() -> None:
+    """No known peer is left to notify it, but a join from a peer's address shows that the peer is
+    gone.
+    """
     with World(3, "a b c d e", settings=Settings(downing="keep-majority"), seeds="a") as world:
         world.until_all_up()
         world.pause("a", s=60)

@@ -1,7 +1,6 @@
-"""What comes before the end of a lease, and what becomes of the messages: in virtual time.
+"""A singleton's messages when its lease is at risk or lost.
 
-A sale is counted where it is done, by whom, and whether the instance
-held its authority then.
+Each completed sale records its node and whether the instance had authority.
 """
 
 from __future__ import annotations
@@ -27,14 +26,14 @@ SALE_S = 0.5
 
 @message("risk-story.sale")
 class Sale(Ask[int]):
-    """Answered with its number."""
+    """The reply is the sale's number."""
 
     number: int = 0
 
 
 @dataclass(frozen=True)
 class Done:
-    """One sale that was handled to its end."""
+    """A completed sale."""
 
     at_s: float
     node: str
@@ -43,7 +42,7 @@ class Done:
 
 
 class Till(Actor):
-    """Takes `SALE_S` per sale, and notes what it has done outside of all nodes."""
+    """Takes `SALE_S` per sale and records it in the world."""
 
     def __init__(self, shop: Shop) -> None:
         self.shop = shop
@@ -65,7 +64,7 @@ class Till(Actor):
 
 
 class Shop(World):
-    """Every node hosts the till, under one lease; `ttls_s`: of nodes that have one of their own."""
+    """Every node can host the till under one lease. `ttls_s` overrides the TTL per node."""
 
     def __init__(
         self,
@@ -79,7 +78,7 @@ class Shop(World):
         self.store = SimStore(self, 1)
         self.refs: dict[str, ActorRef[Any]] = {}
         self.done: list[Done] = []
-        self.tills: list[str] = []  # where one stands now
+        self.tills: list[str] = []  # the nodes that run an instance
         self.stops: list[tuple[float, str]] = []
         self.on_lease_lost = on_lease_lost
         self.ttls_s = ttls_s or {}
@@ -92,7 +91,6 @@ class Shop(World):
         super().__init__(1, nodes, setup=self.open_shop, settings=settings, one_host=one_host)
 
     def open_shop(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         name = self.here().name
         lease = system.lease("till", ttl_s=self.ttls_s.get(name), store=self.store.door(name))
         self.refs[name] = system.cluster.singleton.start(
@@ -104,42 +102,42 @@ class Shop(World):
         )
 
     def ready(self) -> str:
-        """All up and one till; returns where."""
+        """Run until all members are up and one till runs. Return its node."""
         self.until_all_up()
         return self.until_one()
 
     def until_one(self, *, but: str = "", within_s: float = 60.0) -> str:
-        """Let time go by until there is one till, not there; returns where."""
+        """Run until exactly one till runs, not on `but`, and return its node."""
         self.run_until(lambda: len(self.tills) == 1 and self.tills != [but], within_s=within_s)
         return self.tills[0]
 
     def sell(self, name: str, *numbers: int) -> None:
-        """Tell the till so many sales, from that node."""
+        """Send sales from node `name`."""
         for number in numbers:
             self[name].call(self.refs[name].tell, Sale(number))
 
     def other(self, host: str) -> str:
-        """The name of another node that runs."""
+        """Return a running node other than `host`."""
         return next(node.name for node in self.running if node.name != host)
 
     def row(self, name: str) -> dict[str, Any]:
-        """What `/singletons` shows there."""
+        """Return the node's `/singletons` entry."""
         (row,) = self[name].system.cluster.singletons_state()
         return dict(row)
 
     def until_at_risk(self, host: str) -> None:
-        """The store goes down, and time goes by until the lease is at risk."""
+        """Take the store down and run until the lease is at risk."""
         self.store.down = True
-        words = "accepts no new messages"
-        self.run_until(lambda: words in self.row(host)["explain"], within_s=TTL_S)
+        expected = "accepts no new messages"
+        self.run_until(lambda: expected in self.row(host)["explain"], within_s=TTL_S)
 
 
 def numbers(done: list[Done]) -> list[int]:
     return [each.number for each in done]
 
 
-def test_at_risk_it_handles_what_it_has_under_its_lease_and_takes_in_nothing() -> None:
-    """What comes waits in the proxies, here and there, and is handled after the renewal."""
+def test_instance_at_risk_drains_its_mailbox_and_accepts_no_new_messages() -> None:
+    """New messages wait in the proxies until the lease is renewed."""
     with Shop() as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -160,8 +158,8 @@ def test_at_risk_it_handles_what_it_has_under_its_lease_and_takes_in_nothing() -
         assert shop.dead_letters == []
 
 
-def test_what_a_lost_lease_leaves_in_the_mailbox_is_handled_by_the_next_instance() -> None:
-    """In its order, before what came later; only what was begun is lost, and is told so."""
+def test_messages_left_by_a_lost_lease_go_to_the_next_instance() -> None:
+    """They keep their order. Only the interrupted message becomes a dead letter."""
     with Shop() as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -174,7 +172,7 @@ def test_what_a_lost_lease_leaves_in_the_mailbox_is_handled_by_the_next_instance
         assert all(each.held for each in shop.done)
         begun = len(shop.done)
         (letter,) = shop.dead_letters
-        assert letter.message == Sale(begun), "the one that was cut short"
+        assert letter.message == Sale(begun), "only the interrupted sale is lost"
         shop.store.down = False
         shop.until_one()
         shop.run_for(s=20.0)
@@ -183,8 +181,7 @@ def test_what_a_lost_lease_leaves_in_the_mailbox_is_handled_by_the_next_instance
 
 
 @pytest.mark.parametrize("lost_to", slow_after_first(["the same", "another"]))
-def test_order_per_sender_outlasts_a_lost_lease(lost_to: str) -> None:
-    """Also where there is no host for long, and where the next one is elsewhere."""
+def test_order_per_sender_survives_a_lost_lease(lost_to: str) -> None:
     with Shop(4, strategy="keep-majority") as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -206,11 +203,10 @@ def test_order_per_sender_outlasts_a_lost_lease(lost_to: str) -> None:
             theirs = [each for each in numbers(shop.done) if each // 1000 == at]
             assert theirs == sorted(theirs)
         lost = 60 * len(senders) - len(shop.done)
-        assert lost == len(shop.dead_letters) <= 1, "the one that was cut short"
+        assert lost == len(shop.dead_letters) <= 1, "only the interrupted sale is lost"
 
 
-def test_what_is_asked_from_elsewhere_is_answered_by_the_next_instance() -> None:
-    """The answer comes from another node than the one that had taken the question in."""
+def test_remote_ask_is_answered_by_the_next_instance_on_another_node() -> None:
     with Shop(strategy="keep-majority") as shop:
         host = shop.ready()
         asker = shop.other(host)
@@ -229,8 +225,8 @@ def test_what_is_asked_from_elsewhere_is_answered_by_the_next_instance() -> None
 
 
 @pytest.mark.parametrize("strategy", ["none", "keep-majority"])
-def test_drain_handles_what_is_there_without_authority(strategy: str) -> None:
-    """The described system, reproduced: the tail of the mailbox runs while nobody holds it."""
+def test_drain_handles_the_mailbox_without_authority(strategy: str) -> None:
+    """With on_lease_lost="drain", the rest of the mailbox runs after the lease has expired."""
     with Shop(on_lease_lost="drain", strategy=strategy) as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -248,11 +244,11 @@ def test_drain_handles_what_is_there_without_authority(strategy: str) -> None:
         shop.store.down = False
         shop.until_one()
         shop.run_for(s=2.0)
-        assert numbers(shop.done) == list(range(21)), "what was not taken in waits for the next"
+        assert numbers(shop.done) == list(range(21)), "sale 20 goes to the next instance"
 
 
 def test_drain_is_refused_after_a_deadline_that_passed_unnoticed() -> None:
-    """Another one acts since long: what is there goes to that one."""
+    """A successor has been running for a while, so the mailbox goes to it."""
     with Shop(on_lease_lost="drain") as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -274,8 +270,8 @@ def test_drain_is_refused_after_a_deadline_that_passed_unnoticed() -> None:
         assert sorted(numbers(shop.done)) == [each for each in range(20) if each != begun]
 
 
-def test_drain_stops_where_contact_ends() -> None:
-    """The other half has a host of its own: nothing is begun without contact, drain or not."""
+def test_drain_stops_when_contact_is_lost() -> None:
+    """The other side of the partition starts its own instance."""
     with Shop(5, on_lease_lost="drain", strategy="keep-majority") as shop:
         host = shop.ready()
         shop.run_for(s=1.0)
@@ -289,8 +285,8 @@ def test_drain_stops_where_contact_ends() -> None:
         assert max(each.at_s for each in theirs) <= cut_at + 2.5 + 0.1
 
 
-def test_a_host_whose_store_is_cut_for_it_alone_lets_another_one_host() -> None:
-    """Back on another node within the ttl + 2 s, and the first one may again later."""
+def test_host_that_alone_cannot_reach_the_store_yields_to_another() -> None:
+    """The former host becomes eligible again once it reaches the store."""
     with Shop(4, strategy="keep-majority") as shop:
         host = shop.ready()
         shop.run_for(s=3.0)
@@ -304,14 +300,14 @@ def test_a_host_whose_store_is_cut_for_it_alone_lets_another_one_host() -> None:
         shop.store.cut_off.clear()
         shop.run_for(s=10.0)
         assert "not hosted here" not in shop.row(host)["explain"]
-        assert shop.tills == [other], "nothing moves for it"
+        assert shop.tills == [other], "the singleton does not move back"
         for name in [node.name for node in shop.running if node.name != host]:
             shop.leave(name)
             shop.run_for(s=8.0)
         assert shop.until_one() == host
 
 
-def test_where_the_store_fails_everybody_nobody_is_unfit() -> None:
+def test_no_member_is_unfit_when_the_store_fails_for_all() -> None:
     with Shop(4) as shop:
         host = shop.ready()
         shop.run_for(s=3.0)
@@ -326,26 +322,26 @@ def test_where_the_store_fails_everybody_nobody_is_unfit() -> None:
         assert shop.now - back_at <= RETRY_S + 0.5
 
 
-def test_a_member_with_another_ttl_does_not_host_and_says_so() -> None:
-    """Its lease would not be respected as the others count it."""
+def test_member_with_a_different_ttl_does_not_host_and_reports_why() -> None:
+    """The other members would misjudge when its lease expires."""
     with Shop("a b c", ttls_s={"b": 2 * TTL_S}) as shop:
         host = shop.ready()
         odd = "b"
         shop.run_for(s=2.0)
         if host == odd:
             wrong = "a"
-            words = "lease ttl (6 here, 12 there)"
+            expected = "lease ttl (6 here, 12 there)"
         else:
             wrong = odd
-            words = "lease ttl (12 here, 6 there)"
-        assert words in shop.row(wrong)["explain"]
+            expected = "lease ttl (12 here, 6 there)"
+        assert expected in shop.row(wrong)["explain"]
         shop.leave(host)
         shop.run_for(s=5.0)
         assert len(shop.tills) == 1
 
 
-def test_a_crash_before_the_first_renewal_costs_only_what_is_left() -> None:
-    """Where a store does not tell a record's age, the next host must have seen it come."""
+def test_crash_before_the_first_renewal_costs_only_the_remaining_ttl() -> None:
+    """If the store reports no record age, the next host must have seen the record being written."""
     with Shop(4, one_host=True) as shop:
         shop.run_until(lambda: bool(shop.tills))
         host = shop.tills[0]

@@ -1,7 +1,4 @@
-"""Singletons under a lease, in virtual time: what moves them, and that two never act.
-
-What acted is what the subject itself wrote.
-"""
+"""Leased singletons: failover, and mutual exclusion according to the instances' own step logs."""
 
 from __future__ import annotations
 
@@ -40,7 +37,6 @@ class Leased(Story):
         super().__init__(seed, nodes, watch=False, settings=settings, **kw)
 
     def host_ledger(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is, and listen."""
         name = self.here().name
         lease = system.lease("ledger", store=self.store.door(name))
         self.refs[name] = system.cluster.singleton.start(
@@ -51,7 +47,7 @@ class Leased(Story):
 
     @property
     def acting(self) -> list[str]:
-        """Where steps were begun within the last second."""
+        """The nodes that started a step within the last second."""
         return sorted({step.node for step in self.log.steps if step.at_s > self.now - 1.0})
 
 
@@ -73,14 +69,14 @@ def grows(tokens: list[int]) -> bool:
     return tokens == sorted(set(tokens))
 
 
-def test_hosted_and_handed_over_in_order() -> None:
-    """The lease is released when the instance has terminated, and the next one has it."""
+def test_graceful_leave_hands_the_lease_over() -> None:
+    """The lease is released after the instance has terminated."""
     with Leased() as world:
         host = world.ready()
         begun = world.now
         world.leave(host)
         other = world.until_hosted(but=host)
-        assert world.now - begun < 1.0, "nobody waits for the ttl"
+        assert world.now - begun < 1.0, "the successor waited for the TTL"
         assert other != host
         world.run_for(s=3 * TTL_S)
         assert len(world.log.instances) == 2
@@ -88,7 +84,7 @@ def test_hosted_and_handed_over_in_order() -> None:
         assert grows(world.tokens)
 
 
-def test_both_halves_of_a_partition_believe_to_be_host_and_one_acts() -> None:
+def test_only_the_lease_holder_runs_in_a_partition() -> None:
     """At level none; both sides reach the store."""
     with Leased(4) as world:
         host = world.ready()
@@ -97,13 +93,13 @@ def test_both_halves_of_a_partition_believe_to_be_host_and_one_acts() -> None:
         world.partition(" | ".join(sides))
         world.run_for(s=30.0)
         assert world.acting == [host]
-        words = {
+        reasons = {
             row["explain"]
             for name in theirs.split()
             for row in world[name].system.cluster.singletons_state()
         }
-        assert any("waiting for the lease: it is held by" in each for each in words), words
-        assert not world.warned, "the lease proves what silence does not"
+        assert any("waiting for the lease: it is held by" in each for each in reasons), reasons
+        assert not world.warned, "the lease proves uniqueness"
         world.heal_all()
         world.run_for(s=20.0)
         assert world.acting == [host]
@@ -111,8 +107,7 @@ def test_both_halves_of_a_partition_believe_to_be_host_and_one_acts() -> None:
 
 
 @pytest.mark.parametrize("strategy", ["none", "keep-majority"])
-def test_after_a_silent_crash_what_is_left_of_the_ttl_is_waited_for(strategy: str) -> None:
-    """Not less; with a strategy the decision comes first."""
+def test_successor_waits_for_the_remaining_ttl_after_a_silent_crash(strategy: str) -> None:
     with Leased(3, strategy) as world:
         host = world.ready()
         world.run_for(s=4.0)
@@ -126,7 +121,7 @@ def test_after_a_silent_crash_what_is_left_of_the_ttl_is_waited_for(strategy: st
 
 
 def test_a_proven_crash_waits_for_the_ttl_too() -> None:
-    """The kernel says that the process ended; the lease knows nothing of it."""
+    """The kernel's report of the crash does not release the lease."""
     with Leased() as world:
         host = world.ready()
         world.run_for(s=4.0)
@@ -136,8 +131,8 @@ def test_a_proven_crash_waits_for_the_ttl_too() -> None:
         assert TTL_S * 2 / 3 - 0.1 <= world.now - crashed_at <= TTL_S + 0.3
 
 
-def test_a_store_outage_stops_it_everywhere_and_it_returns_by_itself() -> None:
-    """Before its deadline; and not before the store is back."""
+def test_store_outage_stops_the_singleton_until_the_store_returns() -> None:
+    """The instance stops before its lease deadline."""
     with Leased() as world:
         host = world.ready()
         world.run_for(s=3.0)
@@ -160,7 +155,7 @@ def test_a_store_outage_stops_it_everywhere_and_it_returns_by_itself() -> None:
         assert grows(world.tokens)
 
 
-def test_a_short_outage_costs_nothing() -> None:
+def test_short_store_outage_causes_no_restart() -> None:
     with Leased() as world:
         world.ready()
         world.run_for(s=3.0)
@@ -172,8 +167,7 @@ def test_a_short_outage_costs_nothing() -> None:
 
 
 @pytest.mark.parametrize("strategy", ["none", "keep-majority"])
-def test_a_host_that_slept_longer_than_its_ttl_begins_nothing(strategy: str) -> None:
-    """It wakes into a world in which another one acts."""
+def test_host_paused_beyond_its_ttl_runs_no_further_step(strategy: str) -> None:
     with Leased(3, strategy) as world:
         host = world.ready()
         world.run_for(s=3.0)
@@ -188,8 +182,8 @@ def test_a_host_that_slept_longer_than_its_ttl_begins_nothing(strategy: str) -> 
         assert grows(world.tokens)
 
 
-def test_the_lease_taken_away_by_an_operator_moves_or_restarts_it() -> None:
-    """Somebody writes a free record; the instance stops at its next renewal."""
+def test_lease_freed_by_an_operator_restarts_the_singleton() -> None:
+    """The instance stops at its next renewal."""
     with Leased() as world:
         world.ready()
         world.run_for(s=1.0)
@@ -207,8 +201,7 @@ def test_the_lease_taken_away_by_an_operator_moves_or_restarts_it() -> None:
         assert grows(world.tokens)
 
 
-def test_messages_wait_while_the_lease_is_waited_for() -> None:
-    """Are answered by the next instance."""
+def test_messages_are_buffered_until_the_successor_holds_the_lease() -> None:
     with Leased() as world:
         host = world.ready()
         world.run_for(s=2.0)
@@ -217,7 +210,7 @@ def test_messages_wait_while_the_lease_is_waited_for() -> None:
         assert world.run(world.refs[other].ask(Entry(1), timeout_s=60.0), node=other) == 1
 
 
-def test_a_world_is_the_same_each_time() -> None:
+def test_leased_world_is_deterministic() -> None:
     def trace() -> str:
         with Leased(seed=5) as world:
             host = world.ready()
@@ -228,9 +221,8 @@ def test_a_world_is_the_same_each_time() -> None:
     assert trace() == trace()
 
 
-def test_a_host_that_is_cut_off_does_not_keep_the_lease_by_renewing_it() -> None:
-    """It reaches the store, and may not act for want of contact: the others get the lease when its
-    ttl is over, counted from when contact ended, not when its process does."""
+def test_isolated_host_stops_renewing_its_lease() -> None:
+    """It still reaches the store, but the lease expires one TTL after it lost contact."""
     with Leased(5, "keep-majority") as world:
         host = world.ready()
         world.run_for(s=3.0)
@@ -240,7 +232,7 @@ def test_a_host_that_is_cut_off_does_not_keep_the_lease_by_renewing_it() -> None
             lambda: any(i.node != host for i in world.log.running(SUBJECT)), within_s=30.0
         )
         assert world.now - cut_at <= max(CONTACT_S + TTL_S, DECIDED_S) + 0.5
-        assert world[host].running, "its own verdict comes later"
+        assert world[host].running, "the isolated host downs itself later"
         world.run_for(s=60.0)
         assert world.log.overlaps() == []
         assert grows(world.tokens)

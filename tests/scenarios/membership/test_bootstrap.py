@@ -80,7 +80,7 @@ def is_member(node):
     return node.view is not None and not node.system.ready()[1].startswith(("ending", "leaving"))
 
 
-# a seed returns
+# A seed returns
 
 
 @pytest.mark.parametrize("how", ["leave", "crash", "power"])
@@ -184,7 +184,7 @@ def test_closed_ports_do_not_prove_that_a_replaced_cluster_has_stopped(protectio
         assert world.founders == ["a"]
 
 
-# the whole cluster restarts
+# The whole cluster restarts
 
 
 @pytest.mark.parametrize("seeds", ["a", "c", "a b c", "service"])
@@ -255,7 +255,7 @@ def test_later_list_expires_a_member_that_an_older_list_still_names():
         world.settle(within_s=10)
 
 
-def test_copied_state_does_not_speak_for_a_running_member():
+def test_copied_state_does_not_prove_that_a_running_member_has_stopped():
     with Pods(1, "a b", seeds="a", absent="b", protection="none") as world:
         world.settle()
         world["b"].state.save(*world["a"].state.recall())
@@ -268,7 +268,7 @@ def test_copied_state_does_not_speak_for_a_running_member():
         assert world["b"].view is None
 
 
-# the seed name changes during a first start
+# The seed name changes during a first start
 
 
 @pytest.mark.parametrize("gap_s", [0.1, 5.0])
@@ -316,7 +316,7 @@ def test_failing_name_service_blocks_a_bootstrap():
         world.settle(within_s=5)
 
 
-# a blocked bootstrap
+# A blocked bootstrap
 
 
 def test_unreadable_state_allows_a_join_but_no_bootstrap():
@@ -365,7 +365,7 @@ def test_forced_bootstrap_is_refused_while_a_running_cluster_replies():
             world["c"].call(world.system("c").cluster.bootstrap)
 
 
-# random schedules
+# Random schedules
 
 
 def play(seed):

@@ -1,4 +1,4 @@
-"""Joining, founding and healing of whole nodes in virtual time (I-71, I-74, I-75, I-82, I-83)."""
+"""Joining, bootstrapping and healing in simulated clusters (I-71, I-74, I-75, I-82, I-83)."""
 
 from __future__ import annotations
 
@@ -16,24 +16,22 @@ from tests.scenarios.subject import Story
 
 
 class TwoFounders(Story):
-    """a and d found by their operators' word."""
+    """Nodes a and d are each configured to bootstrap a cluster."""
 
     def settings_of(self, where: Where) -> Settings:
-        """As ever, but for `found`."""
         return replace(super().settings_of(where), found=self[where].name in "ad")
 
 
 class OwnNameOnly(Story):
-    """The name service of each node knows its own address; those of two others not yet."""
+    """Each node's seeds are its own address and two names that do not resolve."""
 
     def settings_of(self, where: Where) -> Settings:
-        """As ever, but for the seeds."""
         seeds = (self[where].address, "tenure-1.example:25520", "tenure-2.example:25520")
         return replace(super().settings_of(where), seeds=seeds)
 
 
 def clusters(world: Story) -> set[int]:
-    """The clusters that running nodes are in."""
+    """Return the cluster ids of the running nodes."""
     return {view.cluster_id for view in world.views().values() if view is not None}
 
 
@@ -44,7 +42,7 @@ def test_symmetric_seeds_form_exactly_one_cluster(seed: int) -> None:
         assert len(clusters(world)) == 1
 
 
-def test_cut_and_heal_the_views_merge() -> None:
+def test_views_merge_after_a_partition_heals() -> None:
     with Story(nodes=5) as world:
         world.ready()
         world.partition("a b | c d e")
@@ -58,7 +56,7 @@ def test_cut_and_heal_the_views_merge() -> None:
 
 
 def test_a_partition_of_any_length_heals() -> None:
-    """I-74: unreachable members are re-dialled for ever."""
+    """I-74: unreachable members are redialled indefinitely."""
     with Story(nodes=3, watch=False) as world:
         world.ready()
         world.cut("a")
@@ -85,8 +83,7 @@ def test_restart_on_the_same_address_before_the_old_one_is_gone() -> None:
         assert len(clusters(world)) == 1
 
 
-def test_a_restarted_seed_alone_behind_a_partition_founds_nothing() -> None:
-    """The worst of all, two clusters and two hosts for ever."""
+def test_restarted_seed_behind_a_partition_does_not_bootstrap() -> None:
     with Story(nodes=3, seeds="a") as world:
         world.ready()
         world.cut("a")
@@ -98,8 +95,8 @@ def test_a_restarted_seed_alone_behind_a_partition_founds_nothing() -> None:
         world.until_all_up(within_s=10)
 
 
-def test_all_seeds_restarted_on_one_side_found_nothing_either() -> None:
-    """Every seed is looking, but the remembered members do not answer."""
+def test_seeds_restarted_on_one_side_of_a_partition_do_not_bootstrap() -> None:
+    """All seeds are looking for a cluster, but the remembered members do not reply."""
     with Story(nodes=5, seeds="a b") as world:
         world.ready()
         world.partition("a b | c d e")
@@ -112,7 +109,7 @@ def test_all_seeds_restarted_on_one_side_found_nothing_either() -> None:
         assert len(clusters(world)) == 1
 
 
-def test_the_first_seed_restarts_into_the_living_cluster() -> None:
+def test_restarted_first_seed_joins_the_running_cluster() -> None:
     with Story(nodes=4, seeds="a") as world:
         world.ready()
         before = clusters(world)
@@ -122,16 +119,16 @@ def test_the_first_seed_restarts_into_the_living_cluster() -> None:
         assert clusters(world) == before
 
 
-def test_a_seed_whose_name_does_not_resolve_is_no_proof_that_nobody_is_there() -> None:
-    """I-83: each of them would found a cluster of its own."""
+def test_unresolvable_seed_name_blocks_the_bootstrap() -> None:
+    """I-83: otherwise each node would bootstrap a separate cluster."""
     with OwnNameOnly(nodes=3, watch=False) as world:
         world.run_for(s=30)
         assert clusters(world) == set()
         assert "tenure-1.example:25520" in world.system("a").cluster.state()["explain"]
 
 
-def test_a_stale_join_after_the_heal_admits_nobody() -> None:
-    """The frames of a joiner that died behind a cut arrive after the heal."""
+def test_stale_join_after_a_heal_is_not_admitted() -> None:
+    """The frames of a joiner that died during the partition arrive after the heal."""
     with Story(nodes="a b c d", seeds="a", absent="d") as world:
         world.until_all_up()
         world.cut("d")
@@ -145,7 +142,7 @@ def test_a_stale_join_after_the_heal_admits_nobody() -> None:
 
 
 def test_a_one_way_joiner_never_enters_the_view() -> None:
-    """It is heard, but hears nobody: no round trip, no admission."""
+    """Admission requires a round trip."""
     with Story(nodes="a b c d", seeds="a", absent="d", into_cut="lost") as world:
         world.until_all_up()
         world.cut(["a", "b", "c"], to="d")  # nothing reaches d
@@ -159,9 +156,11 @@ def test_a_one_way_joiner_never_enters_the_view() -> None:
 
 
 @pytest.mark.parametrize("step", range(16))
-def test_a_joiner_cut_off_in_the_middle_of_its_admission_comes_in_later(step: int) -> None:
-    """Whatever the instant: request, challenge, echo or welcome lost. Where it had been admitted,
-    it was removed meanwhile, and comes back under a new uid."""
+def test_joiner_isolated_during_its_admission_joins_later(step: int) -> None:
+    """The request, challenge, echo or welcome is lost.
+
+    A joiner that was already admitted is removed and returns with a new uid.
+    """
     with Story(nodes="a b c d", seeds="a", absent="d", into_cut="lost") as world:
         world.until_all_up()
         world.start("d")
@@ -175,7 +174,7 @@ def test_a_joiner_cut_off_in_the_middle_of_its_admission_comes_in_later(step: in
 
 
 def test_two_clusters_meet_and_do_not_merge() -> None:
-    """I-75: both report it, the smaller one stops as a whole."""
+    """I-75: all members of the smaller cluster exit."""
 
     with TwoFounders(nodes="a b c d e", seeds="a d", watch=False) as world:
         world.partition("a b c | d e")
@@ -192,14 +191,13 @@ def test_two_clusters_meet_and_do_not_merge() -> None:
 
 
 def id_of(world: Story, name: str) -> NodeId:
-    """Who runs on this node."""
     view = world[name].view
     assert view is not None
     return view.self_id
 
 
-def say(world: Story, sender: NodeId, to: str, *messages: object) -> None:
-    """Put a frame into a connection of `sender` to this node."""
+def inject(world: Story, sender: NodeId, to: str, *messages: object) -> None:
+    """Feed node `to` a frame that appears to come from `sender`."""
     node, view = world[to], world[to].view
     assert view is not None
     daemon = node.system._node.daemon
@@ -207,24 +205,25 @@ def say(world: Story, sender: NodeId, to: str, *messages: object) -> None:
     node.call(daemon.feed, PeerFrame(sender, Head(cluster_id=view.cluster_id), messages))
 
 
-@pytest.mark.parametrize("standing", [False, True])
-def test_forged_frames_neither_evict_the_host_nor_move_what_it_hosts(standing: bool) -> None:
-    """I-65, I-66: of a stranger or of a member that does not lead, again and again, to all and to
-    the host itself."""
+@pytest.mark.parametrize("is_member", [False, True])
+def test_forged_frames_neither_evict_the_host_nor_move_the_singleton(is_member: bool) -> None:
+    """I-65, I-66: a non-member or a non-leader repeatedly sends them to every member."""
     with Story(nodes=5) as world:
         host = world.ready()
         victim, view = id_of(world, host), world[host].view
         assert view is not None
-        liar = NodeId("10.9.0.9", 25520, 9)
-        if standing:
-            liar = max(member.id for member in view.members if member.id != victim)
-            assert liar != view.leader
+        forger = NodeId("10.9.0.9", 25520, 9)
+        if is_member:
+            forger = max(member.id for member in view.members if member.id != victim)
+            assert forger != view.leader
         down = replace(view.by_id[victim], status=Status.DOWN, cause=Cause.CRASHED)
-        news = Gossip(members=(down,), tombstones=(Tombstone(victim, 1, Cause.LEFT),))
+        gossip = Gossip(members=(down,), tombstones=(Tombstone(victim, 1, Cause.LEFT),))
         for _ in range(40):
             for node in world.running:
-                if id_of(world, node.name) != liar:
-                    say(world, liar, node.name, news, YouAreGone(victim.uid, int(Cause.DOWNED)))
+                if id_of(world, node.name) != forger:
+                    inject(
+                        world, forger, node.name, gossip, YouAreGone(victim.uid, int(Cause.DOWNED))
+                    )
             world.run_for(s=0.25)
             assert world.hosts == [host]
         world.run_for(s=10)
@@ -232,8 +231,8 @@ def test_forged_frames_neither_evict_the_host_nor_move_what_it_hosts(standing: b
         check_one_view(world)
 
 
-def test_a_member_that_nobody_left_has_heard_of_stays_in() -> None:
-    """d joined by b while a was cut off; then b ended. a and d are left, and a never heard of d."""
+def test_member_unknown_to_the_other_survivor_stays_in_the_cluster() -> None:
+    """d joins through b while a is isolated, and then b crashes."""
     with Story(nodes="a b d", seeds="a b", absent="d", watch=False) as world:
         world.until_all_up()
         world.cut("a")
@@ -253,9 +252,11 @@ def test_a_member_that_nobody_left_has_heard_of_stays_in() -> None:
 
 
 @pytest.mark.parametrize("seed", range(2))
-def test_two_joiners_that_nobody_left_introduced_meet(seed: int) -> None:
-    """c was admitted by a, d by b, a moment before a and b were killed: nobody left knows both.
-    Each became up alone, so that they are two parts of one cluster: one stops and joins anew."""
+def test_two_joiners_meet_after_their_admitters_crash(seed: int) -> None:
+    """a admits c and b admits d just before both are killed.
+
+    Each joiner comes up alone, so one of them has to exit and rejoin.
+    """
     with Story(seed, "a b c d", seeds="a b c", absent="c d", one_host=True, watch=False) as world:
         world.until_all_up()
         before = clusters(world)
@@ -277,10 +278,10 @@ def test_two_joiners_that_nobody_left_introduced_meet(seed: int) -> None:
 
 @pytest.mark.parametrize("silent", [True, False])
 @pytest.mark.parametrize("seed", range(2))
-def test_a_sleeper_that_all_whom_it_knows_left_behind_is_the_cluster(
+def test_resumed_member_continues_the_cluster_after_all_peers_restarted(
     seed: int, silent: bool
 ) -> None:
-    """Whom should it ask whether it still is a member? It lets in those that restarted."""
+    """No known peer can confirm its membership, so it admits the restarted nodes."""
     with Story(seed, nodes=4) as world:
         world.ready()
         before = clusters(world)
@@ -289,6 +290,6 @@ def test_a_sleeper_that_all_whom_it_knows_left_behind_is_the_cluster(
         world.crash("a b c", silent=silent)
         world.restart("a b c", after_s=0.5)
         world.run_for(s=10)
-        # It hears nobody for 24 s before it gives up the first, and asks each once more.
+        # It waits 24 s before it gives up on the first peer, then asks each once more.
         world.until_all_up(within_s=32)
         assert clusters(world) == before

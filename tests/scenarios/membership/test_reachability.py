@@ -1,7 +1,7 @@
-"""Links, clocks and processes that fail in part: nobody who lives is taken out, and all heals.
+"""Partial failures of links, clocks and processes remove no running member, and all heal.
 
-At level none nothing but the kernel's proof ends a member that was up, however long it is cut off,
-asleep or wrong about the time. Judged by `Witness`, from outside (I-74, I-75, I-82, I-87).
+At level none, an up member is removed only when the kernel proves its crash. `Witness` checks this
+from outside (I-74, I-75, I-82, I-87).
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ HOUR_S = 3600.0
 
 
 class Scene(Story):
-    """A story with a witness; `other_settings` names what differs on some nodes."""
+    """A world with a `Witness`. `other_settings` overrides settings per node."""
 
     other_settings: dict[str, dict[str, Any]]
 
@@ -41,12 +41,11 @@ class Scene(Story):
         self.witness = Witness(self)
 
     def settings_of(self, where: Where) -> Settings:
-        """As ever, but for `other_settings`."""
         own = self.other_settings.get(self[where].name, {})
         return replace(super().settings_of(where), **own)
 
-    def end_well(self, *, within_s: float = SETTLE_S) -> None:
-        """All is healed: one view soon, which stays, and nobody was taken out meanwhile."""
+    def check_recovers(self, *, within_s: float = SETTLE_S) -> None:
+        """Check that the views converge and stay so, and that no running member was removed."""
         self.until_all_up(within_s=within_s)
         self.run_for(s=15)
         check_one_view(self)
@@ -65,21 +64,19 @@ def id_of(world: Scene, name: str) -> NodeId:
 
 
 def links(world: Scene, at: str) -> set[tuple[str, str]]:
-    """(observer, subject) of each failing link that `/cluster` of this node shows."""
+    """Return (observer, subject) for each failing link in this node's `/cluster`."""
     names = {node.address: node.name for node in world}
     rows = world.system(at).cluster.state()["links"]
     return {(names[row["observer"]], names[row["subject"]]) for row in rows}
 
 
-# links
+# Links
 
 
 @pytest.mark.parametrize("into_cut", ["held", "lost"])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_what_one_sends_to_another_does_not_arrive_for_a_minute(
-    seed: int, into_cut: IntoCut
-) -> None:
-    """b hears c, and not the other way round: others reach both, so both stay reachable."""
+def test_one_way_link_failure_leaves_both_ends_reachable(seed: int, into_cut: IntoCut) -> None:
+    """The other members still reach both."""
     with Scene(seed, into_cut=into_cut) as world:
         host = world.ready()
         world.cut("b", to="c")
@@ -88,14 +85,14 @@ def test_what_one_sends_to_another_does_not_arrive_for_a_minute(
         assert world.hosts == [host]
         assert {("b", "c"), ("c", "b")} & (links(world, "b") | links(world, "c"))
         world.heal_all()
-        world.end_well()
+        world.check_recovers()
         assert not any(links(world, name) for name in ALL)
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
 @pytest.mark.parametrize("deaf", [True, False])
-def test_one_that_hears_nobody_or_is_heard_by_nobody_comes_back(seed: int, deaf: bool) -> None:
-    """The asymmetric cut of one member against all: it is unreachable, not removed."""
+def test_member_in_a_one_way_partition_is_unreachable_and_returns(seed: int, deaf: bool) -> None:
+    """It is not removed."""
     with Scene(seed) as world:
         world.ready()
         if deaf:
@@ -104,15 +101,15 @@ def test_one_that_hears_nobody_or_is_heard_by_nobody_comes_back(seed: int, deaf:
             world.cut("e", to="a b c d")
         world.run_for(s=60)
         world.heal_all()
-        world.end_well()
+        world.check_recovers()
         assert world.witness.unreachable_max_s(of="e", at="abcd") > 30, "it was noticed"
-        # A deaf member may accuse the others; they answer in no time.
+        # A member that receives nothing may suspect the others, which refute it quickly.
         assert world.witness.unreachable_max_s(of="abcd", at="abcd") < FLAP_S
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_reachability_need_not_be_transitive(seed: int) -> None:
-    """b and c do not reach each other, everybody else reaches both: shown as failing links."""
+    """Only the link between b and c fails, and `/cluster` reports it."""
     with Scene(seed) as world:
         host = world.ready()
         world.cut("b", from_="c")
@@ -123,26 +120,26 @@ def test_reachability_need_not_be_transitive(seed: int) -> None:
         assert world.witness.unreachable_max_s(of=ALL, at=ALL) < FLAP_S
         assert world.hosts == [host]
         world.heal_all()
-        world.end_well()
+        world.check_recovers()
         assert not any(links(world, name) for name in ALL)
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_a_ring_in_which_each_reaches_its_neighbours_only(seed: int) -> None:
-    """Half of all pairs are cut; whoever has to talk does it over others."""
+def test_ring_of_links_removes_no_member(seed: int) -> None:
+    """Each member reaches only its two neighbours directly."""
     with Scene(seed) as world:
         world.ready()
         for one, other in ("ac", "bd", "ce", "da", "eb"):
             world.cut(one, from_=other)
         world.run_for(s=60)
         world.heal_all()
-        world.end_well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("pair", [True, False])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_a_flapping_link_takes_nobody_out(seed: int, pair: bool) -> None:
-    """Five seconds off and five on, ten times: of one pair, or of one member to all."""
+def test_flapping_link_removes_no_member(seed: int, pair: bool) -> None:
+    """Five seconds down and five up, ten times, for one link or for all links of a member."""
     with Scene(seed) as world:
         world.ready()
         began_s = world.now
@@ -152,8 +149,8 @@ def test_a_flapping_link_takes_nobody_out(seed: int, pair: bool) -> None:
             world.heal_all()
             world.run_for(s=FLAP_S)
         flapped_s = world.now - began_s
-        # Who comes and goes may be held unreachable until it has been there for a while.
-        world.end_well(within_s=HELD_S)
+        # A flapping member may stay quarantined until it has been stable for a while.
+        world.check_recovers(within_s=HELD_S)
         assert world.witness.unreachable_max_s(of="abcd", at="abcd") < FLAP_S
         assert world.witness.unreachable_max_s(of="e", at="abcd") < flapped_s + HELD_S
         if pair:
@@ -167,16 +164,16 @@ def test_every_fourth_packet_is_lost_for_a_minute(seed: int) -> None:
         world.shape(loss=0.25)
         world.run_for(s=60)
         world.shape(loss=0.0)
-        world.end_well()
+        world.check_recovers()
 
 
-# processes
+# Processes
 
 
 @pytest.mark.parametrize("silent", [True, False])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_a_third_restarts_at_once(seed: int, silent: bool) -> None:
-    """Four of twelve, the leader among them; or their hosts, which tell nobody."""
+    """Four of twelve members restart, including the leader. `silent` simulates a lost host."""
     with Scene(seed, nodes=12) as world:
         world.ready()
         before = clusters(world)
@@ -184,7 +181,7 @@ def test_a_third_restarts_at_once(seed: int, silent: bool) -> None:
         world.crash(names, silent=silent)
         world.restart(names, after_s=0.5)
         world.run_for(s=1)
-        world.end_well()
+        world.check_recovers()
         assert clusters(world) == before
 
 
@@ -195,14 +192,14 @@ def test_a_third_of_the_processes_of_one_host_restarts_at_once(seed: int) -> Non
         before = clusters(world)
         world.restart("a d g j")
         world.run_for(s=1)
-        world.end_well(within_s=5)
+        world.check_recovers(within_s=5)
         assert clusters(world) == before
 
 
 @pytest.mark.parametrize("name", ["a", "d"])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_a_member_sleeps_for_a_minute(seed: int, name: str) -> None:
-    """The leader, or another one: it accuses nobody, and is one of them again soon (I-87)."""
+def test_member_paused_for_a_minute_suspects_no_peer_and_recovers(seed: int, name: str) -> None:
+    """I-87."""
     with Scene(seed) as world:
         world.ready()
         world.pause(name, s=60)
@@ -214,13 +211,15 @@ def test_a_member_sleeps_for_a_minute(seed: int, name: str) -> None:
         world.until_all_up(within_s=5)
         assert world.now - woke_at < 5
         world.run_for(s=30)
-        assert world.witness.unreachable_max_s(of=others, at=ALL) == 0, "it accused somebody"
-        world.end_well()
+        assert world.witness.unreachable_max_s(of=others, at=ALL) == 0, (
+            "the resumed member suspected a peer"
+        )
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("pause_s", [3.0, 60.0])
-def test_one_pause_is_told_once(pause_s: float) -> None:
-    """Whatever waited in the sockets meanwhile, and however late the timers are (I-87)."""
+def test_one_pause_is_counted_once(pause_s: float) -> None:
+    """I-87: regardless of queued frames and late timers."""
     with Scene() as world:
         world.ready()
         world.pause("d", s=pause_s)
@@ -231,22 +230,19 @@ def test_one_pause_is_told_once(pause_s: float) -> None:
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_half_of_the_members_sleep_at_once(seed: int) -> None:
+def test_two_members_pause_at_once(seed: int) -> None:
     with Scene(seed) as world:
         world.ready()
         world.pause("a c", s=60)
         world.run_for(s=62)
-        world.end_well()
+        world.check_recovers()
         assert world.witness.unreachable_max_s(of="bde", at=ALL) < FLAP_S
 
 
 @pytest.mark.parametrize("sleepers", ["a", "ab", "abc"])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_whoever_was_removed_while_it_slept_stops_and_lets_nobody_in(
-    seed: int, sleepers: str
-) -> None:
-    """They lead in their own view, and a joiner has asked them; they must ask the others first.
-    However many they are: they were removed, and removed nobody (I-71)."""
+def test_member_removed_while_paused_exits_and_admits_no_joiners(seed: int, sleepers: str) -> None:
+    """I-71: the resumed members lead in their own view, but must confirm their membership first."""
     with Scene(seed, "a b c d e f", absent="f", seeds="a e", watch=False) as world:
         world.until_all_up()
         ids = {id_of(world, name) for name in sleepers}
@@ -255,17 +251,17 @@ def test_whoever_was_removed_while_it_slept_stops_and_lets_nobody_in(
         daemon = world.system("d")._node.daemon
         assert daemon is not None
         for sleeper in ids:
-            world["d"].call(daemon.feed, ProcessEnded(sleeper))  # as an operator would say
+            world["d"].call(daemon.feed, ProcessEnded(sleeper))  # like a manual down
         world.run_for(s=29.9)
         world.start("f")
-        let_in: list[set[NodeId]] = []
+        admitted_by: list[set[NodeId]] = []
 
-        def look() -> None:
+        def observe() -> None:
             view = world["f"].view if world["f"].running else None
             if view is not None:
-                let_in.append(ids & view.by_id.keys())
+                admitted_by.append(ids & view.by_id.keys())
 
-        world.timeline.watchers.append(look)
+        world.timeline.watchers.append(observe)
         world.run_for(s=10)
         for name in sleepers:
             ended = world[name].ended
@@ -273,13 +269,13 @@ def test_whoever_was_removed_while_it_slept_stops_and_lets_nobody_in(
             assert ended.exit_code != 0
         assert {node.name for node in world.running} == set("abcdef") - set(sleepers)
         world.until_all_up(within_s=SETTLE_S)
-        assert let_in
-        assert not any(let_in), "they let somebody in"
+        assert admitted_by
+        assert not any(admitted_by), "a removed member admitted the joiner"
 
 
 @pytest.mark.parametrize("sides", [("a", "bcd"), ("abc", "de"), ("de", "abc")])
-def test_who_was_removed_behind_a_cut_and_removed_nobody_stops(sides: tuple[str, str]) -> None:
-    """Whatever the size of its side: only one of the two has decided (I-71)."""
+def test_side_removed_during_a_partition_exits(sides: tuple[str, str]) -> None:
+    """I-71: its size does not matter, because only the other side has removed members."""
     removed, living = sides
     with Scene(3, " ".join("".join(sides)), watch=False) as world:
         world.ready()
@@ -297,13 +293,13 @@ def test_who_was_removed_behind_a_cut_and_removed_nobody_stops(sides: tuple[str,
         world.until_all_up(within_s=5)
 
 
-# clocks
+# Clocks
 
 
 @pytest.mark.parametrize("hours", [1, -1])
 @pytest.mark.parametrize("name", ["a", "d"])
-def test_a_wall_clock_that_is_set_changes_nothing_at_all(name: str, hours: int) -> None:
-    """To the last frame: no wall clock takes part in any verdict (I-69)."""
+def test_wall_clock_jump_changes_nothing(name: str, hours: int) -> None:
+    """I-69: no decision uses the wall clock, so even the frame count is identical."""
 
     def run(jump: Callable[[Scene], None]) -> tuple[object, ...]:
         with Scene(3) as world:
@@ -312,7 +308,7 @@ def test_a_wall_clock_that_is_set_changes_nothing_at_all(name: str, hours: int) 
             jump(world)
             frames = world.network.frames_sent
             world.run_for(s=30)
-            world.end_well()
+            world.check_recovers()
             views = [(v.version, v.members) for v in world.views().values() if v is not None]
             return (world.network.frames_sent - frames, world.witness.spans, views)
 
@@ -324,37 +320,35 @@ def test_a_wall_clock_that_is_set_changes_nothing_at_all(name: str, hours: int) 
 
 @pytest.mark.parametrize("name", ["a", "d"])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_an_hour_is_gone_from_one_nodes_clock(seed: int, name: str) -> None:
-    """A host that was suspended, as its clock tells it: taken for a pause, not for silence of all
-    the others. (This clock never goes back.)"""
+def test_monotonic_clock_jump_is_treated_as_a_pause(seed: int, name: str) -> None:
+    """A suspended host must not conclude that all its peers are silent."""
     with Scene(seed) as world:
         host = world.ready()
         world.jump_clock(name, s=HOUR_S)
         world.run_for(s=30)
         assert world.witness.unreachable_max_s(of=ALL, at=ALL) == 0
         assert world.hosts == [host]
-        world.end_well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("hours", [1, -1])
-def test_a_restart_with_a_wrong_wall_clock_joins_all_the_same(hours: int) -> None:
-    """Set back: it must not lose to its own tombstone (I-69)."""
+def test_restarted_member_with_a_wrong_wall_clock_joins(hours: int) -> None:
+    """I-69: with its clock set back, it must not lose against its own tombstone."""
     with Scene() as world:
         world.ready()
         world.jump_wall_clock("d", s=hours * HOUR_S)
         world.restart("d")
         world.run_for(s=1)
-        world.end_well()
+        world.check_recovers()
 
 
-# seeds
+# Seeds
 
 
 @pytest.mark.parametrize("remembers", [True, False])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_a_seed_restarts_while_it_is_alone(seed: int, remembers: bool) -> None:
-    """Its own and only seed, cut off: with its memory it founds nothing. Without, it founds a
-    cluster beside the living one, which is told and ends after the heal."""
+def test_only_seed_restarts_while_isolated(seed: int, remembers: bool) -> None:
+    """With its saved state it waits. Without, it bootstraps a cluster that exits after the heal."""
     with Scene(seed, nodes=4, seeds="a", watch=False) as world:
         world.ready()
         living = clusters(world)
@@ -387,7 +381,7 @@ def test_a_seed_restarts_while_it_is_alone(seed: int, remembers: bool) -> None:
 @pytest.mark.parametrize("remembers", [True, False])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_the_only_seed_restarts_where_it_can_reach_the_others(seed: int, remembers: bool) -> None:
-    """Nobody else is a seed; those who live ask it who it is, before long."""
+    """The running members contact it soon."""
     with Scene(seed, nodes=4, seeds="a", watch=False) as world:
         world.ready()
         living = clusters(world)
@@ -395,7 +389,7 @@ def test_the_only_seed_restarts_where_it_can_reach_the_others(seed: int, remembe
             world["a"].state.save(())
         world.restart("a", after_s=1)
         world.run_for(s=20)
-        if not world["a"].running:  # it had founded beside them, and stopped when they met
+        if not world["a"].running:  # it bootstrapped a second cluster and exited when they met
             assert not remembers
             world.start("a")
         world.until_all_up(within_s=SETTLE_S)
@@ -404,18 +398,19 @@ def test_the_only_seed_restarts_where_it_can_reach_the_others(seed: int, remembe
         assert {end.node for end in world.witness.ends} <= (set() if remembers else {"a"})
 
 
-# addresses
+# Addresses
 
 
 @pytest.mark.parametrize("knows_us", [True, False])
 @pytest.mark.parametrize("same_name", [True, False])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
-def test_an_address_goes_to_a_node_of_another_cluster(
+def test_address_is_reused_by_a_member_of_another_cluster(
     seed: int, same_name: bool, knows_us: bool
 ) -> None:
-    """Where d was there is a process of another cluster now, which may have one of us as a seed.
-    What it and we say is counted and never merged. Under another name both live; under our name
-    the smaller cluster stops, and it is told who met whom."""
+    """The new process at d's address may have a member as its seed. The views never merge.
+
+    With different cluster names both keep running; with the same name the smaller cluster exits.
+    """
     with Scene(seed, "a b c d", seeds="a b c", watch=False) as world:
         world.ready()
         ours = clusters(world)
@@ -454,17 +449,17 @@ def test_an_address_goes_to_a_node_of_another_cluster(
             assert (counted._core.gossip.counters.get("other-cluster-name", 0) > 0) or not knows_us
 
 
-# clusters
+# Clusters
 
 
 @pytest.mark.parametrize(
     "sides", [("a", "b"), ("ab", "c"), ("a", "bc"), ("ab", "cd"), ("abc", "de")]
 )
-def test_of_two_sides_that_removed_each_other_one_lives_and_it_is_told(
+def test_one_of_two_sides_that_removed_each_other_survives(
     sides: tuple[str, str],
 ) -> None:
-    """I-75: each believed the others to have ended, as a wrong proof would tell. They are never
-    merged; the larger side lives, of two of one size that of the oldest member."""
+    """I-75: the sides never merge. The larger survives, or in a tie the one with the oldest
+    member."""
     with Scene(11, " ".join("".join(sides)), watch=False) as world:
         world.ready()
         met: list[SurvivorMet] = []
@@ -497,8 +492,8 @@ def test_of_two_sides_that_removed_each_other_one_lives_and_it_is_told(
 
 
 @pytest.mark.parametrize("mutual", [True, False])
-def test_two_clusters_of_different_names_leave_each_other_in_peace(mutual: bool) -> None:
-    """One has a seed in the other, or each in each: they ask now and then, and not for ever."""
+def test_clusters_with_different_names_exchange_little_traffic(mutual: bool) -> None:
+    """One or both have a seed in the other cluster."""
     with Scene(0, "a b c d", seeds="a b c", absent="d", watch=False) as world:
         if mutual:
             seeds = tuple(node.address for node in world)
@@ -523,17 +518,18 @@ def test_two_clusters_of_different_names_leave_each_other_in_peace(mutual: bool)
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("seed", "pair"), [(11, "d e"), (59, "a b"), (1010, "d e"), (1019, "a b")])
-def test_two_whose_links_went_one_by_one_give_the_others_up(seed: int, pair: str) -> None:
-    """They probe seldom by then and hear each other alone: no word of the one may put off what they
-    hold against the others for ever. When all heals, so do they."""
-    dice = random.Random(f"staggered {seed}")
+def test_pair_whose_links_failed_one_by_one_marks_the_others_unreachable(
+    seed: int, pair: str
+) -> None:
+    """Messages from each other must not postpone their suspicion of the others indefinitely."""
+    rng = random.Random(f"staggered {seed}")
     rest = [name for name in ALL if name not in pair]
     with Scene(seed, " ".join(ALL)) as world:
         world.until_all_up()
         world.run_for(s=3)
         for one in pair.split():
             for other in rest:
-                world.after(20.0 * dice.random(), lambda one, other: world.cut(one, from_=other),
+                world.after(20.0 * rng.random(), lambda one, other: world.cut(one, from_=other),
                             one, other)  # fmt: skip
         world.run_for(s=140)
         lost = {id_of(world, name) for name in rest}
@@ -542,4 +538,4 @@ def test_two_whose_links_went_one_by_one_give_the_others_up(seed: int, pair: str
             assert view is not None
             assert view.unreachable >= lost
         world.heal_all()
-        world.end_well(within_s=30)
+        world.check_recovers(within_s=30)

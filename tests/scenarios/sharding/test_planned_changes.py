@@ -1,7 +1,6 @@
 """Random planned changes under load, with slow handlers and hooks and without any fault.
 
-Leaves, joins, moves, and types that are stopped and started follow each other within milliseconds.
-`test_partition_runs.py` has the faults, and a subject that takes no time.
+Leaves, joins, moves, stops and starts follow each other within milliseconds.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ from node.testkit.stores import SimStore
 from tests.conftest import HowMany
 
 NAME = "clerk"
-HOSTS, ONLOOKER = "abcd", "e"
+HOSTS, PROXY_ONLY = "abcd", "e"
 LEVELS = ("none", "downing", "downing+lease")
 CHANGES, IDS, SHARDS = 7, 6, 8
 
@@ -36,14 +35,14 @@ class Entry:
 
 
 class Clerk(Actor):
-    """Writes down that it lives, and what it handles."""
+    """Records its lifetime and the entries that it handles."""
 
     def __init__(self, entity_id: str, office: Office) -> None:
         self.id, self.office = entity_id, office
 
     async def pre_start(self) -> None:
         if self.id in self.office.alive:
-            self.office.wrong.append(f"two of {self.id} at {self.office.now:.3f}")
+            self.office.violations.append(f"two of {self.id} at {self.office.now:.3f}")
         self.office.alive.add(self.id)
         await asyncio.sleep(self.office.hook_s)
 
@@ -58,7 +57,7 @@ class Clerk(Actor):
 
 
 class Office(World):
-    """Four members that host and one that only sends. The seed chooses level and speeds."""
+    """Four members host and one only sends. The seed selects the level and the delays."""
 
     def __init__(self, seed: int, *, is_sharded: bool) -> None:
         self.choose = random.Random(seed).choice
@@ -69,16 +68,18 @@ class Office(World):
         self.alive: set[str] = set()
         self.sent: Counter[tuple[str, str]] = Counter()
         self.handled: dict[tuple[str, str], list[int]] = defaultdict(list)
-        self.wrong: list[str] = []
+        self.violations: list[str] = []
         self.changes: list[str] = []
         self.senders: dict[str, Callable[[str], ActorRef[Any]]] = {}
         self.not_hosting: set[str] = set()
         self.leases: dict[ActorSystem, Lease] = {}
         self.store = SimStore(self, seed)
         settings = Settings(protection=self.level.removesuffix("+lease"))
-        super().__init__(seed, " ".join(HOSTS + ONLOOKER), setup=self.furnish, settings=settings)
+        super().__init__(
+            seed, " ".join(HOSTS + PROXY_ONLY), setup=self.start_type, settings=settings
+        )
 
-    def furnish(self, system: ActorSystem) -> None:
+    def start_type(self, system: ActorSystem) -> None:
         name, cluster = self.here().name, system.cluster
         self.not_hosting.discard(name)
         if self.level.endswith("lease") and system not in self.leases:
@@ -87,7 +88,7 @@ class Office(World):
         if self.is_sharded:
             entities = (
                 cluster.sharding.start_proxy(type_name=NAME, shard_count=SHARDS)
-                if name == ONLOOKER
+                if name == PROXY_ONLY
                 else cluster.sharding.start(
                     type_name=NAME, shard_count=SHARDS, args=(self,), **hosted
                 )
@@ -96,7 +97,7 @@ class Office(World):
         else:
             ref = (
                 cluster.singleton.start_proxy(type_name=NAME)
-                if name == ONLOOKER
+                if name == PROXY_ONLY
                 else cluster.singleton.start(type_name=NAME, args=(NAME, self), **hosted)
             )
             self.senders[name] = lambda _: ref
@@ -109,7 +110,7 @@ class Office(World):
             self.sent[sender, to] += 1
 
     def change(self) -> None:
-        """One step of an operator who always leaves two hosts."""
+        """Make one random change, always leaving at least two hosts."""
         node, what = self[self.choose(HOSTS)], self.choose(["leave", "stop", "move"])
         if not node.running:
             what = "join"
@@ -118,7 +119,7 @@ class Office(World):
             return
         elif node.name in self.not_hosting:
             what = "start"
-            node.call(self.furnish, node.system)
+            node.call(self.start_type, node.system)
         elif what == "move":
             node.call(asyncio.create_task, self.move(node.system))
         elif len(self.not_hosting) >= 2:
@@ -135,16 +136,16 @@ class Office(World):
         self.changes.append(f"{self.now:.2f} {what} {node.name}")
 
     async def move(self, system: ActorSystem) -> None:
-        """It may be refused, but not left without an answer."""
+        """Request a move, which may be refused but must not time out."""
         type_name = f"sharding.{NAME}" if self.is_sharded else NAME
         try:
             with contextlib.suppress(LookupError):
                 await system.cluster.singleton.move(type_name=type_name, timeout_s=12.0)
         except TimeoutError as error:
-            self.wrong.append(str(error))
+            self.violations.append(str(error))
 
     def play(self) -> list[str]:
-        """What went wrong."""
+        """Run the scenario and return the violations."""
         self.until_all_up()
         self.run_for(s=2.0)
         delay_s = self.choose([0.001, 0.005, 0.04])
@@ -159,10 +160,10 @@ class Office(World):
         for pair, count in self.sent.items():
             handled = self.handled[pair]
             if sorted(handled) != list(range(count)):
-                self.wrong.append(f"{pair}: {len(handled)} handled of {count}")
+                self.violations.append(f"{pair}: {len(handled)} handled of {count}")
             elif handled != sorted(handled):
-                self.wrong.append(f"{pair}: out of order")
-        return self.wrong
+                self.violations.append(f"{pair}: out of order")
+        return self.violations
 
 
 @pytest.mark.parametrize("is_sharded", [False, True], ids=["singleton", "sharding"])

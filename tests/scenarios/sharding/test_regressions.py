@@ -1,4 +1,4 @@
-"""What seeds of `simulate --subject sharding` found, each as a story of its own."""
+"""Regression tests for bugs found by `simulate --subject sharding`."""
 
 from __future__ import annotations
 
@@ -38,14 +38,12 @@ IDS = [f"c-{number}" for number in range(16)]
 
 @message("sharding-story.add")
 class Add(Ask[str]):
-    """Answered with the name of the node that handled it."""
+    """The reply is the name of the entity's node."""
 
     number: int = 0
 
 
 class Cart(Actor):
-    """Writes down what it was told."""
-
     def __init__(self, entity_id: str, shop: Shop) -> None:
         self.shop, self.id = shop, entity_id
         self.instance = shop.log.begin(entity_id)
@@ -71,11 +69,10 @@ class Shop(World):
         self.taken: list[tuple[str, int]] = []
         self.options = options.pop("start", {})
         settings = options.pop("settings", Settings(downing="keep-majority"))
-        super().__init__(1, nodes, setup=self.furnish, settings=settings, **options)
+        super().__init__(1, nodes, setup=self.start_type, settings=settings, **options)
         self.log = StepLog(self)
 
-    def furnish(self, system: ActorSystem) -> None:
-        """Host the type on the node whose step this is."""
+    def start_type(self, system: ActorSystem) -> None:
         self.carts[self.here().name] = system.cluster.sharding.start(
             type_name=TYPE, actor=Cart, args=(self,), shard_count=SHARDS, **self.options
         )
@@ -92,7 +89,7 @@ class Shop(World):
         return found
 
     def owned_twice(self) -> list[int]:
-        """Shards that are at two nodes now."""
+        """Return the shards that two nodes currently host."""
         nodes = [node for node in self.running if node.opened and not node.paused]
         count = Counter(shard for node in nodes for shard in self.state(node.name)["here"])
         return [shard for shard, owners in count.items() if owners > 1]
@@ -103,7 +100,7 @@ class Shop(World):
         self.run_for(s=0.1)
 
     def ready(self) -> dict[str, str]:
-        """All up, every cart asked, all shards evened out; returns cart → where it lives."""
+        """Start every cart, wait for the rebalance, and return each cart's node."""
         self.until_all_up()
         self.run_for(s=2.0)
         for cart in IDS:
@@ -112,25 +109,27 @@ class Shop(World):
         return {cart: self.ask("a", cart) for cart in IDS}
 
 
-def test_an_order_that_was_refused_is_not_taken_when_it_comes_again() -> None:
-    """I-109, S13. Stopped and started at once, it refuses what it is given; its word comes late,
-    the order is repeated meanwhile. It took that one, and by the late word another one got it."""
+def test_refused_allocation_is_not_accepted_when_it_is_repeated() -> None:
+    """I-109: a region refuses a shard and restarts the type while its refusal is delayed.
+
+    If it accepted the repeated command, the late refusal would give the shard a second owner.
+    """
     with Shop("a b c") as shop:
         shop.until_all_up()
         shop.run_for(s=3.0)
         by_address = {node.address: node.name for node in shop.nodes}
-        office = by_address[shop.state("a")["coordinator"]]
-        b, _ = (name for name in "abc" if name != office)
-        shop.shape(b, to=office, loss=1.0)  # that it leaves is not heard
+        coordinator = by_address[shop.state("a")["coordinator"]]
+        b, _ = (name for name in "abc" if name != coordinator)
+        shop.shape(b, to=coordinator, loss=1.0)  # the coordinator misses the stop
         shop[b].call(shop[b].system.cluster.sharding.stop, type_name=TYPE)
         shop.run_for(s=0.05)
-        shop.shape(b, to=office, loss=0.0, delay_s=(0.7, 0.7))
+        shop.shape(b, to=coordinator, loss=0.0, delay_s=(0.7, 0.7))
         for cart in IDS:
-            shop.tell(office, cart, 1)
+            shop.tell(coordinator, cart, 1)
         shop.run_for(s=0.3)
-        shop[b].call(shop.furnish, shop[b].system)
+        shop[b].call(shop.start_type, shop[b].system)
         shop.run_for(s=1.0)
-        shop.shape(b, to=office, delay_s=(0.001, 0.001))
+        shop.shape(b, to=coordinator, delay_s=(0.001, 0.001))
         for number in range(20):
             for cart in IDS:
                 for name in "abc":
@@ -142,14 +141,13 @@ def test_an_order_that_was_refused_is_not_taken_when_it_comes_again() -> None:
         assert [overlap for own in steps.values() for overlap in overlaps(own)] == []
         assert shop.owned_twice() == []
         shop.run_for(s=10.0)
-        assert len(shop.state(b)["here"]) == SHARDS // 3, "it is given its share again"
+        assert len(shop.state(b)["here"]) == SHARDS // 3, "the region gets shards again"
 
 
-def test_a_home_that_cannot_be_sent_to_does_not_keep_the_node_busy(
+def test_unsendable_home_does_not_cause_a_busy_loop(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Whoever joins hears of homes before it knows the way to all of them. What cannot be sent
-    waits half a second between two tries; it was tried again at once, for ever."""
+    """A joiner learns of shard homes before it can reach them, and retries every half second."""
     with Shop() as shop:
         homes = shop.ready()
         cart = next(cart for cart in IDS if homes[cart] == "b")
@@ -163,9 +161,8 @@ def test_a_home_that_cannot_be_sent_to_does_not_keep_the_node_busy(
         assert shop.taken[-3:] == [(cart, 1), (cart, 2), (cart, 3)]
 
 
-def test_without_contact_too_many_entities_do_not_keep_the_node_busy() -> None:
-    """One that may not act and is passivated gives back what it got, and is built again for it. So
-    nobody is, until they may act."""
+def test_entity_limit_without_contact_does_not_cause_a_busy_loop() -> None:
+    """A passivated entity without authority would return its messages and be restarted for them."""
     with Shop("a b c", start={"entities_max": 1}) as shop:
         homes = shop.ready()
         here = [cart for cart in IDS if homes[cart] == "c"]
@@ -182,10 +179,9 @@ def test_without_contact_too_many_entities_do_not_keep_the_node_busy() -> None:
         assert all(shop.state(node.name)["entities_here"] <= 1 for node in shop.running)
 
 
-def test_a_shard_that_is_wanted_before_its_owner_has_reported_stays_there() -> None:
-    """A move begins, and with it all hold what is for the shard; then the coordinator goes. They
-    ask the new one for the home, and only then the owner says that it has the shard. It was
-    allocated once more, and entities ran twice."""
+def test_shard_requested_before_its_owner_has_reported_is_not_reallocated() -> None:
+    """The coordinator moves during a hand-off. The new one gets requests before the owner's
+    report."""
     with Shop("a b c d", absent="d") as shop:
         shop.ready()
         owner = max("abc", key=lambda name: (len(shop.state(name)["here"]), name))
@@ -204,9 +200,8 @@ def test_a_shard_that_is_wanted_before_its_owner_has_reported_stays_there() -> N
         assert twice == []
 
 
-def test_who_missed_the_end_of_a_move_asks_for_the_new_home() -> None:
-    """It holds what is for the shard since the move began, and the news are lost on their way to
-    it. It asked for homes without naming the shards that it holds: what was for them never left."""
+def test_region_that_missed_the_end_of_a_move_asks_for_the_new_home() -> None:
+    """Its request must name the shards that it is buffering messages for."""
     with Shop("a b c d", absent="d") as shop:
         shop.ready()
         shop.start("d")
@@ -231,10 +226,11 @@ def _stopping(state: dict[str, Any]) -> dict[int, str]:
     return {move["shard"]: move["node"] for move in state["moves"] if move["state"] == "stopping"}
 
 
-def test_the_home_before_a_move_is_none_once_its_coordinator_is_gone() -> None:
-    """A coordinator that leaves resigns once its own shards have stopped, and nobody has heard
-    where they are now. What was sent to it for them, for it was the last home that one knew, was
-    lost with it, or was overtaken."""
+def test_home_before_a_move_is_forgotten_when_the_coordinator_changes() -> None:
+    """A leaving coordinator resigns before the new homes of its own shards are announced.
+
+    Messages sent to the former home would be lost or reordered.
+    """
     a, b, c = (NodeId(host, 25520, 1) for host in ("10.0.0.1", "10.0.0.2", "10.0.0.3"))
     region = RegionMachine(TYPE, b, ShardingSettings(shard_count=SHARDS))
     first, second = Term(1, a), Term(2, c)
@@ -249,23 +245,21 @@ def test_the_home_before_a_move_is_none_once_its_coordinator_is_gone() -> None:
     ]
 
 
-def test_who_hosts_the_type_again_gets_shards_again() -> None:
-    """It stopped the type, so its shards went; then it starts it again, under the same term. The
-    coordinator went on taking it for a leaver."""
+def test_region_that_restarts_its_type_gets_shards_again() -> None:
+    """The coordinator must stop treating it as leaving, even within the same term."""
     with Shop() as shop:
         shop.ready()
         sharding = shop["b"].system.cluster.sharding
         shop["b"].call(sharding.stop, type_name=TYPE)
         shop.run_for(s=5.0)
         assert shop.state("b")["here"] == []
-        shop["b"].call(shop.furnish, shop["b"].system)
+        shop["b"].call(shop.start_type, shop["b"].system)
         shop.run_for(s=10.0)
         assert len(shop.state("b")["here"]) >= 2
 
 
-def test_a_shard_with_two_owners_is_not_given_away_before_both_have_stopped() -> None:
-    """After a split at level none two have it. The one that was to keep it is stopping already;
-    once it had stopped the shard was given to a third one, while the other still ran."""
+def test_shard_with_two_owners_is_not_reallocated_before_both_have_stopped() -> None:
+    """After a split brain at level none, the preferred owner is already stopping."""
     a, b, c = (NodeId(host, 25520, 1) for host in ("10.0.0.1", "10.0.0.2", "10.0.0.3"))
     coordinator = CoordinatorMachine(TYPE, a, ShardingSettings(shard_count=1), lambda: True)
     members = tuple(Member(node, status=Status.UP, up_number=1) for node in (a, b, c))
@@ -286,8 +280,8 @@ def test_a_shard_with_two_owners_is_not_given_away_before_both_have_stopped() ->
     assert sum("HostShards" in str(effect) for effect in after) == 1
 
 
-def test_who_missed_news_of_a_home_shows_the_one_map_in_the_end() -> None:
-    """It sent to the former home, which passed that on, for as long as the term lasted."""
+def test_region_that_missed_a_new_home_eventually_learns_it() -> None:
+    """Otherwise it would send through the former home for the rest of the term."""
     with Shop("a b c d", absent="d") as shop:
         shop.ready()
         by_address = {node.address: node.name for node in shop.nodes}

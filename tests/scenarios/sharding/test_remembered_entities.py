@@ -1,4 +1,4 @@
-"""Remembered entities in virtual time: they live wherever their shard goes, without a message."""
+"""Remembered entities restart wherever their shard moves, without needing a message."""
 
 from __future__ import annotations
 
@@ -20,21 +20,21 @@ TYPE = "meter"
 
 @message("story.meter.read")
 class Read(Ask[int]):
-    """Answered with how often this instance was read."""
+    """The reply is how often this instance has been read."""
 
 
 @message("story.meter.retire")
 class Retire(Ask[bool]):
-    """It is not needed any more."""
+    """Passivate the entity."""
 
 
 @message("story.meter.break")
 class Break(Ask[bool]):
-    """It ends by itself, though it is needed."""
+    """Stop the entity without passivating it."""
 
 
 class Meter(Actor):
-    """Counts; tells the world that it was built."""
+    """Counts reads and records its construction in `born`."""
 
     def __init__(self, meter_id: str, born: list[str]) -> None:
         self.count = 0
@@ -76,7 +76,6 @@ class Meters(World):
         super().__init__(7, nodes=nodes, setup=self.host, one_host=True, **more)
 
     def host(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         self.meters[self.here().name] = system.cluster.sharding.start(
             type_name=TYPE,
             actor=self.actor,
@@ -87,11 +86,10 @@ class Meters(World):
         )
 
     def ask(self, node: str, meter_id: str, msg: Ask[Any]) -> Any:
-        """Ask a meter from a node."""
         return self.run(self.meters[node][meter_id].ask(msg, timeout_s=30), node=node, within_s=40)
 
     def ready(self, count: int) -> list[str]:
-        """All up, shards spread evenly, and so many meters read once."""
+        """Run until the shards are balanced, then start `count` meters and return their ids."""
         self.until_all_up()
         self.run_until(self.is_even, within_s=30)
         names = [f"m-{number}" for number in range(count)]
@@ -100,7 +98,7 @@ class Meters(World):
         return names
 
     def is_even(self) -> bool:
-        """No move is left to be made."""
+        """Return whether all shards are allocated evenly."""
         counts = [
             len(row["here"])
             for node in self.running
@@ -109,7 +107,7 @@ class Meters(World):
         return sum(counts) == SHARDS and max(counts) - min(counts) <= 1
 
     def living(self) -> int:
-        """Entities on all running nodes."""
+        """Count the entities on all running nodes."""
         return sum(
             row["entities_here"]
             for node in self.running
@@ -117,7 +115,7 @@ class Meters(World):
         )
 
     def stored(self) -> set[str]:
-        """What the store remembers."""
+        """Return the ids in the store."""
         return {
             entity_id
             for shard in range(SHARDS)
@@ -125,8 +123,8 @@ class Meters(World):
         }
 
 
-def test_they_are_built_again_after_a_crash_without_a_message() -> None:
-    """I-115: what is remembered outlives its node."""
+def test_remembered_entities_restart_after_a_crash_without_a_message() -> None:
+    """I-115."""
     with Meters() as world:
         names = world.ready(24)
         assert world.stored() == set(names)
@@ -139,7 +137,7 @@ def test_they_are_built_again_after_a_crash_without_a_message() -> None:
         assert world.stored() == set(names)
 
 
-def test_they_follow_their_shards_when_a_member_leaves_and_one_joins() -> None:
+def test_remembered_entities_follow_their_shards_on_leave_and_join() -> None:
     with Meters(nodes="a b c d", absent="d") as world:
         names = world.ready(24)
         world["a"].call(lambda: world["a"].loop.create_task(world["a"].system.leave()))
@@ -152,8 +150,8 @@ def test_they_follow_their_shards_when_a_member_leaves_and_one_joins() -> None:
         assert world["d"].system.cluster.sharding.state()[0]["entities_here"] > 0
 
 
-def test_only_passivation_ends_one() -> None:
-    """I-122, I-123: it is out of the store then; one that ends otherwise is built again."""
+def test_only_passivation_forgets_an_entity() -> None:
+    """I-122, I-123: an entity that stops in any other way is restarted."""
     with Meters() as world:
         names = world.ready(4)
         assert world.ask("b", "m-1", Retire())
@@ -169,11 +167,11 @@ def test_only_passivation_ends_one() -> None:
 
 @message("story.meter.busy")
 class Busy:
-    """It takes half a second."""
+    """Keep the entity busy for half a second."""
 
 
 class SlowMeter(Meter):
-    """May be busy, and takes a second to end."""
+    """A meter that takes a second to stop."""
 
     @on(Busy)
     async def busy(self, _msg: Busy) -> None:
@@ -184,22 +182,20 @@ class SlowMeter(Meter):
 
 
 class SlowMeters(Meters):
-    """Of those."""
-
     actor = SlowMeter
 
     def one_at(self, node: str, names: list[str]) -> str:
-        """A meter that lives on this node."""
+        """Return a meter that runs on `node`."""
         here = self[node].system.cluster.sharding.state()[0]["here"]
         return next(name for name in names if shard_of(name, SHARDS) in here)
 
     def move_all_from(self, node: str) -> None:
-        """The type is stopped there."""
+        """Stop the type on `node`."""
         self[node].call(self[node].system.cluster.sharding.stop, type_name=TYPE)
 
 
-def test_one_that_passivates_while_its_shard_moves_is_out_of_the_store() -> None:
-    """I-115, I-122: it is told to stop, handles what it has, and passivates in the middle of it."""
+def test_entity_that_passivates_during_a_shard_move_is_forgotten() -> None:
+    """I-115, I-122: it passivates while draining its mailbox."""
     with SlowMeters() as world:
         names = world.ready(12)
         name = world.one_at("b", names)
@@ -214,8 +210,8 @@ def test_one_that_passivates_while_its_shard_moves_is_out_of_the_store() -> None
         assert world.living() == 11
 
 
-def test_one_that_has_passivated_before_its_shard_moves_is_out_of_the_store() -> None:
-    """I-115, I-122: its last hook is not done yet. What came for it meanwhile makes a new one."""
+def test_entity_that_passivated_just_before_a_shard_move_is_forgotten() -> None:
+    """I-115, I-122: its post_stop is still running."""
     with SlowMeters() as world:
         names = world.ready(12)
         name = world.one_at("b", names)
@@ -226,7 +222,7 @@ def test_one_that_has_passivated_before_its_shard_moves_is_out_of_the_store() ->
         assert (world.stored(), world.living()) == ({*names} - {name}, 11)
 
 
-def test_one_that_passivates_while_its_shard_moves_lives_on_for_what_came_meanwhile() -> None:
+def test_message_to_a_passivating_entity_restarts_it_after_the_shard_move() -> None:
     """I-122."""
     with SlowMeters() as world:
         names = world.ready(12)
@@ -243,8 +239,8 @@ def test_one_that_passivates_while_its_shard_moves_lives_on_for_what_came_meanwh
         assert (world.stored(), world.living()) == ({*names}, 12)
 
 
-def test_the_shard_is_not_given_up_before_the_store_has_heard_who_passivated() -> None:
-    """I-115: else the next home would build it, and hear of it too late."""
+def test_shard_is_not_handed_off_before_passivations_are_stored() -> None:
+    """I-115: otherwise the next home would restart the entity."""
     with SlowMeters() as world:
         names = world.ready(12)
         name = world.one_at("b", names)
@@ -260,8 +256,8 @@ def test_the_shard_is_not_given_up_before_the_store_has_heard_who_passivated() -
         assert (world.stored(), world.living()) == ({*names} - {name}, 11)
 
 
-def test_what_another_node_has_already_is_taken_out_of_the_store_by_that_one_alone() -> None:
-    """I-115: whoever loses a shard that two have says nothing about it any more."""
+def test_losing_owner_of_a_duplicate_shard_does_not_write_to_the_store() -> None:
+    """I-115."""
     with SlowMeters() as world:
         names = world.ready(12)
         name = world.one_at("b", names)
@@ -274,7 +270,7 @@ def test_what_another_node_has_already_is_taken_out_of_the_store_by_that_one_alo
         assert world.stored() == {*names}
 
 
-def test_it_is_not_idle_however_long_nobody_asks() -> None:
+def test_remembered_entity_is_not_passivated_when_idle() -> None:
     with Meters() as world:
         world.ready(4)
         world.run_for(s=300)
@@ -282,8 +278,8 @@ def test_it_is_not_idle_however_long_nobody_asks() -> None:
         assert world.ask("c", "m-0", Read()) == 2
 
 
-def test_a_store_that_is_away_holds_up_new_ones_only() -> None:
-    """Nothing is lost: the message waits until the store has heard of its entity."""
+def test_store_outage_delays_only_new_entities() -> None:
+    """The message is buffered until its entity is stored."""
     with Meters() as world:
         world.ready(4)
         world.store.is_down = True
@@ -300,8 +296,8 @@ def test_a_store_that_is_away_holds_up_new_ones_only() -> None:
         assert "m-9" in world.stored()
 
 
-def test_what_waits_for_the_store_is_bounded_and_what_is_refused_leaves_no_trace() -> None:
-    """I-118: who gets no message for want of room is neither remembered nor there."""
+def test_buffer_is_bounded_during_a_store_outage() -> None:
+    """I-118: a dropped message neither starts nor stores its entity."""
     with Meters("a", start={"buffer_size": 10}) as world:
         world.ready(1)
         world.store.is_down = True
@@ -317,7 +313,7 @@ def test_what_waits_for_the_store_is_bounded_and_what_is_refused_leaves_no_trace
 
 
 def test_a_shard_opens_once_its_store_answers() -> None:
-    """A store that is away while a shard moves: what is for it waits."""
+    """Messages are buffered while the store is unavailable during a move."""
     with Meters() as world:
         names = world.ready(12)
         world.store.is_down = True
@@ -344,7 +340,7 @@ def test_a_shard_opens_once_its_store_answers() -> None:
         world.run_until(lambda: world.living() == len(names), within_s=10)
 
 
-def test_many_are_built_a_hundred_at_a_time_and_one_with_a_message_at_once() -> None:
+def test_entities_are_restored_in_batches_and_on_demand() -> None:
     with Meters(nodes="a") as world:
         world.until_all_up()
         ids = [f"m-{number}" for number in range(6000)]
@@ -367,8 +363,8 @@ def test_many_are_built_a_hundred_at_a_time_and_one_with_a_message_at_once() -> 
         assert len(world.born) == len(ids)
 
 
-def test_a_node_that_ends_builds_nobody_any_more() -> None:
-    """Neither the rest of a shard that is being restored, nor whoever a message waits for."""
+def test_closing_region_starts_no_more_entities() -> None:
+    """This covers both unrestored entities and those with waiting messages."""
     with SlowMeters(nodes="a") as world:
         world.ready(1)
         world.leave("a")
@@ -394,20 +390,18 @@ def test_a_node_that_ends_builds_nobody_any_more() -> None:
 
 
 class OddStore(MemoryEntityStore):
-    """Somebody's own store, which does not keep to the contract's errors."""
+    """A custom store that raises errors outside the contract."""
 
     def __init__(self) -> None:
         super().__init__()
         self.errors: list[BaseException] = []
 
     async def load(self, type_name: str, shard: int) -> frozenset[str]:
-        """Fails as long as there are errors."""
         if self.errors:
             raise self.errors.pop()
         return await super().load(type_name, shard)
 
     async def update(self, type_name: str, shard: int, **how: Any) -> None:
-        """Fails as long as there are errors."""
         if self.errors:
             raise self.errors.pop()
         await super().update(type_name, shard, **how)
@@ -417,10 +411,10 @@ ODD_ERRORS = [ConnectionResetError("reset"), KeyError("x"), asyncio.CancelledErr
 
 
 @pytest.mark.parametrize("error", ODD_ERRORS, ids=lambda error: type(error).__name__)
-def test_whatever_a_store_raises_while_writing_it_is_asked_again(
+def test_write_is_retried_after_any_exception(
     error: BaseException, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """It holds up what is written, says so, and ends neither the writer nor the closing."""
+    """The error is reported, and neither the writer nor the shutdown fails."""
     with Meters("a b", store=OddStore()) as world:
         world.ready(4)
         assert isinstance(world.store, OddStore)
@@ -429,8 +423,8 @@ def test_whatever_a_store_raises_while_writing_it_is_asked_again(
             lambda: world["b"].loop.create_task(world.meters["b"]["m-9"].ask(Read(), timeout_s=50))
         )
         world.run_for(s=0.6)
-        said = [node.system.ready()[1] for node in world.running]
-        assert any(f"does not answer: {type(error).__name__}" in words for words in said)
+        reasons = [node.system.ready()[1] for node in world.running]
+        assert any(f"does not answer: {type(error).__name__}" in reason for reason in reasons)
         world.run_until(asked.done, within_s=10)
         assert asked.result() == 1
         assert [node.system.ready() for node in world.running] == [(True, "up")] * 2
@@ -441,7 +435,7 @@ def test_whatever_a_store_raises_while_writing_it_is_asked_again(
 
 
 @pytest.mark.parametrize("error", ODD_ERRORS, ids=lambda error: type(error).__name__)
-def test_whatever_a_store_raises_while_reading_it_is_asked_again(error: BaseException) -> None:
+def test_read_is_retried_after_any_exception(error: BaseException) -> None:
     with Meters("a b", store=OddStore()) as world:
         world.ready(24)
         assert isinstance(world.store, OddStore)
@@ -451,26 +445,24 @@ def test_whatever_a_store_raises_while_reading_it_is_asked_again(error: BaseExce
 
 
 class Losing(MemoryEntityStore):
-    """One that loses all it has."""
+    """A store that can lose all its data."""
 
     def __init__(self) -> None:
         super().__init__()
         self.lost = 0
 
     def lose(self) -> None:
-        """Whatever was stored is gone."""
         self._shards.clear()
         self.lost += 1
 
     async def losses(self) -> int:
-        """See `EntityStore`."""
         return self.lost
 
 
-def test_what_the_store_has_lost_is_written_again_and_said(
+def test_lost_store_data_is_rewritten_and_logged(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    """I-115: nobody has to write for that, and who has retired meanwhile stays so."""
+    """I-115: this needs no other write, and passivated entities stay forgotten."""
     with Meters("a b", store=Losing()) as world:
         assert isinstance(world.store, Losing)
         names = world.ready(24)
@@ -488,8 +480,8 @@ def test_what_the_store_has_lost_is_written_again_and_said(
         world.run_until(lambda: world.living() == 23, within_s=10)
 
 
-def test_what_the_store_has_lost_is_written_before_its_shard_moves() -> None:
-    """Else its next home would find nobody."""
+def test_lost_store_data_is_rewritten_before_a_shard_moves() -> None:
+    """Otherwise the next home would restore no entities."""
     with Meters("a b", store=Losing()) as world:
         assert isinstance(world.store, Losing)
         names = world.ready(24)
@@ -502,7 +494,7 @@ def test_what_the_store_has_lost_is_written_before_its_shard_moves() -> None:
         assert world.stored() == {*names}
 
 
-def test_what_cannot_be_written_again_yet_is_shown() -> None:
+def test_pending_rewrite_of_lost_data_is_reported() -> None:
     with Meters("a", store=Losing()) as world:
         assert isinstance(world.store, Losing)
         names = world.ready(4)
@@ -522,18 +514,17 @@ def test_what_cannot_be_written_again_yet_is_shown() -> None:
 
 
 class Lagging(MemoryEntityStore):
-    """Takes its time to write, so that much waits meanwhile."""
+    """A store with slow writes, so that updates accumulate."""
 
     async def update(self, type_name: str, shard: int, **how: Any) -> None:
-        """See `EntityStore`."""
         await asyncio.sleep(0.1)
         await super().update(type_name, shard, **how)
 
 
-def test_of_a_full_shard_only_what_does_not_fit_is_refused(
+def test_full_shard_refuses_only_the_ids_that_do_not_fit(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Who leaves makes room, also for one that was refused; that is shown as long as one is."""
+    """A passivation makes room for a refused id. Readiness reports the problem until then."""
     with Meters("a", store=Lagging()) as world:
         world.ready(0)
         ids = [f"z-{n}" for n in range(200) if shard_of(f"z-{n}", SHARDS) == 3]
@@ -556,7 +547,7 @@ def test_of_a_full_shard_only_what_does_not_fit_is_refused(
         assert world["a"].system.ready() == (True, "up")
 
 
-def test_one_that_did_not_fit_is_refused_no_more_once_its_shard_has_moved(
+def test_full_shard_is_no_longer_reported_after_it_has_moved(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     with Meters("a b") as world:
@@ -571,8 +562,7 @@ def test_one_that_did_not_fit_is_refused_no_more_once_its_shard_has_moved(
         assert len(world.stored()) == SHARDS < world.living() < 40
 
 
-def test_trouble_that_is_over_is_said_no_more() -> None:
-    """Of a shard that was to open and is not to any more, nothing is waited for."""
+def test_store_error_is_no_longer_reported_after_the_type_stops() -> None:
     with Meters() as world:
         world.ready(12)
         world.store.is_down = True
@@ -586,7 +576,7 @@ def test_trouble_that_is_over_is_said_no_more() -> None:
 
 
 class Apart(Meters):
-    """The last node has a store of its own."""
+    """Node c has a separate store."""
 
     def host(self, system: ActorSystem) -> None:
         name = self.here().name
@@ -599,8 +589,8 @@ class Apart(Meters):
         )
 
 
-def test_a_node_with_another_store_hosts_nothing_and_says_so() -> None:
-    """I-104: else what the others remember would run nowhere."""
+def test_node_with_a_different_store_hosts_nothing_and_reports_why() -> None:
+    """I-104: otherwise the entities that the others remember would not be restored."""
     with Apart() as world:
         world.until_all_up()
         names = [f"m-{number}" for number in range(24)]
@@ -616,7 +606,7 @@ def test_a_node_with_another_store_hosts_nothing_and_says_so() -> None:
 
 
 def test_the_only_host_leaves_at_once() -> None:
-    """There is nobody to wait for; what is for its shards waits for a host."""
+    """There is no successor to wait for."""
     with Meters(nodes="a b", absent="b") as world:
         world.until_all_up()
         world.run_until(world.is_even, within_s=10)
@@ -626,7 +616,7 @@ def test_the_only_host_leaves_at_once() -> None:
         assert world.now - began_at < 1.0
 
 
-def test_a_store_that_is_away_is_said_where_people_look() -> None:
+def test_store_outage_is_reported_in_shard_state_and_readiness() -> None:
     with Meters(nodes="a") as world:
         world.ready(2)
         world.store.is_down = True

@@ -1,7 +1,7 @@
-"""Members that start one type with different roles: by mistake, or in a rolling change.
+"""Members that start one singleton type with different roles, by mistake or in a rolling change.
 
-What a member names as role decides neither whether another one may host nor whether it is asked.
-Guards I-35, I-43.
+The role that a member names affects neither whether another may host nor whether it is asked (I-35,
+I-43).
 """
 
 from __future__ import annotations
@@ -20,8 +20,10 @@ LEVELS = ["none", "keep-majority"]
 
 
 class Mixed(World):
-    """`roles`: which node has which role. Each starts the type with the role in `asks`, if it is
-    there; those of `proxies` only send, under that role."""
+    """`roles` gives each node's own role and `asks` the role that it starts the type with.
+
+    Nodes in `proxies` start only a proxy, with the given role.
+    """
 
     def __init__(
         self,
@@ -47,7 +49,6 @@ class Mixed(World):
         return dataclasses.replace(super().settings_of(where), roles=(role,) if role else ())
 
     def begin(self, system: ActorSystem) -> None:
-        """Start the type, or a proxy, on the node whose step this is."""
         name, singleton = self.here().name, system.cluster.singleton
         if name in self.proxies:
             ref = singleton.start_proxy(type_name=SUBJECT, role=self.proxies[name])
@@ -62,29 +63,29 @@ class Mixed(World):
 
     @property
     def hosts(self) -> list[str]:
-        """Nodes with a living instance."""
+        """The nodes that run an instance."""
         return [instance.node for instance in self.log.running(SUBJECT)]
 
     def until_hosted(self, *, but: str = "", within_s: float = 20.0) -> str:
-        """Until one hosts that is none of these."""
+        """Run until a node that is not in `but` hosts, and return it."""
         self.run_until(
             lambda: any(host not in but.split() for host in self.hosts), within_s=within_s
         )
         return next(host for host in self.hosts if host not in but.split())
 
     def explain(self, name: str) -> str:
-        """Why it runs there, or not."""
+        """Return the node's explanation of the singleton's state."""
         (row,) = self[name].system.cluster.singletons_state()
-        words: str = row["explain"]
-        return words
+        explanation: str = row["explain"]
+        return explanation
 
 
 @pytest.mark.parametrize("downing", LEVELS)
 @pytest.mark.parametrize("odd", ["d", "a"])
-def test_one_that_was_started_with_a_role_does_not_host_beside_the_others(
+def test_member_started_with_a_different_role_does_not_host_a_second_instance(
     downing: str, odd: str
 ) -> None:
-    """It has the role, and the host has not; also where it is the oldest member, but late."""
+    """This holds even if it has the lowest address."""
     with Mixed("a b c d", downing, roles={odd: "x"}, asks={odd: "x"}, absent=odd) as world:
         world.run_until(lambda: len(world.hosts) == 1, within_s=20)
         world.start(odd)
@@ -97,13 +98,13 @@ def test_one_that_was_started_with_a_role_does_not_host_beside_the_others(
             assert world.run(world.refs[name].ask(Entry()), node=name) > 0
         for name in sorted({*"abcd"} - {odd}):
             world.leave(name)
-        assert world.until_hosted() == odd, "it may where nobody else is left"
+        assert world.until_hosted() == odd, "it hosts once it is the last member"
         assert acting_max(world.log.steps) == 1
 
 
 @pytest.mark.parametrize("downing", LEVELS)
-def test_a_rolling_change_of_the_role_never_has_two(downing: str) -> None:
-    """Members with it come, one by one, and those without it go; asks are answered all the time."""
+def test_rolling_role_change_never_yields_two_instances(downing: str) -> None:
+    """Members with the role replace those without it, and asks succeed throughout."""
     new = dict.fromkeys("xyz", "role")
     with Mixed("a b c x y z", downing, roles=new, asks=new, absent="x y z") as world:
         world.run_until(lambda: len(world.hosts) == 1, within_s=20)
@@ -121,10 +122,10 @@ def test_a_rolling_change_of_the_role_never_has_two(downing: str) -> None:
 @pytest.mark.parametrize("downing", LEVELS)
 @pytest.mark.parametrize("ends", ["crash", "leave"])
 @pytest.mark.parametrize("by", ["proxy", "start"])
-def test_whoever_names_a_role_that_nobody_has_holds_up_nobody(
+def test_unknown_role_on_one_member_does_not_delay_failover(
     downing: str, ends: str, by: str
 ) -> None:
-    """Nothing can be hosted under it; and its proxy finds the host all the same."""
+    """That member never hosts, but its proxy still finds the host."""
     wrong = {"d": "nobody's"}
     asks, proxies = ({}, wrong) if by == "proxy" else (wrong, {})
     with Mixed("a b c d", downing, asks=asks, proxies=proxies) as world:
@@ -142,8 +143,8 @@ def test_whoever_names_a_role_that_nobody_has_holds_up_nobody(
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_two_that_start_it_at_once_with_different_roles_ask_each_other(seed: int) -> None:
-    """Neither record is known yet to the other."""
+def test_simultaneous_starts_with_different_roles_yield_one_instance(seed: int) -> None:
+    """Neither member has seen the other's record yet."""
     roles = {"a": "x", "b": "y"}
     with Mixed("a b c", roles=roles, asks=roles, proxies={"c": ""}) as world:
         world.run_for(s=0.001 * seed)

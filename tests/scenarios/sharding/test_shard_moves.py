@@ -1,6 +1,6 @@
-"""Shards on the move while their entities are busy, ask one another, or nothing is as it should be.
+"""Shard moves with busy entities, entities that ask each other, lost messages and failing stores.
 
-Guards I-109, I-112, I-116, I-118, I-127.
+Covers I-109, I-112, I-116, I-118 and I-127.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from node.entity_stores.store import MemoryEntityStore
 from node.errors import DeadActorError, EntityStoreUnavailableError, SettingsError
 from node.testkit import World
 from sharding.settings import shard_of
-from tests.node.entities.test_region import COUNT, TYPE, Carts, an_id, start
+from tests.node.entities.carts import COUNT, TYPE, Carts, an_id, start
 from tests.scenarios.sharding.test_remembered_entities import SHARDS, Meters, Read
 
 
 @message("moving.work")
 class Work(Ask[str]):
-    """It takes `s`, then asks `other`, if any; answered with the node."""
+    """Sleep for `s`, then ask `other` if set. The reply is a node name."""
 
     number: int = 0
     s: float = 0.0
@@ -41,8 +41,6 @@ class Bounce(Ask[str]):
 
 
 class Worker(Actor):
-    """Busy, and asks others."""
-
     def __init__(self, worker_id: str, world: Workers) -> None:
         self.id, self.world = worker_id, world
 
@@ -80,13 +78,12 @@ class Workers(World):
         super().__init__(5, nodes, setup=self.begin, seeds="a", **how)
 
     def begin(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         self.on[self.here().name] = system.cluster.sharding.start(
             type_name=TYPE, actor=Worker, args=(self,), shard_count=COUNT
         )
 
     def spread(self) -> Workers:
-        """All up, and each shard has a home."""
+        """Run until all members are up and every shard is allocated."""
         self.until_all_up()
         for shard in range(COUNT):
             self.run(self.on["a"][an_id(shard)].ask(Work(), timeout_s=20.0), node="a")
@@ -95,14 +92,14 @@ class Workers(World):
         return self
 
     def here_at(self, name: str) -> list[str]:
-        """Two ids of one shard that is there."""
+        """Return two entity ids of one shard on node `name`."""
         (state,) = self.system(name).cluster.sharding.state()
         shard = state["here"][0]
         return [f"c{n}" for n in range(1000) if shard_of(f"c{n}", COUNT) == shard][:2]
 
 
-def test_a_leaver_finishes_the_message_it_is_at_and_the_rest_goes_on_in_order() -> None:
-    """I-109: a mailbox that takes 30 s, and 5 s to leave."""
+def test_leaving_host_finishes_the_current_message_and_forwards_the_rest_in_order() -> None:
+    """I-109: the mailbox holds 30 s of work, and the leave allows 5 s."""
     with Workers("a b") as world:
         world.spread()
         worker = world.here_at("b")[0]
@@ -117,8 +114,7 @@ def test_a_leaver_finishes_the_message_it_is_at_and_the_rest_goes_on_in_order() 
         assert not world.dead_letters
 
 
-def test_what_takes_longer_than_its_stop_timeout_is_cancelled_and_said() -> None:
-    """The present message is not waited for without end."""
+def test_handler_that_exceeds_the_stop_timeout_is_cancelled_and_fails_its_ask() -> None:
     with Workers("a b") as world:
         world.spread()
         worker = world.here_at("b")[0]
@@ -133,10 +129,10 @@ def test_what_takes_longer_than_its_stop_timeout_is_cancelled_and_said() -> None
 
 
 @pytest.mark.parametrize("is_built", [True, False])
-def test_what_an_entity_asks_another_of_its_shard_is_answered_while_both_leave(
+def test_ask_between_entities_of_a_stopping_shard_is_answered(
     is_built: bool,
 ) -> None:
-    """It waits for the answer, and the shard waits for it."""
+    """Otherwise the entity and its shard would wait for each other."""
     with Workers() as world:
         world.spread()
         worker, other = world.here_at("b")
@@ -153,8 +149,8 @@ def test_what_an_entity_asks_another_of_its_shard_is_answered_while_both_leave(
         assert [where for _, where in world.alive if where == "b"] == []
 
 
-def test_what_others_ask_meanwhile_waits_for_the_new_home() -> None:
-    """Only who holds up the shard goes first; nobody overtakes what is held."""
+def test_other_asks_to_a_stopping_shard_wait_for_the_new_home() -> None:
+    """Only asks from the shard's own entities bypass the buffer."""
     with Workers() as world:
         world.spread()
         worker, other = world.here_at("b")
@@ -169,29 +165,29 @@ def test_what_others_ask_meanwhile_waits_for_the_new_home() -> None:
         assert task.result() != "b"
 
 
-def test_a_member_whose_report_was_lost_is_given_shards_all_the_same() -> None:
-    """I-112: what is said once may be lost."""
+def test_member_whose_report_was_lost_still_gets_shards() -> None:
+    """I-112."""
     with Workers() as world:
         world.spread()
         (state,) = world.system("a").cluster.sharding.state()
-        office = next(n.name for n in world.nodes if n.address == state["coordinator"])
-        name = next(n for n in "bca" if n != office)
+        coordinator = next(n.name for n in world.nodes if n.address == state["coordinator"])
+        name = next(n for n in "bca" if n != coordinator)
         world[name].call(world.system(name).cluster.sharding.stop, type_name=TYPE)
         world.run_for(s=10.0)
         world[name].call(world.begin, world.system(name))
-        world.shape(office, to=name, delay_s=(0.05, 0.05))
-        world.run_for(s=0.03)  # its question is on its way, its report goes out behind it
-        world.shape(name, to=office, loss=1.0)
+        world.shape(coordinator, to=name, delay_s=(0.05, 0.05))
+        world.run_for(s=0.03)  # the coordinator's request is in flight, so the report is lost
+        world.shape(name, to=coordinator, loss=1.0)
         world.run_for(s=0.06)
-        world.shape(name, to=office, loss=0.0)
-        world.shape(office, to=name, delay_s=(0.001, 0.001))
+        world.shape(name, to=coordinator, loss=0.0)
+        world.shape(coordinator, to=name, delay_s=(0.001, 0.001))
         world.run_for(s=20.0)
         (state,) = world.system(name).cluster.sharding.state()
         assert state["here"]
 
 
 def test_forwards_between_entities_do_not_wait() -> None:
-    """Each is a way of its own; only a message that goes in circles waits for news."""
+    """Each forward resets the hop count, so it is not mistaken for a routing loop."""
     with Workers("a b") as world:
         world.spread()
         here, there = world.here_at("a")[0], world.here_at("b")[0]
@@ -202,7 +198,7 @@ def test_forwards_between_entities_do_not_wait() -> None:
 
 
 def test_daemons_and_entities_of_one_name_are_told_apart() -> None:
-    """I-104: they take ids for shards otherwise, so one entity would be in two places."""
+    """I-104: they map ids to shards differently, so one entity would run twice."""
 
     def begin(system: ActorSystem) -> None:
         name, sharding = world.here().name, system.cluster.sharding
@@ -235,8 +231,6 @@ def test_daemons_and_entities_of_one_name_are_told_apart() -> None:
 
 
 class Watcher(Actor):
-    """Watches what it is given."""
-
     def __init__(self, ref: ActorRef[Any], seen: list[object]) -> None:
         self.ref, self.seen = ref, seen
 
@@ -251,8 +245,8 @@ class Watcher(Actor):
         self.seen.append(msg)
 
 
-def test_an_entity_is_not_watched() -> None:
-    """It lives elsewhere, or again at its next message: it has no end to be told of."""
+def test_entity_ref_cannot_be_watched() -> None:
+    """An entity moves or restarts, so it has no final termination."""
     with Workers("a b") as world:
         world.spread()
         for name in "ab":
@@ -263,8 +257,7 @@ def test_an_entity_is_not_watched() -> None:
             assert "cannot be watched" in str(seen[0])
 
 
-def test_no_singleton_has_the_name_of_a_coordinator() -> None:
-    """It would be in its place."""
+def test_singleton_cannot_use_the_name_of_a_coordinator() -> None:
     with Carts("a") as world:
         world.spread()
         singleton = world.system("a").cluster.singleton
@@ -277,13 +270,12 @@ def test_no_singleton_has_the_name_of_a_coordinator() -> None:
         start(world, "a")
 
 
-class Away(MemoryEntityStore):
-    """Does not answer, or says that it is away, from when it is told to."""
+class FailingStore(MemoryEntityStore):
+    """A store whose writes raise or hang, depending on `how`."""
 
     how = ""
 
     async def update(self, *args: Any, **named: Any) -> None:
-        """As `EntityStore.update`."""
         if self.how == "raises":
             raise EntityStoreUnavailableError("away")
         if self.how == "hangs":
@@ -292,11 +284,10 @@ class Away(MemoryEntityStore):
 
 
 @pytest.mark.parametrize("how", ["raises", "hangs"])
-def test_a_leave_that_cannot_write_who_lives_is_no_leave_and_says_so(
+def test_leave_fails_and_logs_if_the_entity_store_cannot_be_written(
     how: str, caplog: pytest.LogCaptureFixture
 ) -> None:
-    """Whoever waits for its end is not told that all is well."""
-    store = Away()
+    store = FailingStore()
     with Meters("a b", store) as world:
         world.ready(6)
         store.how = how

@@ -1,4 +1,4 @@
-"""A singleton at level none, in virtual time (S1, S4, S5, S12; I-26, I-36, I-37, I-48, I-53)."""
+"""Singleton failover at level none (I-26, I-36, I-37, I-48, I-53)."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def test_five_join_and_one_of_them_hosts() -> None:
         assert acting_max(world.log.steps) == 1
 
 
-def test_a_killed_host_on_our_own_machine_is_replaced_at_once() -> None:
+def test_killed_host_on_the_same_machine_is_replaced_at_once() -> None:
     """The kernel proves the crash."""
     with Story(one_host=True) as world:
         host = world.ready()
@@ -34,8 +34,8 @@ def test_a_killed_host_on_our_own_machine_is_replaced_at_once() -> None:
         assert world.log.overlaps() == []
 
 
-def test_a_killed_host_elsewhere_is_waited_for_and_then_replaced_with_a_warning() -> None:
-    """I-37: nobody proves it, so hosting begins only after the hand-over timeout."""
+def test_killed_remote_host_is_replaced_after_the_timeout_with_a_warning() -> None:
+    """I-37: nothing proves the crash, so the successor waits for the hand-over timeout."""
     with Story() as world:
         host = world.ready()
         warnings: list[UniquenessNotProven] = []
@@ -48,14 +48,13 @@ def test_a_killed_host_elsewhere_is_waited_for_and_then_replaced_with_a_warning(
         assert world.now - killed_at >= HAND_OVER_TIMEOUT_S
         assert world.now - killed_at < HAND_OVER_TIMEOUT_S + 2
         assert [[peer.address for peer in w.silent_peers] for w in warnings] == [[victim]]
-        # It is shown for as long as nothing more is known of it.
+        # The warning stays in the state while the former host's fate is unknown.
         (row,) = world[world.hosts[0]].system.cluster.singletons_state()
         assert row["unproven"] == [victim]
         assert f"may run at {victim} too" in row["explain"]
 
 
-def test_the_host_sleeps_for_three_seconds() -> None:
-    """Too short for anybody to take over; it goes on hosting."""
+def test_host_paused_for_three_seconds_keeps_the_singleton() -> None:
     with Story() as world:
         host = world.ready()
         world.pause(host, s=3)
@@ -65,8 +64,7 @@ def test_the_host_sleeps_for_three_seconds() -> None:
         world.until_all_up(within_s=20)
 
 
-def test_a_cut_ends_in_two_hosts_and_the_younger_stands_down_after_the_heal() -> None:
-    """Shown, not hidden; and within 3 s of the heal."""
+def test_partition_yields_two_hosts_and_the_younger_stops_after_the_heal() -> None:
     with Story() as world:
         host = world.ready()
         others = world.younger(host)
@@ -82,8 +80,8 @@ def test_a_cut_ends_in_two_hosts_and_the_younger_stands_down_after_the_heal() ->
         world.until_all_up(within_s=10)
 
 
-def test_work_under_way_does_not_make_two_act_for_longer() -> None:
-    """Who learns that an older one hosts ends what it is at, and gives back what waits."""
+def test_running_handler_does_not_prolong_a_split_brain() -> None:
+    """The younger instance cancels its handler and returns its queued messages."""
     with Story() as world:
         host = world.ready()
         world.cut(host)
@@ -101,9 +99,11 @@ def test_work_under_way_does_not_make_two_act_for_longer() -> None:
         world.run_until(lambda: 77 in world.taken, within_s=100)
 
 
-def test_two_hosts_that_only_others_connect_go_on_until_they_can_talk() -> None:
-    """What level none does not promise: all hold both for reachable, for some can reach each; yet
-    the two cannot talk, so nobody stands down. Within 3 s after they can, the younger does."""
+def test_two_hosts_without_a_direct_link_both_keep_running() -> None:
+    """A limit of level none: both are reachable through other members, but cannot talk.
+
+    The younger stops within 3 s after their link is restored.
+    """
     with Story() as world:
         host = world.ready()
         world.cut(host)
@@ -125,7 +125,7 @@ def test_two_hosts_that_only_others_connect_go_on_until_they_can_talk() -> None:
 
 
 def test_messages_wait_while_there_is_no_host_and_keep_their_order() -> None:
-    """I-53, I-56: the hold lasts as long as the wait for the silent host."""
+    """I-53, I-56: they are buffered for the whole hand-over timeout."""
     with Story() as world:
         host = world.ready()
         other = world.younger(host)[1]
@@ -156,7 +156,7 @@ def test_several_oldest_leave_at_once() -> None:
         world.until_all_up(within_s=10)
 
 
-def test_a_graceful_leave_moves_it_in_milliseconds() -> None:
+def test_graceful_leave_moves_the_singleton_in_milliseconds() -> None:
     with Story() as world:
         host = world.ready()
         ended = world.leave(host)
@@ -169,8 +169,7 @@ def test_a_graceful_leave_moves_it_in_milliseconds() -> None:
         assert world.log.overlaps() == []
 
 
-def test_asks_on_their_way_over_a_planned_move_are_answered_in_order() -> None:
-    """One sender, one order, over the former host and the new one."""
+def test_asks_in_flight_during_a_planned_move_are_answered_in_order() -> None:
     with Story() as world:
         host = world.ready()
         other = world.younger(host)[2]
@@ -185,7 +184,7 @@ def test_asks_on_their_way_over_a_planned_move_are_answered_in_order() -> None:
 
         world.after(0.05, lambda: world[host].call(_leave_later, world, host))
         answers = world.run(send(), node=other)
-        # Two instances counted, each from one upwards and without a gap.
+        # Each of the two instances counts from 1 without a gap.
         moved = next(i for i in range(1, 60) if answers[i] <= answers[i - 1])
         assert answers == [*range(1, moved + 1), *range(1, 60 - moved + 1)]
         assert world.log.overlaps() == []
@@ -195,7 +194,7 @@ def _leave_later(world: Story, name: str) -> None:
     world[name].loop.create_task(world[name].system.leave())
 
 
-def test_a_restart_of_the_host_before_anybody_noticed() -> None:
+def test_host_restarts_before_its_failure_is_detected() -> None:
     """Its address comes back under a new uid while the old record is still up."""
     with Story(one_host=True) as world:
         host = world.ready()
@@ -206,8 +205,7 @@ def test_a_restart_of_the_host_before_anybody_noticed() -> None:
 
 
 def test_a_silent_restart_elsewhere_supersedes_without_proof() -> None:
-    """The old process may still run (another machine has the address now): whoever takes over
-    waits for its answer until the timeout, and says so."""
+    """The old process may still run on another machine, so the successor waits for the timeout."""
     with Story() as world:
         host = world.ready()
         old = world[host].view
@@ -235,9 +233,9 @@ def test_killing_every_host_in_turn(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_two_hosts_are_one_soon_after_a_heal_also_when_it_is_not_trusted_yet(seed: int) -> None:
-    """A member that comes and goes is held back for up to 20 s (docs/gossip.md); that it hosts
-    it says itself, and is heard."""
+def test_split_brain_ends_soon_after_a_heal_even_during_quarantine(seed: int) -> None:
+    """A flapping member is quarantined for up to 20 s, but its own hosting claim is still
+    accepted."""
     with Story(seed, 3, watch=False) as world:
         host = world.ready()
         world.run_for(s=3.0)

@@ -1,4 +1,4 @@
-"""A singleton moved by order, at each level, in virtual time (I-28, I-53)."""
+"""Requested singleton moves at each protection level (I-28, I-53)."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ LEVELS = ("none", "downing", "downing+lease")
 
 
 class Moving(Story):
-    """Five nodes at a level; node e hosts nothing where `without`."""
+    """Five nodes at a protection level. The node named by `without` has only a proxy."""
 
     def __init__(self, level: str = "none", *, without: str = "") -> None:
         self.store = SimStore(self, 1)
@@ -25,7 +25,6 @@ class Moving(Story):
         super().__init__(11, watch=False, settings=settings)
 
     def host_ledger(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
         name, singleton = self.here().name, system.cluster.singleton
         if name == self.without:
             self.refs[name] = singleton.start_proxy(type_name=SUBJECT)
@@ -38,7 +37,7 @@ class Moving(Story):
         )
 
     def move(self, by: str, to: str | None = None, *, within_s: float = 30.0) -> str:
-        """Order it from one node, and let it be done; returns where it is."""
+        """Request a move from node `by`, wait for it, and return the new host."""
         address = None if to is None else self[to].address
         singleton = self[by].system.cluster.singleton
         order = singleton.move(type_name=SUBJECT, to=address, timeout_s=within_s)
@@ -47,7 +46,7 @@ class Moving(Story):
 
 
 @pytest.mark.parametrize("level", LEVELS)
-def test_it_goes_where_it_is_sent_from_anywhere_and_stays_there(level: str) -> None:
+def test_move_requested_from_any_member_reaches_its_target_and_stays(level: str) -> None:
     with Moving(level) as world:
         host = world.ready()
         world.run_for(s=2.0)
@@ -56,14 +55,14 @@ def test_it_goes_where_it_is_sent_from_anywhere_and_stays_there(level: str) -> N
             begun = world.now
             assert world.move(by, to) == to
             world.run_until(lambda to=to: world.hosts == [to], within_s=1.0)  # type: ignore[misc]
-            assert world.now - begun < 0.2, "nobody waits for anything but messages"
+            assert world.now - begun < 0.2, "the move waited for a timeout"
             world.run_for(s=6.0)
             assert world.hosts == [to]
         assert len(world.log.instances) == 5
         assert world.log.overlaps() == []
 
 
-def test_without_a_name_it_goes_to_the_oldest_other_one() -> None:
+def test_move_without_a_target_picks_the_oldest_other_member() -> None:
     with Moving() as world:
         host = world.ready()
         first = world.younger(host)[0]
@@ -73,7 +72,7 @@ def test_without_a_name_it_goes_to_the_oldest_other_one() -> None:
         assert len(world.log.instances) == 3
 
 
-def test_who_may_not_host_is_refused_in_words() -> None:
+def test_move_to_an_ineligible_member_is_refused_with_the_alternatives() -> None:
     with Moving(without="e") as world:
         host = world.ready()
         world.run_for(s=1.0)
@@ -84,12 +83,11 @@ def test_who_may_not_host_is_refused_in_words() -> None:
         with pytest.raises(LookupError, match="knows no singleton 'other'"):
             world.run(singleton.move(type_name="other"), node=host)
         to = world.younger(host)[1]
-        assert world.move("e", to) == to, "who has only a proxy can give the order too"
+        assert world.move("e", to) == to, "a proxy-only member can request a move"
 
 
 @pytest.mark.parametrize("level", LEVELS)
 def test_no_message_is_lost_or_overtaken_by_moves(level: str) -> None:
-    """The same sender, in order, over ten moves."""
     with Moving(level) as world:
         host = world.ready()
         world.run_for(s=2.0)
@@ -117,7 +115,7 @@ def test_no_message_is_lost_or_overtaken_by_moves(level: str) -> None:
 
 
 @pytest.mark.parametrize("level", LEVELS)
-def test_a_successor_that_dies_on_the_way_leaves_one_all_the_same(level: str) -> None:
+def test_crashed_move_target_still_leaves_one_instance(level: str) -> None:
     with Moving(level) as world:
         host = world.ready()
         world.run_for(s=2.0)
@@ -132,7 +130,7 @@ def test_a_successor_that_dies_on_the_way_leaves_one_all_the_same(level: str) ->
 
 
 def test_a_long_stop_is_waited_for() -> None:
-    """Longer than what was promised to the successor lasts: the host says it again at its end."""
+    """The stop outlasts the promise to the successor, so the host renews it afterwards."""
     with Moving() as world:
         host = world.ready()
         world.run_for(s=2.0)

@@ -1,7 +1,4 @@
-"""A singleton that is stopped and started again and again while messages stream to it.
-
-Guards S5 and S7: a planned move loses nothing, and one sender's messages stay in order.
-"""
+"""Repeatedly stopping and starting a singleton under load loses and reorders no messages."""
 
 from __future__ import annotations
 
@@ -21,14 +18,10 @@ TYPE = "ledger"
 
 @message("moves.number")
 class Number:
-    """Written down."""
-
     number: int
 
 
 class Ledger(Actor):
-    """Writes down, for the whole world, what it took."""
-
     def __init__(self, moves: Moves) -> None:
         self.moves = moves
 
@@ -44,25 +37,24 @@ class Moves(World):
 
     def __init__(self, seed: int) -> None:
         self.taken: list[int] = []
-        self.told = 0
+        self.sent = 0
         super().__init__(seed, "a b c", setup=self.begin, seeds="a")
 
     def begin(self, system: ActorSystem) -> None:
-        """Host, or have a proxy."""
         if self.here().name == "c":
             self.ref = system.cluster.singleton.start_proxy(type_name=TYPE)
         else:
             system.cluster.singleton.start(type_name=TYPE, actor=Ledger, args=(self,))
 
     def tell_for(self, s: float) -> None:
-        """From c."""
+        """Send one message per millisecond from c for `s` seconds."""
         for _ in range(round(s * 1000)):
-            self["c"].call(self.ref.tell, Number(self.told))
-            self.told += 1
+            self["c"].call(self.ref.tell, Number(self.sent))
+            self.sent += 1
             self.run_for(s=0.001)
 
     def start_again(self, name: str, after_s: float) -> None:
-        """Stop it there, and start it again."""
+        """Stop the type on node `name` and start it again after `after_s`."""
         system = self.system(name)
         self[name].call(system.cluster.singleton.stop, type_name=TYPE)
         self.tell_for(after_s)
@@ -74,7 +66,7 @@ class Moves(World):
 def test_order_is_kept_over_moves_that_follow_one_another(
     pause_s: tuple[float, ...], first: int
 ) -> None:
-    """A message that met a view older than its sender's waited half a second, and was overtaken."""
+    """A message that meets a stale route must not be delayed and overtaken."""
     for seed in range(first, first + 10):
         rng = random.Random(seed)
         with Moves(seed) as world:
@@ -85,16 +77,15 @@ def test_order_is_kept_over_moves_that_follow_one_another(
                 world.start_again(rng.choice("ab"), rng.choice([0.0, 0.005, 0.02, 0.05, 0.1]))
                 world.tell_for(rng.choice(pause_s))
             world.run_for(s=5.0)
-            assert world.taken == list(range(world.told)), f"seed {seed}"
+            assert world.taken == list(range(world.sent)), f"seed {seed}"
 
 
-def tired() -> Delivery:
-    """A message that has made all its hops: it goes on half a second later."""
+def at_hop_limit() -> Delivery:
+    """Return a delivery that has used all its hops, so the proxy retries it after half a second."""
     return Delivery(Number(7), None, None, PREFIX + TYPE, hops=HOPS_MAX)
 
 
-def test_a_leaver_waits_for_what_rests_at_it_though_the_host_is_known() -> None:
-    """What comes while it hands over."""
+def test_leaving_host_forwards_a_message_that_waits_at_the_hop_limit() -> None:
     with Moves(1) as world:
         world.until_all_up()
         world.run_for(s=2.0)
@@ -106,7 +97,7 @@ def test_a_leaver_waits_for_what_rests_at_it_though_the_host_is_known() -> None:
 
         def moved(fact: SingletonStateChanged) -> None:
             if fact.host is not None and fact.host.address != host and not came:
-                came.append(tired())
+                came.append(at_hop_limit())
                 proxies.deliver(world["c"].system.runtime.here, came[0])
 
         world.system(name).events.subscribe(SingletonStateChanged, moved)
@@ -117,14 +108,13 @@ def test_a_leaver_waits_for_what_rests_at_it_though_the_host_is_known() -> None:
         assert not world.dead_letters
 
 
-def test_a_leaver_that_hosts_nothing_waits_for_what_rests_at_it_too() -> None:
-    """It may have been on the way of others."""
+def test_leaving_proxy_forwards_a_message_that_waits_at_the_hop_limit() -> None:
     with Moves(1) as world:
         world.until_all_up()
         world.run_for(s=2.0)
         proxies = world.system("c")._node.proxies
         assert proxies is not None
-        world["c"].call(proxies.deliver, world["a"].system.runtime.here, tired())
+        world["c"].call(proxies.deliver, world["a"].system.runtime.here, at_hop_limit())
         world.leave("c")
         world.run_for(s=2.0)
         assert world.taken == [7]

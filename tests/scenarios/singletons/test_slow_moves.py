@@ -1,4 +1,4 @@
-"""Planned moves that take their time, and members that leave in the middle of one."""
+"""Slow planned moves, and members that leave during one."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class Worker(Actor):
 
 
 class Foreman(Actor):
-    """Lets a child do the jobs."""
+    """Delegates the jobs to a child."""
 
     def __init__(self, *id_and_shop: Any) -> None:
         self.shop: Shop = id_and_shop[-1]
@@ -71,8 +71,8 @@ class Foreman(Actor):
         self.worker.tell(job)
 
 
-class Hoarder(Worker):
-    """Puts jobs aside until a long one, of a negative number, is over."""
+class Stasher(Worker):
+    """Stashes jobs until a long one, marked by a negative number, has ended."""
 
     is_ready = False
 
@@ -90,8 +90,8 @@ class Hoarder(Worker):
             self.context.stash()
 
 
-class LastWord(Actor):
-    """Tells a job as it ends."""
+class SendsOnStop(Actor):
+    """Sends a job from post_stop."""
 
     def __init__(self, worker: ActorRef[Job], job: Job) -> None:
         self.worker, self.job = worker, job
@@ -111,17 +111,17 @@ class Shop(World):
         self.done: list[int] = []
         self.began_with: list[int] = []
         self.refs: dict[str, ActorRef[Any]] = {}
-        super().__init__(1, "a b c d", setup=self.furnish, settings=Settings(protection=level))
+        super().__init__(1, "a b c d", setup=self.start_type, settings=Settings(protection=level))
         self.until_all_up()
         self.run_for(s=2.0)
 
-    def furnish(self, system: ActorSystem) -> None:
+    def start_type(self, system: ActorSystem) -> None:
         ref = system.cluster.singleton.start(type_name=NAME, actor=Worker, args=(self,))
         self.refs[self.here().name] = ref
 
     @property
     def hosts(self) -> str:
-        """Who acted, in turn."""
+        """The nodes that ran a step, in order."""
         return "".join(name for name, _ in groupby(self.steps))
 
     def tell(self, sender: str, *numbers: int) -> None:
@@ -133,7 +133,7 @@ class Shop(World):
         self.run_for(s=0.1)
 
     def hire_foremen(self, names: str) -> None:
-        """These host entities, and tell their jobs to one of those."""
+        """Start the foreman type on these nodes and direct their jobs to one entity."""
         for name in names:
             start = self[name].system.cluster.sharding.start
             foremen = self[name].call(start, type_name="foreman", actor=Foreman, args=(self,))
@@ -141,7 +141,7 @@ class Shop(World):
         self.run_for(s=2.0)
 
     def acting_after_a_heal(self) -> set[str]:
-        """Who acts when it is 3 s ago."""
+        """Heal the partition and return the nodes that still run steps 3 s later."""
         self.heal_all()
         self.run_for(s=3.0)
         self.steps.clear()
@@ -156,8 +156,8 @@ class Shop(World):
 
 @pytest.mark.parametrize("level", ["none", "downing"])
 @pytest.mark.parametrize("how", ["move", "stop"])
-def test_nobody_starts_beside_one_that_works_off_a_long_mailbox(level: str, how: str) -> None:
-    """I-26: who answers that it is stopping is not silent, however long that takes."""
+def test_no_successor_starts_while_a_long_mailbox_drains(level: str, how: str) -> None:
+    """I-26: a host that replies that it is stopping is not silent, however long it takes."""
     with Shop(level) as shop:
         shop.move("b")
         shop.run_for(s=1.0)
@@ -172,8 +172,8 @@ def test_nobody_starts_beside_one_that_works_off_a_long_mailbox(level: str, how:
 
 
 @pytest.mark.parametrize("is_moving", [False, True])
-def test_a_leaver_passes_on_what_it_has_no_time_for(is_moving: bool) -> None:
-    """I-48: a long mailbox is no singleton that will not stop."""
+def test_leaving_host_forwards_the_messages_it_has_no_time_for(is_moving: bool) -> None:
+    """I-48: a long mailbox does not count as a hung singleton."""
     with Shop() as shop:
         shop.pile_up(60)
         if is_moving:
@@ -185,7 +185,7 @@ def test_a_leaver_passes_on_what_it_has_no_time_for(is_moving: bool) -> None:
         assert shop.began_with == [0, shop.steps.count("a") - 1]
 
 
-def test_a_leaver_works_on_until_the_proxies_have_room_for_the_rest() -> None:
+def test_leaving_host_keeps_working_until_the_rest_fits_the_proxies() -> None:
     with Shop(job_s=0.0025) as shop:
         shop.pile_up(5500)
         assert shop.leave("a").exit_code == 0
@@ -193,7 +193,7 @@ def test_a_leaver_works_on_until_the_proxies_have_room_for_the_rest() -> None:
         assert shop.done == list(range(5500))
 
 
-def test_a_leaver_whose_singleton_ends_late_but_by_itself_leaves_in_order() -> None:
+def test_leave_is_graceful_if_the_singleton_stops_late_but_by_itself() -> None:
     """I-48."""
     with Shop(job_s=3.0) as shop:
         shop.clean_up_s = 3.5
@@ -205,7 +205,7 @@ def test_a_leaver_whose_singleton_ends_late_but_by_itself_leaves_in_order() -> N
 
 @pytest.mark.parametrize("is_entity", [False, True])
 def test_the_mailbox_of_a_child_does_not_hold_up_a_leave(is_entity: bool) -> None:
-    """What it had no time for is dead letters: nobody else is that child."""
+    """A child has no successor, so its remaining messages become dead letters."""
     with Shop() as shop:
         cluster = shop["d"].system.cluster
 
@@ -221,7 +221,7 @@ def test_the_mailbox_of_a_child_does_not_hold_up_a_leave(is_entity: bool) -> Non
         assert len(shop.done) + len(shop.dead_letters) == 80
 
 
-def test_a_leaver_waits_one_stop_timeout_for_a_host_and_no_longer() -> None:
+def test_leaving_member_waits_one_stop_timeout_for_a_host() -> None:
     with Shop() as shop:
         shop.pile_up(40)
         shop.move("b")
@@ -233,8 +233,8 @@ def test_a_leaver_waits_one_stop_timeout_for_a_host_and_no_longer() -> None:
         assert [letter.message for letter in shop.dead_letters] == [Job(40)]
 
 
-def test_one_that_still_works_off_its_mailbox_ends_when_it_hears_of_its_successor() -> None:
-    """Two act no longer than 3 s after the heal, and its state goes to nobody."""
+def test_draining_instance_stops_when_it_learns_of_its_successor() -> None:
+    """The overlap ends within 3 s of the heal, and its state is discarded."""
     with Shop() as shop:
         shop.move("b")
         shop.run_for(s=1.0)
@@ -251,7 +251,9 @@ def test_one_that_still_works_off_its_mailbox_ends_when_it_hears_of_its_successo
 
 
 @pytest.mark.parametrize("do_both_stop", [False, True])
-def test_the_younger_of_two_ends_after_the_heal_though_it_was_stopping(do_both_stop: bool) -> None:
+def test_split_brain_ends_after_the_heal_even_if_an_instance_is_draining(
+    do_both_stop: bool,
+) -> None:
     with Shop() as shop:
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -264,11 +266,11 @@ def test_the_younger_of_two_ends_after_the_heal_though_it_was_stopping(do_both_s
         assert len(shop.acting_after_a_heal()) == 1
 
 
-def test_a_stash_does_not_keep_the_loser_at_work() -> None:
+def test_stash_does_not_keep_the_losing_instance_running() -> None:
     with Shop() as shop:
         for node in shop:
             start = node.system.cluster.singleton.start
-            shop.refs[node.name] = node.call(start, type_name="h", actor=Hoarder, args=(shop,))
+            shop.refs[node.name] = node.call(start, type_name="h", actor=Stasher, args=(shop,))
         shop.run_for(s=2.0)
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -277,8 +279,8 @@ def test_a_stash_does_not_keep_the_loser_at_work() -> None:
         assert shop.acting_after_a_heal() == set()
 
 
-def test_the_loser_passes_all_it_has_to_the_winner_whatever_the_buffer_holds() -> None:
-    """All but the job that is cancelled."""
+def test_losing_instance_forwards_its_whole_mailbox_regardless_of_the_buffer_size() -> None:
+    """Only the cancelled job is lost."""
     with Shop() as shop:
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -289,7 +291,7 @@ def test_the_loser_passes_all_it_has_to_the_winner_whatever_the_buffer_holds() -
         assert len(shop.done) == 1999
 
 
-def test_an_entity_that_is_stopping_ends_at_once_when_another_has_its_shard() -> None:
+def test_draining_entity_stops_at_once_when_another_node_owns_its_shard() -> None:
     with Shop() as shop:
         shop.hire_foremen("a")
         shop.tell("a", *range(200, 400))
@@ -305,7 +307,7 @@ def test_an_entity_that_is_stopping_ends_at_once_when_another_has_its_shard() ->
 
 
 def test_a_shard_that_moves_waits_for_the_mailboxes_of_children() -> None:
-    """Nobody could handle those in their place. The entity keeps its time for `post_stop`."""
+    """Children have no successors. The entity still gets its full time for `post_stop`."""
     with Shop() as shop:
         shop.clean_up_s = 1.5
         shop.hire_foremen("d")
@@ -340,8 +342,8 @@ def test_one_slow_message_does_not_make_a_leaver_give_up() -> None:
 
 
 @pytest.mark.parametrize("by", ["a", "b"])
-def test_a_move_that_was_tried_in_vain_is_not_tried_again(by: str) -> None:
-    """Each try costs seconds without an instance."""
+def test_failed_move_is_not_retried(by: str) -> None:
+    """Each attempt costs seconds without an instance."""
     with Shop() as shop:
         shop.cut("c", from_="a")
         move = shop.move("c", by=by)
@@ -350,8 +352,8 @@ def test_a_move_that_was_tried_in_vain_is_not_tried_again(by: str) -> None:
         assert isinstance(move.exception(), LookupError)
 
 
-def test_a_slow_leaver_keeps_its_time_for_the_stop() -> None:
-    """I-48: to work on would save one message, and cost the state and the exit code."""
+def test_slow_leaving_host_reserves_time_for_its_stop() -> None:
+    """I-48: handling one more message would cost the state and the clean exit code."""
     with Shop(job_s=2.7) as shop:
         shop.clean_up_s = 4.0
         shop.pile_up(700)
@@ -362,14 +364,16 @@ def test_a_slow_leaver_keeps_its_time_for_the_stop() -> None:
 
 
 @pytest.mark.parametrize("sender", ["b", "c"])
-@pytest.mark.parametrize("is_last_word", [False, True])
-def test_who_leaves_during_a_move_delivers_what_it_told(sender: str, is_last_word: bool) -> None:
+@pytest.mark.parametrize("is_sent_on_stop", [False, True])
+def test_member_that_leaves_during_a_move_delivers_its_messages(
+    sender: str, is_sent_on_stop: bool
+) -> None:
     with Shop() as shop:
         shop.pile_up(4)
         move = shop.move("b")
         shop.run_for(s=0.1)
-        if is_last_word:
-            shop.spawn(LastWord, shop.refs[sender], Job(4), node=sender)
+        if is_sent_on_stop:
+            shop.spawn(SendsOnStop, shop.refs[sender], Job(4), node=sender)
         else:
             shop.tell(sender, 4)
         assert shop.leave(sender).exit_code == 0
@@ -379,7 +383,7 @@ def test_who_leaves_during_a_move_delivers_what_it_told(sender: str, is_last_wor
 
 
 @pytest.mark.parametrize("delay_s", [0.001, 0.02, 0.04])
-def test_a_host_that_leaves_right_after_a_move_passes_on_what_comes_late(delay_s: float) -> None:
+def test_host_that_leaves_right_after_a_move_forwards_late_messages(delay_s: float) -> None:
     with Shop(job_s=0.0) as shop:
         shop.pile_up(1)
         shop.shape(delay_s=(delay_s, delay_s))
@@ -392,7 +396,7 @@ def test_a_host_that_leaves_right_after_a_move_passes_on_what_comes_late(delay_s
         assert shop.done == list(range(60))
 
 
-def test_a_move_whose_target_leaves_keeps_the_state_and_says_so() -> None:
+def test_move_whose_target_leaves_fails_and_keeps_the_state() -> None:
     with Shop() as shop:
         shop.pile_up(4)
         move = shop.move("b", by="c")
@@ -406,8 +410,10 @@ def test_a_move_whose_target_leaves_keeps_the_state_and_says_so() -> None:
 
 @pytest.mark.parametrize("lead_s", [-0.1, 0.0, 0.01])
 @pytest.mark.parametrize("does_leave", [False, True])
-def test_nobody_waits_for_a_target_that_stopped_the_type(lead_s: float, does_leave: bool) -> None:
-    """The promise is void, whether the stop is heard of before the move or after."""
+def test_move_does_not_wait_for_a_target_that_stopped_the_type(
+    lead_s: float, does_leave: bool
+) -> None:
+    """The host may learn of the stop before or after the move request."""
     with Shop() as shop:
         shop.pile_up(1)
         shop.shape(delay_s=(0.004, 0.04))
@@ -424,8 +430,10 @@ def test_nobody_waits_for_a_target_that_stopped_the_type(lead_s: float, does_lea
 
 @pytest.mark.parametrize("level", ["none", "downing"])
 @pytest.mark.parametrize("does_join", [False, True])
-def test_nothing_goes_to_a_leaver_while_its_successor_waits(level: str, does_join: bool) -> None:
-    """b waits for the answer of c, for longer than a passes on what comes."""
+def test_no_message_is_routed_to_a_leaving_host_while_its_successor_waits(
+    level: str, does_join: bool
+) -> None:
+    """b waits for c's reply for longer than a keeps forwarding."""
     with Shop(level, job_s=0.0) as shop:
         if does_join:
             shop.leave("d")
@@ -442,7 +450,7 @@ def test_nothing_goes_to_a_leaver_while_its_successor_waits(level: str, does_joi
         assert shop.done == list(range(500))
 
 
-def test_a_move_that_is_ordered_before_the_next_host_has_begun_is_carried_out() -> None:
+def test_move_requested_before_the_next_host_has_started_succeeds() -> None:
     with Shop() as shop:
         shop.pile_up(2)
         shop["a"].call(shop["a"].system.cluster.singleton.stop, type_name=NAME)
@@ -453,8 +461,8 @@ def test_a_move_that_is_ordered_before_the_next_host_has_begun_is_carried_out() 
         assert shop.began_with == [0, 2, 2]
 
 
-def test_the_state_of_one_that_hosted_beside_another_goes_to_nobody() -> None:
-    """The other one went on, so it is stale."""
+def test_state_from_a_split_brain_is_not_handed_over() -> None:
+    """The other instance kept running, so the state is stale."""
     with Shop() as shop:
         shop.partition("a | b c d")
         shop.run_for(s=25.0)
@@ -467,7 +475,7 @@ def test_the_state_of_one_that_hosted_beside_another_goes_to_nobody() -> None:
         assert shop.began_with == [0, 0, 0]
 
 
-def test_a_ref_that_was_sent_does_not_depend_on_who_sent_it() -> None:
+def test_received_singleton_ref_does_not_depend_on_its_sender() -> None:
     with Shop() as shop:
         probe = shop.probe("inbox", node="c")
         inbox = shop["b"].system.resolve(f"{shop['c'].address}/user/inbox")
@@ -480,8 +488,8 @@ def test_a_ref_that_was_sent_does_not_depend_on_who_sent_it() -> None:
 
 
 @pytest.mark.parametrize(("each", "dead"), [(1000, 0), (1500, 2000)])
-def test_the_next_host_holds_as_much_as_the_proxies_of_all_would(each: int, dead: int) -> None:
-    """They send to it while it waits for the leaver; the bound is per member, not for all."""
+def test_next_host_buffers_as_much_as_all_proxies_together(each: int, dead: int) -> None:
+    """All members send to it while it waits for the leaving host. The limit is per member."""
     with Shop(job_s=3.0) as shop:
         shop.pile_up(1)
         shop.job_s = 0.0

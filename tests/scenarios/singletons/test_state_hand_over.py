@@ -1,4 +1,4 @@
-"""What an instance hands over to the next one, and when it must not, in virtual time."""
+"""When a singleton instance hands its state over to its successor, and when it must not."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ LEVELS = ("none", "downing", "downing+lease")
 
 @message("warm-story.count")
 class Count(Ask[int]):
-    """Answered with how often it was told, by all instances that knew of each other."""
+    """Increment the count and return it."""
 
 
 class Warm(Actor):
-    """Counts; notes what it began with and in which order its hooks ran."""
+    """A counter that logs its hooks and the state that it restores."""
 
     def __init__(self, room: Room) -> None:
         self.room = room
@@ -65,7 +65,7 @@ class Warm(Actor):
 
 
 class Room(World):
-    """Three nodes at a level."""
+    """Three nodes at a protection level."""
 
     def __init__(self, level: str = "none", fault: str = "") -> None:
         self.level, self.fault = level, fault
@@ -73,10 +73,9 @@ class Room(World):
         self.store = SimStore(self, 1)
         self.refs: dict[str, ActorRef[Any]] = {}
         settings = Settings(downing="none" if level == "none" else "keep-majority", lease_ttl_s=6.0)
-        super().__init__(1, "a b c", setup=self.furnish, settings=settings, one_host=True)
+        super().__init__(1, "a b c", setup=self.start_type, settings=settings, one_host=True)
 
-    def furnish(self, system: ActorSystem) -> None:
-        """Start the type on the node whose step this is."""
+    def start_type(self, system: ActorSystem) -> None:
         name = self.here().name
         lease = None
         if self.level == "downing+lease":
@@ -90,7 +89,7 @@ class Room(World):
         return found
 
     def ready(self) -> str:
-        """All up, counted three times; the host."""
+        """Run until all members are up, count to three, and return the host."""
         self.until_all_up()
         self.run_for(s=2.0)
         assert [self.count("b") for _ in range(3)] == [1, 2, 3]
@@ -104,7 +103,7 @@ class Room(World):
 
 @pytest.mark.parametrize("level", LEVELS)
 @pytest.mark.parametrize("how", ["move", "leave"])
-def test_a_planned_move_keeps_what_the_instance_knew(level: str, how: str) -> None:
+def test_planned_move_keeps_the_state(level: str, how: str) -> None:
     with Room(level) as room:
         host = room.ready()
         other = "c" if host != "c" else "b"
@@ -130,18 +129,18 @@ def test_a_crash_hands_nothing_over() -> None:
 
 
 def test_a_lost_lease_hands_nothing_over() -> None:
-    """Somebody else may have acted since."""
+    """Another instance may have run since."""
     with Room("downing+lease") as room:
         host = room.ready()
         room.store.down = True
         room.run_for(s=10.0)
-        assert room.log[-1] == f"{host} stopped", "it is not even asked"
+        assert room.log[-1] == f"{host} stopped", "the state is not even serialized"
         room.store.down = False
         assert room.count("b") == 1
 
 
-def test_what_was_handed_over_is_used_once() -> None:
-    """An instance that fails later, or one that takes over after a crash, begins anew."""
+def test_handed_over_state_is_used_once() -> None:
+    """An instance that takes over after a later crash starts without state."""
     with Room() as room:
         host = room.ready()
         other, third = [name for name in "abc" if name != host]
@@ -153,7 +152,7 @@ def test_what_was_handed_over_is_used_once() -> None:
 
 
 @pytest.mark.parametrize("fault", ["raise", "text", "large"])
-def test_what_cannot_be_handed_over_is_reported_and_the_next_one_begins_anew(
+def test_failed_hand_over_is_reported_and_the_successor_starts_without_state(
     fault: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     with Room(fault=fault) as room:
@@ -168,7 +167,7 @@ def test_what_cannot_be_handed_over_is_reported_and_the_next_one_begins_anew(
             assert failed.during == "serialize_for_hand_over"
 
 
-def test_the_largest_that_is_allowed_travels() -> None:
+def test_state_of_the_maximum_size_is_handed_over() -> None:
     with Room(fault="largest") as room:
         host = room.ready()
         other = "c" if host != "c" else "b"
@@ -176,7 +175,7 @@ def test_the_largest_that_is_allowed_travels() -> None:
         assert room.count(other) == 4
 
 
-def test_an_instance_that_cannot_restore_is_built_again_without() -> None:
+def test_instance_that_cannot_restore_restarts_without_state() -> None:
     with Room(fault="restore") as room:
         host = room.ready()
         other = "c" if host != "c" else "b"
