@@ -60,6 +60,10 @@ if TYPE_CHECKING:
         WrongProcessError,
         WrongThreadError,
     )
+    from node.journal.errors import JournalError, JournalUnavailableError
+    from node.journal.store import Journal
+    from node.persistence.actor import PersistentActor, Reminders
+    from node.persistence.errors import IdempotencyKeyError, PersistError, RecoveryError
     from node.serialization.messages import Ask, message
     from node.settings.model import Settings
     from node.system.actor_system import ActorSystem
@@ -92,6 +96,10 @@ _HOMES = {
         "WrongThreadError",
     ),
     "node.actors.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
+    "node.journal.errors": ("JournalError", "JournalUnavailableError"),
+    "node.journal.store": ("Journal",),
+    "node.persistence.actor": ("PersistentActor", "Reminders"),
+    "node.persistence.errors": ("IdempotencyKeyError", "PersistError", "RecoveryError"),
     "node.serialization.messages": ("Ask", "message"),
     "node.actors.ref": ("ActorRef",),
     "node.entity_stores.store": ("EntityStore",),
@@ -144,14 +152,22 @@ __all__ = [
     "EntityStoreFullError",
     "EntityStoreUnavailableError",
     "Escalate",
+    "IdempotencyKeyError",
     "JoinRefusedError",
+    "Journal",
+    "JournalError",
+    "JournalUnavailableError",
     "LinkFullError",
     "LoopBlocked",
     "MailboxFullError",
     "MessageError",
     "NoSeedError",
+    "PersistError",
+    "PersistentActor",
     "Pool",
     "RandomChoice",
+    "RecoveryError",
+    "Reminders",
     "Restart",
     "Resume",
     "RoundRobin",

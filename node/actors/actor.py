@@ -365,6 +365,7 @@ class Context:
         mailbox_max: int | None = None,
         when_full: WhenFull | None = None,
         stash_max: int | None = None,
+        persistence_id: str | None = None,
     ) -> ActorRef[Any]:
         """Start a child, which stops before this actor does, and return its reference.
 
@@ -378,6 +379,7 @@ class Context:
             mailbox_max=mailbox_max,
             when_full=when_full,
             stash_max=stash_max,
+            persistence_id=persistence_id,
         ).ref
 
     def stop(self, ref: ActorRef[Any], *, drain: bool = True) -> None:

@@ -149,6 +149,7 @@ class Cell:
         "watchers",
         "watching",
     )
+    _drive = staticmethod(drive)  # a persistent cell wraps it
 
     def __init__(
         self,
@@ -204,6 +205,13 @@ class Cell:
         self._dependents: Dependents | None = None
         self._stop_reason: StopReason | None = None
         self._backoff: asyncio.Handle | None = None
+
+    def bind(self, persistence_id: str | None) -> None:
+        """Attach the actor to its stream. Only a persistent actor has one."""
+        raise TypeError(
+            f"persistence_id={persistence_id!r} has no effect on {self.cls.__qualname__}: derive "
+            f"it from PersistentActor"
+        )
 
     def gate_by(self, authority: Authority, hand_over: HandOver | None) -> None:
         """Let the actor run only with `authority`. Must be called before it starts."""
@@ -388,7 +396,7 @@ class Cell:
     def turn(self) -> None:
         """Handle up to one batch of messages. Called by the runtime's pump."""
         try:
-            coroutine = self.variables.copy().run(Cell._work, self)
+            coroutine = self.variables.copy().run(type(self)._work, self)
         except BaseException:
             self._reschedule()
             raise  # the pump reports it
@@ -583,7 +591,7 @@ class Cell:
                     gate.is_in_coroutine = True
                     coroutine = self.tasks.guard(coroutine, runner.task, self._abandon_lost)
                     runner.driven = coroutine
-                result = await drive(runner, coroutine, begin_step, end_step)
+                result = await self._drive(runner, coroutine, begin_step, end_step)
                 if runner.driven is not coroutine:
                     break
                 if (gate is not None and gate.note_loss(coroutine)) or runner.cancels:
@@ -962,6 +970,9 @@ class Cell:
             except BaseException as error:  # noqa: BLE001 - user code; supervision decides
                 self._fail(error, None)
                 return
+        self._pre_start(actor)
+
+    def _pre_start(self, actor: Actor) -> None:
         self._hook(actor.pre_start, self._started)
 
     def _has_messages(self) -> bool:
@@ -1020,7 +1031,7 @@ class Cell:
         if gate is not None and not gate.is_exempt:
             runner.driven = coroutine = self.tasks.guard(coroutine, runner.task, self._abandon_lost)
         try:
-            result = await drive(runner, coroutine, self.runtime.step, self.look)
+            result = await self._drive(runner, coroutine, self.runtime.step, self.look)
         except Abandoned:
             return
         if runner.driven is not coroutine:

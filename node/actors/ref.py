@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import asyncio
 from threading import get_ident
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.actors.mailbox import BATCH, Delivery
+from node.actors.retrying import ask_with_retries
 from node.errors import SendTimeoutError
-from node.serialization.messages import Ask
+from node.serialization.messages import KEYED, Ask
 from node.serialization.payloads import require_wire_name
 from node.serialization.schema import ANSWERS, CHECKS, Extension
 
@@ -81,8 +82,9 @@ class ActorRef(Extension, Generic[M_contra]):
             WrongThreadError: The caller is not on the event loop's thread.
             WrongProcessError: The caller is in a forked child.
         """
-        if get_ident() != self._runtime._thread:
-            self._runtime.check_thread()
+        if get_ident() != self._runtime._thread and (output := self._runtime.check_thread()):
+            output.hold(self, message, sender)
+            return
         cell = self._cell
         if cell is not None:
             CHECKS[type(message)](message)
@@ -120,8 +122,9 @@ class ActorRef(Extension, Generic[M_contra]):
                 message was not sent.
             MailboxFullError: An actor would wait for its own mailbox. See also `tell`.
         """
-        if get_ident() != self._runtime._thread:
-            self._runtime.check_thread()
+        if get_ident() != self._runtime._thread and (output := self._runtime.check_thread()):
+            output.hold(self, message, sender)
+            return
         if timeout_s is not None and not 0.0 < timeout_s < TIMEOUT_MAX_S:
             raise ValueError(f"invalid timeout_s={timeout_s}: expected positive seconds or None")
         cell = self._cell
@@ -157,6 +160,7 @@ class ActorRef(Extension, Generic[M_contra]):
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
         """Send a message and return the reply, which is the return value of the actor's handler.
 
+        A message with an idempotency key is sent again after a failover, until the timeout.
         All timeouts share one timer, so a timeout may fire 1 % or 10 ms late, but never early.
 
         Raises:
@@ -178,13 +182,15 @@ class ActorRef(Extension, Generic[M_contra]):
             )
         kind = type(message)
         runtime = self._runtime
-        if get_ident() != runtime._thread:
-            runtime.check_thread()
+        if get_ident() != runtime._thread and (output := runtime.check_thread()):
+            output.before_ask()
+        if kind in KEYED:
+            return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         timers = runtime.ask_timers
         timers.add(pending, timeout_s)
         try:
-            cell = self._cell
+            cell = self._cell  # `dispatch`, inlined
             if cell is not None:
                 CHECKS[kind](message)
                 cell.put(Delivery(message, None, pending, self.path, self.uid))
@@ -203,6 +209,18 @@ class ActorRef(Extension, Generic[M_contra]):
             raise pending.error
         answer: T = pending.value
         return answer
+
+    def dispatch(self, message: object, pending: LocalAsk) -> None:
+        """Send one attempt of an ask. For internal use."""
+        if self._node is not None:
+            self._runtime.remote.ask(self, message, pending)
+            return
+        CHECKS[type(message)](message)
+        delivery = Delivery(message, None, pending, self.path, self.uid)
+        if self._cell is not None:
+            self._cell.put(delivery)
+        else:
+            self.route(delivery)
 
     def silence(self, ask: LocalAsk) -> tuple[str, str]:
         """Return the recipient of an ask that timed out, and the cause if it is known."""

@@ -43,6 +43,21 @@ class PathRouter:
         """Return the id and shard of the entity at or above `path`, if there is one."""
         return None
 
+    def host_of(self, path: str) -> NodeId | None:
+        """Return the member that runs the actor at `path`, if it is known."""
+        return None
+
+    def stream_at(self, path: str) -> tuple[str, str] | None:
+        """Return the type and id that name the stream of a persistent actor at `path`."""
+        return None
+
+
+class OutputGate(Protocol):
+    """Holds back a persistent actor's messages; `node.persistence.transaction` implements it."""
+
+    def hold(self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None) -> None: ...
+    def before_ask(self) -> None: ...
+
 
 class RemoteWatching(Protocol):
     """Death watch between members; `node.remote.death_watch` implements and documents it."""
@@ -72,4 +87,5 @@ class Remoting(Protocol):
     def check(self, delivery: Delivery) -> None: ...
     async def room(self, node: NodeId) -> None: ...
     def forget(self, ask: LocalAsk) -> None: ...
+    def link_to(self, node: NodeId) -> object: ...
     def close(self) -> None: ...

@@ -30,7 +30,7 @@ from node.actors.events import Why
 from node.actors.hand_over import HandOver
 from node.actors.mailbox import Delivery, WhenFull
 from node.actors.ref import ActorRef
-from node.actors.routing import PathRouter, Remoting
+from node.actors.routing import OutputGate, PathRouter, Remoting
 from node.actors.spawning import Constructors, check_bounds, check_supervision
 from node.actors.supervision import Restart, StopCause, StopReason, Supervision
 from node.actors.timer_wheel import TimerWheel
@@ -60,9 +60,10 @@ class Runtime:
     """All actors of one system.
 
     `self_id` is the member's identity, or None without a network; it changes when the member takes
-    a new uid. `remoting` builds the connection to other members. `explain_timeout` may return the
-    recipient and the cause of an ask's timeout. `stop_timeout_s` bounds each coroutine of a
-    stopping actor, and user code that blocks the loop for `blocked_after_s` is reported.
+    a new uid. `remoting` builds the connection to other members, and `persistence` returns the
+    system's `node.persistence.service.Persistence`. `explain_timeout` may return the recipient and
+    the cause of an ask's timeout. `stop_timeout_s` bounds each coroutine of a stopping actor, and
+    user code that blocks the loop for `blocked_after_s` is reported.
     """
 
     # An instance dict of 30 or more entries is slow: without slots each tell costs 2 % more.
@@ -97,6 +98,8 @@ class Runtime:
         "looked_at",
         "loop",
         "loop_blocked",
+        "output",
+        "persistence",
         "remote",
         "rng",
         "self_id",
@@ -114,6 +117,7 @@ class Runtime:
         self_id: NodeId | None = None,
         remoting: Callable[[Runtime], Remoting] | None = None,
         explain_timeout: Callable[[LocalAsk, str], tuple[str, str] | None] = lambda *_: None,
+        persistence: Callable[[], Any] | None = None,
         stop_timeout_s: float = 5.0,
         blocked_after_s: float = BLOCKED_AFTER_S,
     ) -> None:
@@ -122,6 +126,8 @@ class Runtime:
         self.rng = rng
         self.self_id = self_id
         self.explain_timeout = explain_timeout
+        self.persistence = persistence or _no_journal
+        self.output: OutputGate | None = None  # set while a persistent actor's code runs
         self.stop_timeout_s = stop_timeout_s
         self.blocked_after_s = blocked_after_s
         # Each actor instance starts with a copy of this, so no sender's variables reach it.
@@ -164,6 +170,11 @@ class Runtime:
     def actor_count(self) -> int:
         """The number of actors that have not terminated."""
         return len(self._cells)
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether the shutdown has reached the actors."""
+        return self._is_closing
 
     def add_router(self, router: PathRouter) -> None:
         """Let `router` take over the paths below its prefix."""
@@ -223,6 +234,7 @@ class Runtime:
         mailbox_max: int | None = None,
         when_full: WhenFull | None = None,
         stash_max: int | None = None,
+        persistence_id: str | None = None,
     ) -> ActorRef[Any]:
         """Start the actor `cls(*args)` at `/user/<name>`; see `ActorSystem.spawn`."""
         cell = self.create_cell(
@@ -234,6 +246,7 @@ class Runtime:
             mailbox_max=mailbox_max,
             when_full=when_full,
             stash_max=stash_max,
+            persistence_id=persistence_id,
         )
         return cell.ref
 
@@ -281,6 +294,7 @@ class Runtime:
         mailbox_max: int | None,
         when_full: WhenFull | None,
         stash_max: int | None,
+        persistence_id: str | None = None,
     ) -> Cell:
         """Create a cell under `parent`, or under /user if that is None."""
         self.check_thread()
@@ -297,7 +311,7 @@ class Runtime:
             raise ValueError(f"{path} is deeper than {LEVELS_MAX} levels; nest fewer children")
         self._check_path(path)
         return self._new_cell(
-            path, cls, args, parent, supervision, mailbox_max, when_full, stash_max
+            path, cls, args, parent, supervision, mailbox_max, when_full, stash_max, persistence_id
         )
 
     def _check_path(self, path: str) -> None:
@@ -326,14 +340,15 @@ class Runtime:
         mailbox_max: int | None,
         when_full: WhenFull | None,
         stash_max: int | None,
+        persistence_id: str | None = None,
     ) -> Cell:
-        self._constructors.check(cls, args)
+        cell_type = self._constructors.check(cls, args)
         if supervision is not None:
             check_supervision(path, supervision, has_parent=parent is not None)
         if mailbox_max is not None or when_full is not None or stash_max is not None:
             check_bounds(mailbox_max, when_full, stash_max)
         self._uids += 1
-        cell = Cell(
+        cell = cell_type(
             self,
             path,
             self._uids,
@@ -345,6 +360,8 @@ class Runtime:
             when_full=when_full,
             stash_max=stash_max,
         )
+        if cell_type is not Cell or persistence_id is not None:
+            cell.bind(persistence_id)
         self.ready(cell.begin)
         self._cells[path] = cell
         return cell
@@ -455,19 +472,21 @@ class Runtime:
         self.loop.call_soon(self.pump, context=self._pump_context)
         self.is_idle = False
 
-    def check_thread(self) -> None:
+    def check_thread(self) -> OutputGate | None:
         """Raise `WrongThreadError` off the event loop's thread, and `WrongProcessError` in a forked
         child. Hot paths inline the first comparison.
+
+        Returns the gate that outgoing messages must pass, if there is one.
         """
         if get_ident() == self._thread:
-            return
+            return None
         if self._is_forked:
             raise WrongProcessError(_FORKED)
         if asyncio._get_running_loop() is self.loop:
             # That lookup is slow, so a burst of calls caches the thread id. The cache lasts for
             # one iteration only, because a stopped loop may be run again on another thread.
             self._thread_checks += 1
-            if self._thread_checks % THREAD_CHECKS_UNCACHED == 0:
+            if self._thread_checks % THREAD_CHECKS_UNCACHED == 0 and self.output is None:
                 self._thread = get_ident()
                 self.loop.call_soon(setattr, self, "_thread", 0)
         elif self.loop.is_running():
@@ -476,6 +495,20 @@ class Runtime:
                 "write loop.call_soon_threadsafe(ref.tell, message), or "
                 "asyncio.run_coroutine_threadsafe(ref.ask(message), loop).result()"
             )
+        return self.output
+
+    def hold_output(self, gate: OutputGate) -> int:
+        """Send all messages through `gate`, and return the argument for `release_output`.
+
+        Clearing the cached thread makes every sender call `check_thread`, so other actors pay
+        nothing for this feature.
+        """
+        thread, self._thread, self.output = self._thread, 0, gate
+        return thread
+
+    def release_output(self, thread: int) -> None:
+        """Undo `hold_output`, within the same callback of the event loop."""
+        self._thread, self.output = thread, None
 
     def forked(self) -> None:
         """Disable this runtime in a forked child, which must not use its parent's sockets."""
@@ -693,6 +726,10 @@ class _NoRemoting:
 
     def close(self) -> None:
         pass
+
+
+def _no_journal() -> NoReturn:
+    raise RuntimeError("this runtime has no journal; spawn persistent actors in an ActorSystem")
 
 
 def _no_remoting(kind: type[Exception], text: str) -> Remoting:

@@ -8,9 +8,11 @@ from collections.abc import Callable
 from typing import get_args
 
 from node.actors.actor import Actor
+from node.actors.cell import Cell
 from node.actors.mailbox import WhenFull
 from node.actors.supervision import AllForOne, Supervision
 
+_CELL = "_tenure_cell"
 _SUPERVISIONS = get_args(Supervision)  # isinstance is faster with a tuple than with the union
 
 
@@ -18,16 +20,18 @@ class Constructors:
     """Checks arguments against actor constructors, whose arity it caches."""
 
     def __init__(self) -> None:
-        self._known: dict[type, tuple[int, float, Callable[..., None] | None]] = {}
+        self._known: dict[type, tuple[int, float, Callable[..., None] | None, type[Cell]]] = {}
 
-    def check(self, cls: type[Actor], args: tuple[object, ...]) -> None:
-        """Raise `TypeError` unless `cls` is an actor class that accepts `args`."""
+    def check(self, cls: type[Actor], args: tuple[object, ...]) -> type[Cell]:
+        """Return the class of cell that runs `cls`. Raises `TypeError` unless `cls` is an actor
+        class that accepts `args`."""
         if not (isinstance(cls, type) and issubclass(cls, Actor)):
             raise TypeError(f"{cls!r} is not an Actor class; write spawn(Hello, 'world')")
         known = self._known.get(cls)
         if known is None:
-            known = self._known[cls] = (*_arity(cls), getattr(cls.__init__, "__check__", None))
-        least, most, check = known
+            check, cell = getattr(cls.__init__, "__check__", None), getattr(cls, _CELL, Cell)
+            known = self._known[cls] = (*_arity(cls), check, cell)
+        least, most, check, cell = known
         if not least <= len(args) <= most:
             try:
                 inspect.signature(cls).bind(*args)
@@ -35,6 +39,12 @@ class Constructors:
                 raise TypeError(f"{cls.__qualname__}{args!r}: {error}") from None
         if check is not None:
             check(*args)
+        return cell
+
+
+def is_persistent(cls: type[Actor]) -> bool:
+    """Return whether `cls` is a `PersistentActor`, without importing that class."""
+    return hasattr(cls, _CELL)
 
 
 def _arity(cls: type[Actor]) -> tuple[int, float]:

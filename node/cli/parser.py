@@ -66,6 +66,11 @@ HELP: dict[str, tuple[str, str]] = {
     ),
     "lease_ttl_s": ("S", "a lease expires this long after its last renewal (15)"),
     "acquire_retry_interval_s": ("S", "interval between attempts to acquire a held lease (5)"),
+    "journal": (
+        "URL",
+        "journal of persistent actors, the same on all members: postgresql://user@host/database, "
+        "or on one host an SQLite file, created when first used (sqlite:journal.db)",
+    ),
     "hand_over_timeout_s": ("S", "wait this long for a singleton's previous host (10)"),
     "stop_timeout_s": ("S", "time limit for stopping an actor (5)"),
     "leave_timeout_s": ("S", "wait this long for all members to see a leave (5)"),

@@ -165,6 +165,14 @@ class ProxyRequested:
 
 
 @dataclass(frozen=True, slots=True)
+class LabelChanged:
+    """Event: show `label` among the types of the member record, or remove it if it is None."""
+
+    key: str  # contains a space, so that it is not a singleton's name
+    label: str | None
+
+
+@dataclass(frozen=True, slots=True)
 class DeadlineStuck:
     """Effect: report a bug. This machine is still due after `tick`, so its driver would spin."""
 
@@ -306,6 +314,12 @@ class NodeCore:
                 self._add_region(event, now)
             case ProxyRequested():
                 self._manage(event.type_name, event.settings, now)
+                return
+            case LabelChanged():
+                self._types.pop(event.key, None)
+                if event.label is not None:
+                    self._types[event.key] = event.label
+                self._host_types()
                 return
             case StartRequested():
                 self._manage(event.type_name, event.settings, now)

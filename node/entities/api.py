@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from node.actors.actor import Actor
+from node.actors.spawning import is_persistent
 from node.actors.supervision import Escalate, Restart, Resume, Stop, Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore
 from node.entities.entity import Kind
@@ -95,7 +96,7 @@ class Sharding:
         self._clock = environment.clock
         self._open_store = environment.open_entity_store
         self._feed = feed
-        self._started: dict[str, dict[str, object]] = {}
+        self._started: dict[str, dict[str, Any]] = {}
         self._stores: dict[str, EntityStore] = {}
 
     def start(
@@ -217,9 +218,7 @@ class Sharding:
         )
         self._check_count(type_name, settings)
         region = self._regions.add(type_name, settings, None)
-        # The region must exist before it is told where the coordinator is.
-        self._feed(RegionRequested(type_name, settings))
-        self._singletons.follow(COORDINATOR_PREFIX + type_name, role)
+        self._follow(type_name, settings)
         return Entities(self._runtime, region)
 
     def get(self, type_name: str) -> Entities[Any]:
@@ -236,9 +235,10 @@ class Sharding:
         it. An unknown name is ignored.
         """
         self._runtime.check_thread()
-        if self._started.pop(type_name, None) is not None:
-            self._singletons.stop(type_name=COORDINATOR_PREFIX + type_name)
-            self._feed(EvacuateRequested(type_name))
+        if started := self._started.pop(type_name, None):
+            if is_persistent(started["actor"]):
+                self._runtime.persistence().withdraw(COORDINATOR_PREFIX + type_name)
+            self._evacuate(type_name)
 
     def rebalance(self, *, type_name: str) -> str:
         """Request one rebalancing round, and return a description of the current allocation.
@@ -334,9 +334,34 @@ class Sharding:
             type_name, given, kind, lease
         )
         region = self._regions.add(type_name, settings, kind)
-        self._feed(RegionRequested(type_name, settings))
-        start_coordinator()
+
+        def start() -> None:
+            self._feed(RegionRequested(type_name, settings))
+            start_coordinator()
+
+        if is_persistent(kind.actor) and settings.hosts:
+            self._host_persistent(region, start)
+        else:
+            start()
         return Entities(self._runtime, region)
+
+    def _host_persistent(self, region: Region, start: Callable[[], None]) -> None:
+        """Act as a proxy until the members agree on the journal, and again if they stop to."""
+        type_name, persistence = region.type_name, self._runtime.persistence()
+        if not persistence.may_host and type_name not in self._core.regions:
+            proxy = replace(region.settings, hosts=False, eager=False, agreement="")
+            self._follow(type_name, proxy)
+        persistence.poll_shards(type_name, region.count, region.local_shards, region.wake)
+        persistence.host(COORDINATOR_PREFIX + type_name, start, lambda: self._evacuate(type_name))
+
+    def _follow(self, type_name: str, settings: ShardingSettings) -> None:
+        # The region must exist before it is told where the coordinator is.
+        self._feed(RegionRequested(type_name, settings))
+        self._singletons.follow(COORDINATOR_PREFIX + type_name, settings.role)
+
+    def _evacuate(self, type_name: str) -> None:
+        self._singletons.stop(type_name=COORDINATOR_PREFIX + type_name)
+        self._feed(EvacuateRequested(type_name))
 
     def _check_count(self, type_name: str, settings: ShardingSettings) -> None:
         known = self._regions.by_type.get(type_name)

@@ -101,9 +101,9 @@ class EntityLifecycle:
         if entity is None:
             if self._needs_storing(shard, entity_id):
                 if self._buffer.reserve(delivery):  # a dropped message must not store an id
-                    self._create(shard, entity_id).held = deque([(node, delivery)])
+                    self.create(shard, entity_id).held = deque([(node, delivery)])
                 return
-            entity = self._create(shard, entity_id)
+            entity = self.create(shard, entity_id)
         if entity.closed:
             self._hold_for(entity, node, delivery)
         else:
@@ -132,7 +132,7 @@ class EntityLifecycle:
             return True
         if self._needs_storing(shard, entity_id):
             return False  # only the shard's next host may store it
-        entity = self._create(shard, entity_id)
+        entity = self.create(shard, entity_id)
         if entity.cell is None:
             self._remove(entity)
             return False
@@ -177,7 +177,7 @@ class EntityLifecycle:
     def _open(self, number: int, remembered: frozenset[str]) -> None:
         shard = self.here[number] = LocalShard(number, self, self.passivation, set(remembered))
         if self._are_daemons:
-            self._create(shard, str(number))
+            self.create(shard, str(number))
         self._opened(number)
         if remembered:
             self._restore(shard, sorted(remembered))
@@ -187,7 +187,7 @@ class EntityLifecycle:
         shard.restore = None
         for entity_id in ids[:RESTORED_TOGETHER]:
             if entity_id in shard.remembered and entity_id not in shard.entities:
-                self._create(shard, entity_id)
+                self.create(shard, entity_id)
         if rest := ids[RESTORED_TOGETHER:]:
             loop = self._runtime.loop
             shard.restore = loop.call_later(RESTORE_PAUSE_S, self._restore, shard, rest)
@@ -269,7 +269,7 @@ class EntityLifecycle:
     def _needs_storing(self, shard: LocalShard, entity_id: str) -> bool:
         return self._remembering is not None and entity_id not in shard.remembered
 
-    def _create(self, shard: LocalShard, entity_id: str) -> Entity:
+    def create(self, shard: LocalShard, entity_id: str) -> Entity:
         """Add an entity. A remembered one starts only after its id is in the store."""
         entity = shard.entities[entity_id] = Entity(entity_id, shard)
         self.entity_count += 1

@@ -8,10 +8,11 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from node.actors.ref import ActorRef
 from node.entities.entity import escaped
 from node.errors import MessageError
-from node.serialization.messages import Ask
+from node.serialization.messages import KEYED, Ask
 from node.serialization.payloads import require_wire_name
 
 if TYPE_CHECKING:
+    from node.actors.ask import LocalAsk
     from node.actors.mailbox import Delivery
     from node.actors.runtime import Runtime
     from node.entities.region import Region
@@ -39,8 +40,8 @@ class EntityRef(ActorRef[M_contra]):
 
     def _locate(self) -> ActorRef[Any]:
         """Return a ref to the entity's mailbox or host, or one that calls `route`."""
-        if get_ident() != self._runtime._thread:
-            self._runtime.check_thread()
+        if get_ident() != self._runtime._thread and self._runtime.check_thread():
+            return super()  # type: ignore[return-value]  # a held message is located when it leaves
         region = self._region
         shard = region.here[self.shard_id]
         if shard is not None:
@@ -93,13 +94,20 @@ class EntityRef(ActorRef[M_contra]):
         """Send a message and return the reply; see `ActorRef.ask`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))
+            if type(message) in KEYED:
+                return await super().ask(message, timeout_s)  # each attempt calls `dispatch`
         return await self._locate().ask(message, timeout_s)
 
+    def dispatch(self, message: object, pending: LocalAsk) -> None:
+        """Send one attempt of an ask to the entity's current location. For internal use."""
+        self._locate().dispatch(message, pending)
 
-_REGISTERED: set[type] = set()
+
+_REGISTERED: set[type] = set()  # except the classes with an idempotency key
 
 
 def _check_registered(cls: type) -> None:
     """Reject a class that cannot be sent to another member, even while the entity is local."""
     require_wire_name(cls)
-    _REGISTERED.add(cls)
+    if cls not in KEYED:
+        _REGISTERED.add(cls)

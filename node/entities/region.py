@@ -101,6 +101,23 @@ class Region:
             return int(entity_id)
         return shard_of(entity_id, self.count)
 
+    def host_of(self, number: int) -> NodeId | None:
+        """Return the member that hosts a shard, if it is known."""
+        return self._known[number] if self.here[number] is None else self._runtime.here
+
+    def local_shards(self) -> list[int]:
+        """Return the numbers of the open local shards."""
+        return [shard.number for shard in self.here if shard is not None]
+
+    def wake(self, entity_id: str) -> None:
+        """Start an entity of a local shard without a message, unless it is known here already."""
+        try:
+            shard = self.here[self.shard_of(entity_id)]
+        except ValueError:
+            return
+        if shard is not None and entity_id not in shard.entities:
+            self.lifecycle.create(shard, entity_id)
+
     # Messages
 
     def receive(self, entity_id: str, node: NodeId | None, delivery: Delivery) -> None:

@@ -91,6 +91,16 @@ class Regions(PathRouter):
         except ValueError:
             return None
 
+    def host_of(self, path: str) -> NodeId | None:
+        """Return the host of the shard of the entity at `path`."""
+        region, found = self.parse(path)[0], self.entity_of(path)
+        return None if region is None or found is None else region.host_of(found[1])
+
+    def stream_at(self, path: str) -> tuple[str, str] | None:
+        """Name an entity's stream by its type and id. Its children have none."""
+        region, rest = self.parse(path)
+        return None if region is None or "/" in rest else (region.type_name, unescaped(rest))
+
     def perform(self, effect: Effect) -> None:
         """Perform an effect of a region's state machine."""
         region = self.by_type[effect.type_name]

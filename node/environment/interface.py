@@ -18,6 +18,7 @@ from node.transport.interface import Transport
 if TYPE_CHECKING:
     from lease import LeaseStore
     from node.entity_stores.store import EntityStore
+    from node.journal.store import Journal
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +76,13 @@ def open_entity_store(url: str) -> EntityStore:
     return entity_store_of(url, key="remember")
 
 
+def open_journal(url: str) -> Journal:
+    """Return the journal for `url`, without connecting to it or creating it."""
+    from node.journal.urls import journal_from_url  # imported lazily
+
+    return journal_from_url(url)
+
+
 @dataclass(slots=True)
 class Environment:
     """A member's outside dependencies. `clock` is CLOCK_BOOTTIME, or virtual time, in seconds."""
@@ -88,3 +96,4 @@ class Environment:
     wall_clock: Callable[[], float] = time.time  # Unix time, for display only
     open_store: Callable[[str], LeaseStore] = open_store
     open_entity_store: Callable[[str], EntityStore] = open_entity_store
+    open_journal: Callable[[str], Journal] = open_journal

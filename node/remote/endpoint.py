@@ -219,6 +219,11 @@ class Remote:
         if link is not None:
             await link.room()
 
+    def link_to(self, node: NodeId) -> DataLink | None:
+        """Return the open link to `node`, without connecting."""
+        link = self._links.cached.get(node)
+        return None if link is None or link.is_ended else link
+
     def forget(self, ask: LocalAsk) -> None:
         """Stop waiting for the reply to an ask."""
         self._asks.pop(ask.corr, None)

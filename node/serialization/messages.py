@@ -32,14 +32,22 @@ class _Entry:
 
 _by_name: dict[str, _Entry] = {}
 _by_class: dict[type, _Entry] = {}
+KEYED: dict[type, str] = {}
+"""The message classes that have an idempotency key, and the name of that field."""
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(dataclasses.field,))
-def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], type[T]]:
+def message(
+    name: str, *, entity_id: str | None = None, idempotency_key: str | None = None
+) -> Callable[[type[T]], type[T]]:
     """Make the class a frozen dataclass with slots, and register it under a wire name.
 
     Other members identify the class by `name`, so keep it stable. `entity_id` names the field that
     holds the id of the target entity, for `Entities.tell`.
+
+    `idempotency_key` names the field that identifies one request. A `PersistentActor` handles each
+    key once and repeats its reply. `ask` resends such a message after a failover, so any other
+    recipient must tolerate duplicates.
 
     Raises `MessageError` if the name is invalid or belongs to another class. Importing the same
     class again replaces its registration.
@@ -55,11 +63,12 @@ def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], t
 
     def register(cls: type[T]) -> type[T]:
         result = dataclasses.dataclass(frozen=True, slots=True)(cls)
-        if entity_id is not None and entity_id not in vars(result)["__dataclass_fields__"]:
-            raise MessageError(
-                f"{_qualified(result)} has no field {entity_id!r}: entity_id must name the "
-                "field that holds the entity id"
-            )
+        for option, field in (("entity_id", entity_id), ("idempotency_key", idempotency_key)):
+            if field is not None and field not in vars(result)["__dataclass_fields__"]:
+                raise MessageError(
+                    f"{_qualified(result)} has no field {field!r}: {option} must name the "
+                    f"field that holds the {option.replace('_', ' ')}"
+                )
         taken = _by_name.get(name)
         if taken is not None and _qualified(taken.cls) != _qualified(result):
             raise MessageError(
@@ -73,6 +82,8 @@ def message(name: str, *, entity_id: str | None = None) -> Callable[[type[T]], t
             name, result, {**scope, result.__name__: result} if local else None, entity_id
         )
         _by_name[name] = _by_class[result] = entry
+        if idempotency_key is not None:
+            KEYED[result] = idempotency_key
         return result
 
     return register

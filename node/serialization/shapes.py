@@ -177,6 +177,7 @@ class _Definition(_Type):
 
     name: str = ""
     tag: str | None = None
+    is_strict: bool = False
     field_names: tuple[str, ...] = ()
     former: dict[str, str | None] = field(default_factory=dict)
     plans: dict[type, _Plan] = field(default_factory=dict)
@@ -192,7 +193,7 @@ _ANY.choices = {
 }
 
 
-def _parse(data: bytes) -> _Type:
+def _parse(data: bytes, is_strict: bool = False) -> _Type:
     try:
         if len(data) > SHAPE_BYTES_MAX:
             raise ValueError(f"it exceeds {SHAPE_BYTES_MAX} bytes")
@@ -202,6 +203,7 @@ def _parse(data: bytes) -> _Type:
         root, raws = content
         definitions = [_declare(raw) for raw in raws]
         for definition, raw in zip(definitions, raws, strict=True):
+            definition.is_strict = is_strict
             if definition.form == "class":
                 definition.parts = tuple(_parse_type(each, definitions, 0) for _, each in raw[3])
         return _parse_type(root, definitions, 0)
@@ -278,13 +280,15 @@ class Shape:
     """A writer's shape, as returned by `describe`. It is parsed only if it differs from ours.
 
     The read methods take a value as msgpack read it. They raise only `MessageError`, also when the
-    shape or the value is corrupt.
+    shape or the value is corrupt. A `strict` shape, for stored data, never drops a field of the
+    writer unless `__former_fields__` declares its removal.
     """
 
-    __slots__ = ("_root", "data")
+    __slots__ = ("_is_strict", "_root", "data")
 
-    def __init__(self, data: bytes) -> None:
+    def __init__(self, data: bytes, *, strict: bool = False) -> None:
         self.data = data
+        self._is_strict = strict
         self._root: _Type | None = None
 
     def read(self, packed: object, cls: type[T]) -> T:
@@ -322,7 +326,7 @@ class Shape:
 
     def _parsed(self) -> _Type:
         if self._root is None:
-            self._root = _parse(self.data)
+            self._root = _parse(self.data, self._is_strict)
         return self._root
 
 
@@ -510,6 +514,11 @@ def _match_fields(written: _Definition, cls: type) -> list[int | None]:
             f"{cls.__name__}.{defaulted[0]} is missing while the writer's field "
             f"{unknown[0][:100]!r} is unknown here, so one may be a rename of the other; declare "
             f"the rename or the removal in __former_fields__ of the newer class"
+        )
+    if unknown and written.is_strict:
+        raise MessageError(
+            f"the stored field {cls.__name__}.{unknown[0][:100]} is unknown here; run the code "
+            f"that wrote it, or declare its removal in __former_fields__"
         )
     return plan
 

@@ -24,6 +24,7 @@ from node.errors import SettingsError
 from singleton.settings import SingletonSettings
 
 DEFAULT_PORT = 25520
+DEFAULT_JOURNAL = "sqlite:journal.db"
 
 SECONDS_MAX = 1e8  # about three years; a larger value is a mistake
 LEASE_TTL_MAX_S = 3600.0
@@ -83,6 +84,7 @@ class Settings:
     lease: str | None = None
     lease_ttl_s: float = 15.0
     acquire_retry_interval_s: float = 5.0
+    journal: str = DEFAULT_JOURNAL
     hand_over_timeout_s: float = 10.0
     stop_timeout_s: float = 5.0
     leave_timeout_s: float = 5.0
@@ -104,6 +106,7 @@ class Settings:
         self._check_protection()
         self._check_level()
         self._check_lease()
+        self._check_journal()
         self._check_addresses()
         self._check_ports()
         self.gossip()
@@ -112,8 +115,9 @@ class Settings:
 
     def __repr__(self) -> str:
         values = {field.name: getattr(self, field.name) for field in fields(self)}
-        if isinstance(self.lease, str):
-            values["lease"] = redact_url(self.lease)
+        for name in ("lease", "journal"):
+            if isinstance(values[name], str):
+                values[name] = redact_url(values[name])
         listed = ", ".join(f"{name}={value!r}" for name, value in values.items())
         return f"{type(self).__qualname__}({listed})"
 
@@ -201,6 +205,15 @@ class Settings:
             from_url(self.lease)
         except ValueError as error:
             raise refused_store(self.lease, error) from error
+
+    def _check_journal(self) -> None:
+        if self.journal != DEFAULT_JOURNAL:
+            from node.journal.urls import journal_from_url  # lazy: most members have no journal
+
+            try:
+                journal_from_url(self.journal)
+            except ValueError as error:
+                raise refused_store(self.journal, error, "journal") from error
 
     def _check_addresses(self) -> None:
         # The transport rejects a wildcard with a more specific error.

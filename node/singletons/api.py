@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import functools
 import inspect
 import re
 import zlib
@@ -13,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Literal, cast
 from gossip.membership import NodeId
 from node.actors.actor import Actor
 from node.actors.ref import ActorRef
+from node.actors.spawning import is_persistent
 from node.control.core import COORDINATOR_PREFIX, NodeCore, ProxyRequested
 from node.errors import SettingsError
 from node.leases.store_names import StoreNames
@@ -140,8 +142,19 @@ class Singletons:
             settings = self._under_lease(type_name, kind, settings, role)
         self._host.kinds[type_name] = kind
         proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
-        self._feed(StartRequested(type_name, settings))
+        self._offer(type_name, kind, settings)
         return proxy.ref
+
+    def _offer(self, type_name: str, kind: SingletonKind, settings: SingletonSettings) -> None:
+        """Become a candidate. For a persistent actor that waits until the journal is agreed."""
+        start = functools.partial(self._feed, StartRequested(type_name, settings))
+        if not is_persistent(kind.actor):
+            start()
+            return
+        persistence = self._runtime.persistence()
+        if not persistence.may_host:
+            self.follow(type_name, kind.role)
+        persistence.host(type_name, start, lambda: self._feed(StopRequested(type_name)))
 
     def _chosen_lease(self, lease: object) -> object:
         """Return the lease to use, or None. A backend counts even if it is falsy."""
@@ -168,8 +181,8 @@ class Singletons:
             lease = self._lease_of(type_name, kind.lease)
             self._leased_as[type_name] = kind.lease
             self._held.add(type_name, lease)
-        self.store_names.restarts[type_name] = lambda: self._feed(
-            StartRequested(type_name, self._under_lease(type_name, kind, settings, who))
+        self.store_names.restarts[type_name] = lambda: self._offer(
+            type_name, kind, self._under_lease(type_name, kind, settings, who)
         )
         store, named = self.store_names.shared(lease.store.identity), lease.settings
         terms = terms_of(who, store=store, lease=named.name, ttl_s=named.ttl_s)
@@ -319,7 +332,9 @@ class Singletons:
         """
         self._runtime.check_thread()
         self.store_names.restarts.pop(type_name, None)
-        if self._host.kinds.pop(type_name, None) is not None:
+        if kind := self._host.kinds.pop(type_name, None):
+            if is_persistent(kind.actor):
+                self._runtime.persistence().withdraw(type_name)
             self._feed(StopRequested(type_name))
 
 

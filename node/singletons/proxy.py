@@ -89,6 +89,16 @@ class SingletonProxies(PathRouter):
         proxy = self._proxies.get(path[len(PREFIX) :])
         return None if proxy is None else proxy.ref
 
+    def host_of(self, path: str) -> NodeId | None:
+        """Return the current host of the singleton at `path`."""
+        proxy = self._proxies.get(path[len(PREFIX) :])
+        return None if proxy is None else proxy.host
+
+    def stream_at(self, path: str) -> tuple[str, str] | None:
+        """Name a singleton's stream by its type and an empty id. Its children have none."""
+        type_name = path[len(PREFIX) :]
+        return None if "/" in type_name else (type_name, "")
+
     def route(self, effect: RouteSingleton) -> None:
         """Perform `RouteSingleton`; ignored for a type that has no proxy here."""
         proxy = self._proxies.get(effect.type_name)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import functools
 import os
 import socket
 from collections import Counter
@@ -26,12 +25,15 @@ from node.leases.registry import Leases
 from node.settings.model import Settings, settings_from
 from node.system import health
 from node.system.assembly import ClusterNode, build_environment, build_runtime
+from node.system.journal import LazyPersistence
 from node.system.shutdown import CoordinatedShutdown, Hook, call_hook, close_resources
 from node.system.shutdown import Terminated as Terminated
 
 if TYPE_CHECKING:
     from lease import Lease, LeaseStore
+    from node.journal.store import Journal
     from node.leases.crash_guard import Report
+    from node.persistence.reader import JournalReader
 
 T = TypeVar("T")
 
@@ -45,6 +47,7 @@ class ActorSystem:
 
     Args:
         environment: Replaces the real clock, sockets and stores; the testkit uses it.
+        journal: A journal's URL, or a `Journal` object, which the system then does not close.
         report: Reports this system's leases to a supervisor, which releases them after a crash.
 
     Raises:
@@ -59,7 +62,10 @@ class ActorSystem:
         report: Report | None = None,
         **kwargs: Any,
     ) -> None:
+        is_object = hasattr(kwargs.get("journal"), "append") and hasattr(kwargs["journal"], "claim")
+        self._journal: Journal | None = kwargs.pop("journal") if is_object else None
         self.settings = settings_from(settings, **kwargs)
+        self._persistence: LazyPersistence | None = None
         self._environment = environment
         self._report = report
         self._terminated: asyncio.Future[Terminated] | None = None
@@ -100,10 +106,17 @@ class ActorSystem:
         settings = self.settings
         environment = self._environment = self._environment or await build_environment(settings)
         leases = self._leases = Leases(settings, environment, self._lease_owner, self._report)
+        persistence = self._persistence = LazyPersistence(
+            settings, environment, self._journal, lambda: (self.runtime, self._node)
+        )
+
+        async def close() -> None:
+            await close_resources(environment, leases, persistence, self._node, before_close)
+
         try:
-            node = self._node = await self._bind(environment, leases)
-            runtime = self._runtime = node.runtime if node else build_runtime(settings, environment)
-            close = functools.partial(close_resources, environment, leases, node, before_close)
+            node = self._node = await self._bind(environment, leases, persistence)
+            runtime = node.runtime if node else build_runtime(settings, environment, persistence)
+            self._runtime = runtime
             self._shutdown = CoordinatedShutdown(
                 settings, runtime, node, leases, close, self._terminated
             )
@@ -115,16 +128,20 @@ class ActorSystem:
                 self._node.stop_routing()
             if self._runtime is not None and not _opened(self._shutdown).state:
                 await self._runtime.shutdown(settings.stop_timeout_s)
-            await close_resources(environment, leases, self._node, before_close)
+            await close()
             raise
 
-    async def _bind(self, environment: Environment, leases: Leases) -> ClusterNode | None:
+    async def _bind(
+        self, environment: Environment, leases: Leases, persistence: LazyPersistence
+    ) -> ClusterNode | None:
         transport = environment.transport
         if transport is None:
             return None
         await transport.bind()
         try:
-            return ClusterNode(self.settings, environment, transport, leases, self._exited)
+            return ClusterNode(
+                self.settings, environment, transport, leases, persistence, self._exited
+            )
         except BaseException:
             await transport.close()
             raise
@@ -178,6 +195,18 @@ class ActorSystem:
         """The registry of this system's leases."""
         return _opened(self._leases)
 
+    @property
+    def journal(self) -> JournalReader:
+        """Reads and erases the streams of persistent actors."""
+        from node.persistence.reader import JournalReader
+
+        return JournalReader(_opened(self._persistence).get())
+
+    def journal_state(self) -> dict[str, Any] | None:
+        """Return the journal's state on this member, or None if nothing has used it."""
+        opened = self._persistence.opened if self._persistence else None
+        return None if opened is None else opened.state()
+
     def spawn(
         self,
         cls: type[Actor],
@@ -187,6 +216,7 @@ class ActorSystem:
         mailbox_max: int | None = None,
         when_full: WhenFull | None = None,
         stash_max: int | None = None,
+        persistence_id: str | None = None,
     ) -> ActorRef[Any]:
         """Start the actor `cls(*args)` at `/user/<name>` in a later loop iteration.
 
@@ -197,6 +227,7 @@ class ActorSystem:
             when_full: What a full mailbox does with a message: "drop" makes it a dead letter (the
                 default), "fail" makes `tell` raise, and "wait" makes `await ref.send` wait.
             stash_max: The stash's capacity.
+            persistence_id: The stream of a `PersistentActor`, as "name" or "type/id".
 
         Raises:
             TypeError: The constructor does not accept `args`, or an option has the wrong type.
@@ -212,6 +243,7 @@ class ActorSystem:
             mailbox_max=mailbox_max,
             when_full=when_full,
             stash_max=stash_max,
+            persistence_id=persistence_id,
         )
 
     def lease(
@@ -251,9 +283,15 @@ class ActorSystem:
         """Return whether this member is up and not leaving, and an explanation."""
         if self._shutdown is not None and self._shutdown.state:
             return False, self._shutdown.state
-        if self._node is None:
-            return True, "a local system"
-        return health.readiness(self._node, self.leases)
+        is_ready, why = True, "a local system"
+        if self._node is not None:
+            is_ready, why = health.readiness(self._node, self.leases)
+        journal = self.journal_state()
+        if is_ready and journal is not None and journal["problem"]:
+            # An outage affects all members alike, so only a member's own fault makes it unready.
+            why = f"up, but {journal['problem']}" if why == "up" else f"{why}; {journal['problem']}"
+            return not journal["excluded"], why
+        return is_ready, why
 
     @property
     def terminated(self) -> Awaitable[Terminated]:

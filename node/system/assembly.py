@@ -24,9 +24,10 @@ from gossip.machine import GossipMachine
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from node.actors.ask import LocalAsk
 from node.actors.runtime import Runtime
+from node.actors.spawning import is_persistent
 from node.cluster.api import NO_LEASE, Cluster
 from node.cluster.ask_diagnostics import AskDiagnostics
-from node.control.core import NodeCore
+from node.control.core import LabelChanged, NodeCore
 from node.control.driver import Daemon
 from node.discovery.seeds import SeedResolver, own_address
 from node.entities.api import Sharding
@@ -44,6 +45,7 @@ from node.singletons.host import SingletonHost
 from node.singletons.leases import SingletonLeases
 from node.singletons.proxy import SingletonProxies
 from node.system.event_log import EventLog
+from node.system.journal import LazyPersistence
 from node.transport.interface import DataLink, Lane, Transport
 from singleton.effects import (
     DropLease,
@@ -88,13 +90,26 @@ async def build_environment(settings: Settings) -> Environment:
 def build_runtime(
     settings: Settings,
     environment: Environment,
+    persistence: LazyPersistence,
     data_link: Callable[[NodeId], DataLink | None] | None = None,
     refused: Callable[[str, str], None] | None = None,
-    **options: Any,
+    self_id: NodeId | None = None,
+    explain: Callable[[LocalAsk, str], tuple[str, str] | None] = lambda ask, path: None,
 ) -> Runtime:
     """Return an actor runtime. Without `data_link` it is purely local."""
     limit = settings.frame_bytes_max - HEADS_BYTES_MAX
-    return Runtime(
+
+    def explain_timeout(ask: LocalAsk, path: str) -> tuple[str, str] | None:
+        found, opened = explain(ask, path), persistence.opened
+        if opened is None or ask.asked is None:
+            return found
+        cell = runtime.cell_at(path, ask.asked.uid) if ask.asked.is_local else None
+        if found is None and (cell is None or not is_persistent(cell.cls)):
+            return None
+        whom, why = found or (ask.asked.address, cell.silence if cell else "")
+        return whom, "; ".join(filter(None, (why, opened.problem)))
+
+    runtime = Runtime(
         loop=asyncio.get_running_loop(),
         clock=environment.clock,
         rng=environment.rng,
@@ -103,8 +118,11 @@ def build_runtime(
         ),
         stop_timeout_s=settings.stop_timeout_s,
         blocked_after_s=settings.blocked_after_s,
-        **options,
+        self_id=self_id,
+        explain_timeout=explain_timeout,
+        persistence=persistence.get,
     )
+    return runtime
 
 
 class ClusterNode:
@@ -119,6 +137,7 @@ class ClusterNode:
         environment: Environment,
         transport: Transport,
         leases: Leases,
+        persistence: LazyPersistence,
         exited: Callable[[Exit], None],
     ) -> None:
         self.transport = transport
@@ -132,10 +151,11 @@ class ClusterNode:
         self.runtime = runtime = build_runtime(
             settings,
             environment,
+            persistence,
             self._data_link,
             lambda reason, detail: self.daemon.frame_refused(Lane.DATA, reason, detail),
-            self_id=self_id,
-            explain_timeout=self._explain_timeout,
+            self_id,
+            self._explain_timeout,
         )
         assert isinstance(runtime.remote, Remote)
         self._remote = runtime.remote
@@ -236,6 +256,14 @@ class ClusterNode:
     def feed(self, event: object) -> None:
         """Pass an event to the driver, for the components that are built before it."""
         self.daemon.feed(event)
+
+    def view(self) -> MembershipView | None:
+        """Return the current view of the membership."""
+        return self.cluster.view
+
+    def advertise(self, label: str | None) -> None:
+        """Show the journal's label in this member's record."""
+        self.feed(LabelChanged("the journal", label))
 
     async def join(self) -> None:
         """Resolve the seeds and start looking for the cluster."""

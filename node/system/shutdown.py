@@ -23,6 +23,7 @@ from node.environment.interface import Environment
 from node.leases.registry import Leases
 from node.settings.model import Settings
 from node.system.assembly import ClusterNode
+from node.system.journal import LazyPersistence
 from singleton.events import LeaveStarted
 
 logger = logging.getLogger(__name__)
@@ -210,7 +211,11 @@ class CoordinatedShutdown:
 
 
 async def close_resources(
-    environment: Environment, leases: Leases, node: ClusterNode | None, before_close: Hook | None
+    environment: Environment,
+    leases: Leases,
+    persistence: LazyPersistence,
+    node: ClusterNode | None,
+    before_close: Hook | None,
 ) -> None:
     """Run the last phase, which also cleans up after a failed start."""
     if node is not None:
@@ -227,6 +232,7 @@ async def close_resources(
         node.daemon.close()
         await node.arbiter.close()
         await node.cluster.sharding.close()
+    await persistence.close()
     await leases.close()
     environment.processes.close()
     environment.state.close()

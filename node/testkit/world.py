@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import inspect
+import itertools
 import operator
 from collections.abc import Callable
 from typing import Any
@@ -16,8 +17,9 @@ from node.actors.mailbox import WhenFull
 from node.actors.ref import ActorRef
 from node.actors.supervision import Supervision
 from node.entity_stores.store import EntityStore, MemoryEntityStore
-from node.environment.interface import Environment, open_entity_store
+from node.environment.interface import Environment, open_entity_store, open_journal
 from node.exit_codes import BUG
+from node.journal.memory import Faults, MemoryJournal
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
 from node.testkit.checkers import view_differences
@@ -83,6 +85,9 @@ class World(Stage):
         self.setup = setup
         self._lease_stores: dict[str, SimStore] = {}  # by identity
         self._entity_stores: dict[str, MemoryEntityStore] = {}  # by identity
+        self._journals: dict[str, MemoryJournal] = {}  # by location
+        self._journal_faults: dict[str, Faults] = {}
+        self._journal_numbers = itertools.count(1)
         self.dead_letters: list[DeadLetter] = []
         self.failures: list[ActorFailed] = []
         present = [node for node in self.nodes if node.is_due]
@@ -119,6 +124,7 @@ class World(Stage):
     async def _run_system(self, node: SimNode) -> None:
         node.environment.open_store = lambda url: self._open_store(node, url)
         node.environment.open_entity_store = self._open_entity_store
+        node.environment.open_journal = lambda url: self._open_journal(node, url)
         system = build_system(self.settings_of(node), node.environment)
         node.built = system
 
@@ -177,6 +183,34 @@ class World(Stage):
             return real  # private to one process, as in production
         return self.entity_store_at(url)
 
+    # -- the journal
+
+    @property
+    def journal(self) -> MemoryJournal:
+        """The in-memory journal that stands in for `settings.journal` on all nodes. Use it to
+        inspect or damage stored data."""
+        return self._journal_at(self.settings.journal)
+
+    def journal_faults(self, where: Where = 0) -> Faults:
+        """Return the faults of a node's connection to its journal. They survive its restarts."""
+        return self._journal_faults.setdefault(self[where].name, Faults())
+
+    def _journal_at(self, url: str) -> MemoryJournal:
+        location = open_journal(url).location
+        if location not in self._journals:
+            self._journals[location] = self._new_journal()
+        return self._journals[location]
+
+    def _new_journal(self) -> MemoryJournal:
+        return MemoryJournal(lambda: self.now, identity=f"simulated-{next(self._journal_numbers)}")
+
+    def _open_journal(self, node: SimNode, url: str) -> MemoryJournal:
+        # `memory:` is private to one process, as in production.
+        is_private = isinstance(open_journal(url), MemoryJournal)
+        connection = self._new_journal() if is_private else self._journal_at(url).connect()
+        connection.faults = self.journal_faults(node)
+        return connection
+
     # -- actors
 
     def spawn(
@@ -188,6 +222,7 @@ class World(Stage):
         mailbox_max: int | None = None,
         when_full: WhenFull | None = None,
         stash_max: int | None = None,
+        persistence_id: str | None = None,
         node: Where = 0,
     ) -> ActorRef[Any]:
         """Spawn `cls(*args)` on a node, like `ActorSystem.spawn`."""
@@ -200,6 +235,7 @@ class World(Stage):
             mailbox_max=mailbox_max,
             when_full=when_full,
             stash_max=stash_max,
+            persistence_id=persistence_id,
         )
 
     def stop(self, ref: ActorRef[Any], *, node: Where = 0) -> None:

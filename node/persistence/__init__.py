@@ -1,0 +1,1 @@
+"""Persistent actors: event sourcing on a journal, with fencing, receipts and reminders."""

@@ -1,0 +1,113 @@
+"""The API for writing persistent actors: `PersistentActor` and its `Reminders`."""
+
+from __future__ import annotations
+
+import inspect
+from typing import Any, ClassVar, Generic, TypeVar, cast
+
+from node.actors.actor import Actor
+from node.persistence.cell import PersistentCell
+
+S = TypeVar("S")
+
+
+class PersistentActor(Actor, Generic[S]):
+    """An actor whose `state` survives restarts, moves and crashes, as a stream of events.
+
+    A handler calls `persist(event)`, which calls `apply(event)` at once. All that one message
+    changes is one atomic commit, and its reply and tells leave only after that commit is durable.
+    A new instance replays the stream through `apply` before `pre_start`.
+
+    Start it as a singleton or sharded type, or spawn it with `persistence_id=`. The constructor
+    sets the initial `self.state`. Keep everything that `apply` changes inside it, because a
+    snapshot stores nothing else. docs/persistence.md has the guarantees and limits.
+    """
+
+    state: S
+    state_version: ClassVar[int] = 1
+    """Raise it when `apply` changes its meaning, so that older snapshots are ignored."""
+    snapshot_every: ClassVar[int | None] = 1000
+    """The number of events between two snapshots of `state`, or None for no snapshots."""
+    _tenure_cell = PersistentCell
+
+    def __init_subclass__(cls, **kwargs: Any) -> None:
+        super().__init_subclass__(**kwargs)
+        name, every = cls.__qualname__, cls.snapshot_every
+        if inspect.iscoroutinefunction(cls.apply):
+            raise TypeError(f"{name}.apply must not be async: it only updates self.state")
+        if every is not None and (type(every) is not int or every < 1):
+            raise TypeError(f"invalid {name}.snapshot_every={every!r}: expected 1 or more, or None")
+        if type(cls.state_version) is not int:
+            raise TypeError(f"invalid {name}.state_version={cls.state_version!r}: expected an int")
+        if cls.restore_from_hand_over is not Actor.restore_from_hand_over:
+            raise TypeError(
+                f"{name} recovers its state from the journal, so a handed-over state would count "
+                f"twice: remove restore_from_hand_over and serialize_for_hand_over"
+            )
+
+    def apply(self, event: Any, /) -> None:
+        """Update `self.state` from an event. It runs again at every replay, so it must be
+        deterministic and have no other effect.
+
+        If `event` is annotated with classes, any other event is an error instead of being ignored.
+        """
+        raise NotImplementedError(f"{type(self).__qualname__} must define apply(self, event)")
+
+    def persist(self, *events: object) -> None:
+        """Apply these `@message` events now, and add them to the current message's commit.
+
+        Call it in a handler or in `pre_start`. An async handler must not suspend afterwards.
+
+        Raises:
+            MessageError: An event is not a `@message`, has a field of the wrong type, or
+                contains a ref.
+            PersistError: The call is outside a handler, or the commit would exceed 1 MiB.
+        """
+        self._persistent_cell.persist(events)
+
+    @property
+    def reminders(self) -> Reminders:
+        """This actor's durable timers."""
+        return Reminders(self._persistent_cell)
+
+    @property
+    def sequence_number(self) -> int:
+        """The sequence number of the last event that was applied, or 0 for a new stream."""
+        return self._persistent_cell.sequence_number
+
+    @property
+    def _persistent_cell(self) -> PersistentCell:
+        return cast(PersistentCell, self.context._cell)
+
+
+class Reminders:
+    """Timers that are stored in the journal, so they survive crashes, moves and passivation.
+
+    A change is part of the current message's commit, and has the same rules as `persist`. A
+    reminder is delivered until its handler returns and that commit succeeds, so the handler's
+    external effects may happen more than once.
+    """
+
+    __slots__ = ("_cell",)
+
+    def __init__(self, cell: PersistentCell) -> None:
+        self._cell = cell
+
+    def once(self, key: str, delay_s: float, message: object) -> None:
+        """Deliver `message` after `delay_s` seconds, replacing the reminder under `key`."""
+        self._cell.remind(key, delay_s, None, message)
+
+    def every(self, key: str, interval_s: float, message: object) -> None:
+        """Deliver `message` every `interval_s` seconds. Runs missed during downtime become one.
+
+        Setting the same interval and message again keeps the schedule, so `pre_start` may call it.
+        """
+        self._cell.remind(key, interval_s, interval_s, message)
+
+    def cancel(self, key: str) -> None:
+        """Cancel a reminder, even if it is already due. An unknown key is ignored."""
+        self._cell.cancel_reminder(key)
+
+    def is_active(self, key: str) -> bool:
+        """Return whether the reminder under `key` will be delivered again."""
+        return self._cell.has_reminder(key)

@@ -1,0 +1,247 @@
+"""A member's connection to its journal: it batches the requests of all actors and retries them."""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import logging
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from typing import Any, Generic, Protocol, TypeVar
+
+from node.actors.runtime import Runtime
+from node.actors.supervision import describe
+from node.journal.errors import JournalError, JournalFormatError, JournalReplacedError
+from node.journal.store import Head, Journal, Name, Outcome
+from node.persistence.commits import CommitQueue, Stream
+from node.persistence.transaction import Transaction
+
+RETRY_S, RETRY_MAX_S = 0.05, 1.0
+BUSY_S, BUSY_MAX_S = 0.002, 0.1
+READS_MAX = 1024  # items per batch of claims, loads or receipts
+
+Item = TypeVar("Item")
+Result = TypeVar("Result")
+
+
+class Writer(Protocol):
+    """The owner of a claim; `PersistentCell` implements and documents it."""
+
+    def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None: ...
+
+
+Claim = Stream[Transaction, Writer]
+
+
+class JournalClient:
+    """The driver of a `CommitQueue`, and of one batch in flight for each kind of read.
+
+    `unusable` is called once if the journal was replaced or has an unsupported format.
+    """
+
+    def __init__(self, runtime: Runtime, journal: Journal, unusable: Callable[[str], None]) -> None:
+        self.journal = journal
+        self.queue = CommitQueue[Transaction, Writer]()
+        self.claims = _Batcher(self, "claim", journal.claim)
+        self.loads = _Batcher(self, "load", journal.load)
+        self.receipts = _Batcher(self, "receipts", journal.receipts)
+        self.runtime = runtime
+        self._unusable = unusable
+        self._problems: dict[str, str] = {}  # the last error of each operation that is failing
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._waiting_for_space: list[Callable[[], None]] = []
+        self._context = runtime.context.copy()
+        self._is_writing = self._is_closed = False
+
+    @property
+    def problem(self) -> str:
+        """Why the journal does not work at the moment; empty if it does."""
+        return next(iter(self._problems.values()), "")
+
+    def start(self, work: Callable[[], Coroutine[Any, Any, None]]) -> None:
+        """Run a background task until `close`. It starts in the next loop iteration, so that it
+        belongs to no actor, and the other actors of this iteration can join its batch."""
+        self.runtime.loop.call_soon(self._start_now, work, context=self._context)
+
+    def _start_now(self, work: Callable[[], Coroutine[Any, Any, None]]) -> None:
+        if not self._is_closed:
+            task = self.runtime.loop.create_task(work())
+            self._tasks.add(task)
+            task.add_done_callback(self._tasks.discard)
+
+    async def attempt(self, operation: str, call: Callable[[], Awaitable[Result]]) -> Result | None:
+        """Make one request. If it fails, record the problem and return None."""
+        try:
+            result = await call()
+        except Exception as error:  # noqa: BLE001 - a custom journal may raise anything
+            self._failed(operation, error)
+            return None
+        if self._problems:
+            self.forget_problem(operation)
+        return result
+
+    def _failed(self, operation: str, error: Exception) -> None:
+        is_known = isinstance(error, JournalError)
+        why, location = str(error) if is_known else describe(error), self.journal.location
+        text = why if location in why else f"{location}: {why}"
+        self._problems[operation] = f"the journal is failing: {text}"
+        self.runtime.count("journal: failed requests")
+        self.runtime.log(
+            "a journal request failed and will be repeated",
+            location,
+            level=logging.ERROR,
+            exc_info=None if is_known else error,
+            operation=operation,
+            error=why,
+        )
+        if isinstance(error, JournalReplacedError | JournalFormatError):
+            self._unusable(text)
+
+    def forget_problem(self, operation: str) -> None:
+        """Clear an operation's error, because it succeeded or is no longer needed."""
+        self._problems.pop(operation, None)
+
+    async def pause(self, failures: int) -> None:
+        """Wait before the next attempt, with exponential backoff and jitter."""
+        delay_s = min(RETRY_S * 2.0 ** min(failures, 10), RETRY_MAX_S)
+        await asyncio.sleep(delay_s * self.runtime.rng.uniform(0.5, 1.0))
+
+    async def claim(self, name: Name) -> Head:
+        """Claim a stream, however long it stays locked or the journal unavailable."""
+        delay_s = BUSY_S
+        while (head := await self.claims.submit(name)) is None:
+            await asyncio.sleep(delay_s)
+            delay_s = min(2 * delay_s, BUSY_MAX_S)
+        return head
+
+    def commit(self, claim: Claim, change: Transaction) -> None:
+        """Queue a change. The claim's owner is notified when it has finished."""
+        self.queue.add(claim, change)
+        if not self._is_writing:
+            self._is_writing = True
+            self.start(self._write)
+
+    def give_up(self, claim: Claim) -> list[Transaction]:
+        """Drop a claim, and return its unconfirmed changes."""
+        dropped = self.queue.drop(claim)
+        self._notify_space()
+        return dropped
+
+    def when_space(self, callback: Callable[[], None]) -> None:
+        """Call back once the queue is no longer full."""
+        self._waiting_for_space.append(callback)
+
+    def _notify_space(self) -> None:
+        if self._waiting_for_space and not self.queue.is_full:
+            callbacks, self._waiting_for_space = self._waiting_for_space, []
+            for callback in callbacks:
+                callback()
+
+    async def _write(self) -> None:
+        failures, busy_s = 0, BUSY_S
+        try:
+            while self.queue:
+                outcomes = await self._write_batch()
+                if outcomes is None:
+                    await self.pause(failures)
+                    failures += 1
+                elif outcomes.count(Outcome.BUSY) == len(outcomes):
+                    await asyncio.sleep(busy_s)
+                    busy_s = min(2 * busy_s, BUSY_MAX_S)
+                else:
+                    failures, busy_s = 0, BUSY_S
+            self.forget_problem("append")
+        finally:
+            self._is_writing = False
+
+    async def _write_batch(self) -> list[Outcome] | None:
+        queue, runtime = self.queue, self.runtime
+        batch = queue.take()
+        commits = [commit for _, commit in batch]
+        outcomes = await self.attempt("append", lambda: self.journal.append(commits))
+        writes = events = 0
+        results: Sequence[Outcome | None] = outcomes or [None for _ in batch]
+        for (claim, commit), outcome in zip(batch, results, strict=True):
+            if changes := queue.resolve(claim, outcome):
+                if claim.is_fenced:
+                    runtime.count("journal: fenced")
+                elif commit.version is not None:
+                    writes += 1
+                    events += len(commit.events)
+                try:
+                    claim.owner.finished(changes, is_durable=not claim.is_fenced)
+                except Exception as error:  # noqa: BLE001 - the other streams must be resolved
+                    runtime.turn_failed(lambda: None, error)
+        runtime.count("journal: batches")
+        runtime.count("journal: commits", writes)
+        runtime.count("journal: events", events)
+        self._notify_space()
+        return outcomes
+
+    async def close(self) -> None:
+        """Cancel all requests and wait for them to end."""
+        self._is_closed, tasks = True, list(self._tasks)
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+
+class _Batcher(Generic[Item, Result]):
+    """Collects single requests while a batch is in flight, and repeats a batch that failed."""
+
+    def __init__(
+        self,
+        client: JournalClient,
+        operation: str,
+        call: Callable[[Sequence[Item]], Awaitable[list[Result]]],
+    ) -> None:
+        self._client = client
+        self._operation = operation
+        self._call = call
+        self._pending: list[tuple[Sequence[Item], asyncio.Future[list[Result]]]] = []
+        self._is_running = False
+
+    async def submit(self, item: Item) -> Result:
+        """Return the result for one item."""
+        return (await self.submit_all([item]))[0]
+
+    def submit_all(self, items: Sequence[Item]) -> asyncio.Future[list[Result]]:
+        """Request several items in one batch. Cancelling the future withdraws them."""
+        future: asyncio.Future[list[Result]] = self._client.runtime.loop.create_future()
+        self._pending.append((items, future))
+        if not self._is_running:
+            self._is_running = True
+            self._client.start(self._run)
+        return future
+
+    async def _run(self) -> None:
+        failures = 0
+        try:
+            while batch := self._take():
+                items = [item for part, _ in batch for item in part]
+                request = functools.partial(self._call, items)
+                results = await self._client.attempt(self._operation, request)
+                if results is None:
+                    self._pending[:0] = batch
+                    await self._client.pause(failures)
+                    failures += 1
+                    continue
+                failures = start = 0
+                for part, future in batch:
+                    if not future.done():
+                        future.set_result(results[start : start + len(part)])
+                    start += len(part)
+            self._client.forget_problem(self._operation)
+        finally:
+            self._is_running = False
+
+    def _take(self) -> list[tuple[Sequence[Item], asyncio.Future[list[Result]]]]:
+        batch, count, taken = [], 0, 0
+        for request in self._pending:
+            if count >= READS_MAX:
+                break
+            taken += 1
+            if not request[1].done():
+                batch.append(request)
+                count += len(request[0])
+        del self._pending[:taken]
+        return batch

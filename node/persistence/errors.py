@@ -1,0 +1,26 @@
+"""Errors of persistent actors. Those of the store are in `node.journal.errors`."""
+
+from __future__ import annotations
+
+from node.errors import TenureError
+
+
+class PersistError(TenureError):
+    """A persistent actor broke a rule or exceeded a limit, such as awaiting after `persist`."""
+
+
+class RecoveryError(TenureError):
+    """A stream cannot be replayed: a record is damaged, or does not fit this version of the code.
+
+    `stream` is the stream's name, and `seq` the event's sequence number if an event is the cause.
+    """
+
+    def __init__(self, stream: object, seq: int | None, why: str) -> None:
+        at = "" if seq is None else f" at event {seq}"
+        super().__init__(f"cannot read the stream {stream}{at}: {why}")
+        self.stream = str(stream)
+        self.seq = seq
+
+
+class IdempotencyKeyError(TenureError):
+    """An idempotency key is invalid, or was already used for a different message."""

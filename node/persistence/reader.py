@@ -1,0 +1,114 @@
+"""`system.journal`: read the events of all streams of a type, and erase a stream."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from node.errors import MessageError
+from node.journal.errors import JournalDamagedError, JournalUnavailableError
+from node.journal.store import PAGE_EVENTS, Journal, Kind, Name, Outcome
+from node.persistence import records
+from node.persistence.errors import RecoveryError
+from node.persistence.service import Persistence, split_id
+
+ERASE_ATTEMPTS = 50
+ERASE_PAUSE_S = 0.1
+
+
+class EventEntry(NamedTuple):
+    """One event. `entity_id` is empty for a singleton, and `seq` counts within its stream."""
+
+    entity_id: str
+    seq: int
+    event: Any
+
+
+class EventPage(NamedTuple):
+    """Events in the journal's order. Pass `position` as `after` to read the next page."""
+
+    entries: list[EventEntry]
+    position: int
+
+
+class JournalReader:
+    """Access to this cluster's streams from outside their actors.
+
+    Calls are not retried: they raise `JournalUnavailableError` during an outage.
+    """
+
+    def __init__(self, persistence: Persistence) -> None:
+        self._persistence = persistence
+        self._journal: Journal = persistence.client.journal
+
+    async def read(self, type_name: str, after: int = 0, *, limit: int = PAGE_EVENTS) -> EventPage:
+        """Return up to `limit` events of a type that follow the position `after`.
+
+        A reader that continues from each page's position gets every event once, and each stream's
+        events in order. An empty page means that it has caught up.
+
+        A page ends before an event that is damaged or does not fit its class. If that event comes
+        first, this raises `RecoveryError`, so nothing is skipped.
+        """
+        _check_type(type_name)
+        if type(after) is not int or after < 0 or type(limit) is not int or limit < 1:
+            raise ValueError(
+                f"invalid after={after!r} or limit={limit!r}: expected 0 or a page's position, "
+                f"and a count of 1 or more"
+            )
+        cluster = self._persistence.cluster
+        try:
+            page = await self._journal.read(cluster, type_name, after, min(limit, PAGE_EVENTS))
+        except JournalDamagedError as error:
+            if error.name is None:
+                raise
+            raise RecoveryError(error.name, error.seq, str(error)) from None
+        entries: list[EventEntry] = []
+        readers: dict[Kind, Callable[[Any], object]] = {}
+        for entry in page.entries:
+            try:
+                if entry.kind not in readers:
+                    readers[entry.kind] = records.reader_of(entry.kind)[1]
+                event = readers[entry.kind](records.unpack(entry.data))
+            except MessageError as error:
+                if entries:
+                    return EventPage(entries, after)
+                name = Name(cluster, type_name, entry.entity_id)
+                raise RecoveryError(name, entry.seq, str(error)) from None
+            entries.append(EventEntry(entry.entity_id.decode(errors="replace"), entry.seq, event))
+            after = entry.position
+        return EventPage(entries, page.position)
+
+    async def erase(self, type_name: str, entity_id: str = "") -> bool:
+        """Delete a stream's events, snapshot, receipts and reminders; return whether it existed.
+
+        A running instance is fenced, and its successor starts from the initial state. If it runs on
+        another member, its next ask fails with `AuthorityLostError`, unless that has a key.
+        """
+        _check_type(type_name)
+        if entity_id != "":
+            split_id(f"{type_name}/{entity_id}" if isinstance(entity_id, str) else entity_id)
+        name = Name(self._persistence.cluster, type_name, entity_id.encode())
+        existed = await erase_stream(self._journal, name)
+        if existed and (cell := self._persistence.cells.get(name)):
+            cell.give_up("its stream was erased")
+            cell.wake()
+        return existed
+
+
+async def erase_stream(journal: Journal, name: Name) -> bool:
+    """Claim and erase a stream, repeating that while its actor competes for the claim."""
+    if await journal.head(name) is None:
+        return False
+    for _ in range(ERASE_ATTEMPTS):
+        (head,) = await journal.claim([name])
+        if head is not None and await journal.erase(head) is Outcome.DONE:
+            return True
+        await asyncio.sleep(ERASE_PAUSE_S)
+    raise JournalUnavailableError(f"cannot erase {name}: another writer keeps it locked; try again")
+
+
+def _check_type(type_name: str) -> None:
+    if split_id(type_name)[1]:
+        raise ValueError(f"invalid type_name={type_name!r:.80}: a type's name contains no slash")

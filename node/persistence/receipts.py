@@ -1,0 +1,146 @@
+"""Idempotency keys: look up the stored replies to keyed messages, many in one request."""
+
+from __future__ import annotations
+
+import asyncio
+import dataclasses
+import datetime
+import decimal
+import enum
+import uuid
+from collections.abc import Callable, Iterable
+from hashlib import blake2b
+from itertools import islice
+from typing import Any
+
+from node.actors.mailbox import Delivery
+from node.actors.ref import ActorRef
+from node.journal.errors import JournalDamagedError
+from node.journal.store import Head, Receipt
+from node.persistence.client import JournalClient
+from node.persistence.errors import IdempotencyKeyError
+from node.serialization.messages import KEYED, wire_name
+
+KEY_MAX = 256
+LOOKAHEAD = 1000  # mailbox items whose keys are looked up together
+
+Found = Receipt | JournalDamagedError | None
+
+
+def key_of(message: object) -> bytes | None:
+    """Return a message's idempotency key, or None if it has none. Raises `IdempotencyKeyError`."""
+    field = KEYED.get(type(message))
+    value = None if field is None else getattr(message, field)
+    if value is None:
+        return None
+    if type(value) in (int, uuid.UUID):
+        value = str(value)
+    if not isinstance(value, str | bytes) or not 0 < len(value) <= KEY_MAX:
+        raise IdempotencyKeyError(
+            f"invalid idempotency key {type(message).__name__}.{field}={value!r:.80}: expected a "
+            f"string or bytes of length 1 to {KEY_MAX}, an int, a UUID, or None for no key"
+        )
+    return value if isinstance(value, bytes) else value.encode("utf-8", "surrogatepass")
+
+
+def digest_of(message: object) -> bytes:
+    """Return a hash of a message's content that is the same in every process and release.
+
+    It ignores refs, and fields that have their default value, so adding a field keeps it.
+    """
+    text = ascii((wire_name(type(message)), _canonical(message)))
+    return blake2b(text.encode(), digest_size=16).digest()
+
+
+def _canonical(value: Any) -> object:
+    if value is None or type(value) in (str, int, bool, bytes):
+        return value
+    if isinstance(value, enum.Enum):
+        return value.name
+    if isinstance(value, float):
+        return int(value) if value.is_integer() else value.hex()  # a float field accepts an int
+    if dataclasses.is_dataclass(value):
+        pairs = [(each, getattr(value, each.name)) for each in dataclasses.fields(value)]
+        return sorted((each.name, _canonical(v)) for each, v in pairs if not _is_default(each, v))
+    if isinstance(value, dict):
+        return sorted(ascii((_canonical(key), _canonical(item))) for key, item in value.items())
+    if isinstance(value, set | frozenset):
+        return sorted(ascii(_canonical(item)) for item in value)
+    if isinstance(value, list | tuple):
+        return [_canonical(item) for item in value]
+    if isinstance(value, datetime.datetime) and value.utcoffset() is not None:
+        return value.astimezone(datetime.UTC).isoformat()
+    if isinstance(value, decimal.Decimal) and value.is_finite():
+        return value.as_integer_ratio() if abs(value.adjusted()) < 1000 else str(value)
+    return None if isinstance(value, ActorRef) else str(value)
+
+
+def _is_default(field: dataclasses.Field[Any], value: object) -> bool:
+    if field.default_factory in (list, dict, set, tuple, frozenset):
+        return not value
+    return field.default is not dataclasses.MISSING and bool(value == field.default)
+
+
+class Receipts:
+    """The receipts that one instance knows: those it has looked up, and its unconfirmed ones."""
+
+    __slots__ = ("_found", "_lookup", "_unconfirmed")
+
+    def __init__(self) -> None:
+        self._found: dict[bytes, Found] = {}
+        self._unconfirmed: dict[bytes, Receipt] = {}
+        self._lookup: asyncio.Future[list[Found]] | None = None
+
+    def __contains__(self, key: bytes) -> bool:
+        return key in self._found or key in self._unconfirmed
+
+    def get(self, key: bytes) -> Found:
+        """Return what is known about a key, which must be `in` this object."""
+        return self._unconfirmed.get(key) or self._found[key]
+
+    def look_up(
+        self, client: JournalClient, head: Head, mailbox: Iterable[object], then: Callable[[], None]
+    ) -> None:
+        """Fetch the receipts for the next messages in the mailbox, and then call back."""
+        if self._lookup is not None:
+            return
+        keys: dict[bytes, None] = {}
+        for item in islice(mailbox, LOOKAHEAD):
+            try:
+                key = key_of(item.message if isinstance(item, Delivery) else item)
+            except IdempotencyKeyError:
+                continue  # reported when the message is handled
+            if key is not None:
+                keys[key] = None
+        # The journal may answer before it has stored these, and they may be confirmed by then.
+        unconfirmed = dict(self._unconfirmed)
+
+        def fetched(lookup: asyncio.Future[list[Found]]) -> None:
+            if lookup is self._lookup:
+                self._found |= zip(keys, lookup.result(), strict=True)
+                self._found |= unconfirmed
+                self._lookup = None
+                then()
+
+        self._found = {}
+        self._lookup = client.receipts.submit_all([(head, key) for key in keys])
+        self._lookup.add_done_callback(fetched)
+
+    def wrote(self, key: bytes, receipt: Receipt) -> None:
+        """Record a receipt that is not confirmed yet."""
+        self._unconfirmed[key] = self._found[key] = receipt
+
+    def confirmed(self, keys: Iterable[bytes]) -> None:
+        """Record that the journal has these receipts now."""
+        for key in keys:
+            del self._unconfirmed[key]
+
+    def trim(self) -> None:
+        """Free the looked-up receipts, because the mailbox is empty."""
+        self._found = {}
+
+    def cancel(self) -> None:
+        """Withdraw the lookup in flight."""
+        lookup, self._lookup = self._lookup, None
+        if lookup is not None:
+            lookup.cancel()

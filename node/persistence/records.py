@@ -1,0 +1,147 @@
+"""The stored form of events, reminders, snapshots and receipts. It is part of journal format 1.
+
+All data is msgpack, with values packed as on the wire (`node.serialization`):
+
+- An event is its packed fields. Its kind has the wire name and the shape, so a later version of
+  the class is matched by field name.
+- A reminder is `[packed fields, interval in seconds or nil]`, with a kind like an event.
+- A snapshot is the packed state. Its shape is `[state_version, shape of the state]`.
+- A receipt's answer is `[0, shape, packed value]`, `[1, shape, packed fields, wire name]` for a
+  message in an untyped reply, or `[2, error type, error text]`.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable
+from typing import Any
+
+import msgpack
+
+from node.errors import ActorFailedError, MessageError
+from node.journal.store import Event, Kind
+from node.serialization.messages import message_class, wire_name
+from node.serialization.payloads import message_from
+from node.serialization.schema import ANSWERS, Schema, ValueSchema, schema_of
+from node.serialization.shapes import SHAPES, Shape
+
+_VALUE, _MESSAGE, _FAILURE = range(3)
+_pack = msgpack.Packer().pack  # it calls no Python code, so threads can share it
+_unpack = functools.partial(msgpack.unpackb, strict_map_key=False)
+_UNREADABLE = (ValueError, TypeError, RecursionError, msgpack.UnpackException)
+
+
+class _Writers(dict[type, tuple[Kind, Callable[[Any], None], Callable[[Any], Any]]]):
+    def __missing__(self, cls: type) -> tuple[Kind, Callable[[Any], None], Callable[[Any], Any]]:
+        name = wire_name(cls)
+        if name is None:
+            raise MessageError(
+                f"{cls.__qualname__} is not a registered message and cannot be stored; decorate "
+                f'the class with @message("some.name")'
+            )
+        schema: Schema[Any] = schema_of(cls)
+        writer = self[cls] = Kind(name, SHAPES[cls]), schema.check, schema.pack
+        return writer
+
+
+_WRITERS = _Writers()
+
+
+def _encode(what: str, packed: object) -> bytes:
+    try:
+        data: bytes = _pack(packed)
+    except (TypeError, ValueError, OverflowError) as error:
+        hint = "; store its address or entity id instead" if "Ref'" in str(error) else ""
+        raise MessageError(f"{what} cannot be stored: {error}{hint}") from None
+    return data
+
+
+def encode_event(event: object) -> Event:
+    """Serialize an event. Raises `MessageError`."""
+    kind, check, pack = _WRITERS[type(event)]
+    check(event)
+    return kind, _encode(kind.name, pack(event))
+
+
+def encode_reminder(message: object, interval_s: float | None) -> Event:
+    """Serialize a reminder's message and interval. Raises `MessageError`."""
+    kind, check, pack = _WRITERS[type(message)]
+    check(message)
+    return kind, _encode(kind.name, [pack(message), interval_s])
+
+
+def reader_of(kind: Kind) -> tuple[type, Callable[[Any], object]]:
+    """Return the class of a stored kind, and the function that builds it from packed fields.
+
+    Both raise `MessageError` if the stored fields do not fit the class. A stored field that the
+    class lacks is an error too, unless `__former_fields__` declares it.
+    """
+    cls = message_class(kind.name)
+    if cls is None:
+        raise MessageError(
+            f"unknown message type {kind.name!r}; import its class, which must be kept for as "
+            f"long as a stream contains it"
+        )
+    if kind.shape == SHAPES[cls]:
+        return cls, schema_of(cls).unpack
+    return cls, functools.partial(_strict_shape(kind.shape).read, cls=cls)
+
+
+@functools.lru_cache(maxsize=1024)
+def _strict_shape(data: bytes) -> Shape:
+    return Shape(data, strict=True)
+
+
+def unpack(data: bytes) -> Any:
+    """Parse stored data. Raises `MessageError`."""
+    try:
+        return _unpack(data)
+    except _UNREADABLE as error:
+        raise MessageError(f"the stored data is not valid msgpack ({error!r})") from None
+
+
+def decode_reminder(kind: Kind, data: bytes) -> tuple[object, float | None]:
+    """Return a reminder's message and interval. Raises `MessageError`."""
+    match unpack(data):
+        case [packed, None | float() as interval_s]:
+            return reader_of(kind)[1](packed), interval_s
+    raise MessageError("the stored data is not a reminder")
+
+
+def snapshot_shape(schema: ValueSchema, state_version: int) -> bytes:
+    """Return the shape that a usable snapshot must have."""
+    return _encode("state_version", [state_version, SHAPES[schema]])
+
+
+def encode_state(schema: ValueSchema, state: object) -> bytes:
+    """Serialize an actor's state. Raises `MessageError`."""
+    schema.check(state)
+    return _encode("the state", schema.pack(state))
+
+
+def encode_answer(cls: type, value: object) -> bytes:
+    """Serialize the reply to a message of class `cls`. Raises `MessageError`."""
+    schema = ANSWERS[cls]
+    if schema.takes_any and wire_name(type(value)) is not None:
+        kind, check, pack = _WRITERS[type(value)]
+        check(value)
+        return _encode("the reply", [_MESSAGE, kind.shape, pack(value), kind.name])
+    schema.check(value)
+    return _encode("the reply", [_VALUE, SHAPES[schema], schema.pack(value)])
+
+
+def encode_failure(type_name: str, text: str) -> bytes:
+    """Serialize the failure of a message whose changes were committed nevertheless."""
+    return _encode("the error", [_FAILURE, type_name, text.encode(errors="replace").decode()])
+
+
+def decode_answer(cls: type, data: bytes) -> object:
+    """Return a stored reply. Raises the stored `ActorFailedError`, or `MessageError`."""
+    match unpack(data):
+        case [0, bytes(shape), packed]:
+            return Shape(shape).read_value(packed, ANSWERS[cls])
+        case [1, bytes(shape), packed, str(name)]:
+            return message_from(name, packed, Shape(shape))
+        case [2, str(type_name), str(text)]:
+            raise ActorFailedError(type_name, text)
+    raise MessageError("the stored data is not a reply")

@@ -1,0 +1,134 @@
+"""Claim a stream and rebuild an actor's state from its snapshot and events."""
+
+from __future__ import annotations
+
+import functools
+import types
+import typing
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from node.actors.supervision import describe
+from node.errors import MessageError
+from node.journal.errors import JournalDamagedError
+from node.journal.store import Head, Kind, Loaded, Name, Reminder, Span
+from node.persistence import records
+from node.persistence.client import JournalClient
+from node.persistence.errors import RecoveryError
+from node.persistence.snapshots import snapshots_of
+from node.persistence.transaction import Transaction
+
+if TYPE_CHECKING:
+    from node.persistence.actor import PersistentActor
+
+
+class StreamErasedError(Exception):
+    """The stream was erased during the replay, which has to start again with a new instance."""
+
+
+class Recovered(NamedTuple):
+    """A claimed stream whose events have been applied. `loaded_at` is in loop time."""
+
+    head: Head
+    snapshot_seq: int
+    reminders: dict[bytes, Reminder]
+    loaded_at: float
+
+
+@functools.lru_cache(maxsize=1024)
+def accepted_events(cls: type[PersistentActor[Any]]) -> tuple[type, ...]:
+    """Return the classes in the annotation of `apply`, or `(object,)` if it names none."""
+    try:
+        hints = typing.get_type_hints(cls.apply)
+    except Exception:  # noqa: BLE001 - an annotation can be any expression
+        return (object,)
+    hint = hints.get(cls.apply.__code__.co_varnames[1:2][0], object) if hints else object
+    hint = getattr(hint, "__value__", hint)  # a `type` alias
+    is_union = typing.get_origin(hint) in (typing.Union, types.UnionType)
+    classes = typing.get_args(hint) if is_union else (hint,)
+    is_plain = all(
+        isinstance(each, type) and each is not Any and not getattr(each, "_is_protocol", False)
+        for each in classes
+    )
+    return classes if is_plain else (object,)
+
+
+def not_accepted(cls: type, event: type) -> str:
+    """Describe an event class that the annotation of `apply` does not name."""
+    return f"{cls.__qualname__}.apply does not accept {event.__name__}; handle it and annotate it"
+
+
+async def recover(client: JournalClient, name: Name, actor: PersistentActor[Any]) -> Recovered:
+    """Claim the stream and replay it into `actor`. Raises `RecoveryError` or
+    `StreamErasedError`."""
+    head = await client.claim(name)
+    if not head.version:
+        return Recovered(head, head.seq, {}, 0.0)
+    snapshots = snapshots_of(actor)
+    shape = None if isinstance(snapshots, str) else snapshots.shape
+    page = _checked(name, await client.loads.submit(Span(head, shape=shape)))
+    reminders, loaded_at, snapshot_seq = page.reminders, client.runtime.loop.time(), head.erased
+    unusable: Exception | None = page.snapshot_error
+    if page.snapshot is not None and not isinstance(snapshots, str):
+        try:
+            actor.state, snapshot_seq = snapshots.restore(page.snapshot), page.snapshot.seq
+        except MessageError as error:
+            unusable = error
+            page = _checked(name, await client.loads.submit(Span(head, reminders=False)))
+    if unusable is not None:
+        client.runtime.count("journal: snapshots ignored")
+        client.runtime.log("ignoring an unreadable snapshot", str(name), error=str(unusable))
+    replay = _Replay(name, actor, Transaction(client.runtime))
+    replay.apply(page)
+    while page.seq < head.seq:
+        page = _checked(name, await client.loads.submit(Span(head, page.seq, reminders=False)))
+        replay.apply(page)
+    client.runtime.count("journal: events replayed", head.seq - snapshot_seq)
+    return Recovered(head, snapshot_seq, reminders, loaded_at)
+
+
+def _checked(name: Name, page: Loaded | JournalDamagedError | None) -> Loaded:
+    if page is None:
+        raise StreamErasedError
+    if isinstance(page, JournalDamagedError):
+        raise RecoveryError(name, page.seq, str(page))
+    return page
+
+
+class _Replay:
+    """Decodes pages of events and applies them. `gate` refuses any output of `apply`."""
+
+    def __init__(self, name: Name, actor: PersistentActor[Any], gate: Transaction) -> None:
+        self._name = name
+        self._actor = actor
+        self._gate = gate
+        self._readers: dict[Kind, Callable[[Any], object]] = {}
+        gate.is_applying = True
+
+    def apply(self, page: Loaded) -> None:
+        """Apply one page."""
+        apply, unpack, runtime = self._actor.apply, records.unpack, self._gate.runtime
+        seq = page.seq - len(page.events)
+        last: Kind | None = None
+        read: Callable[[Any], object] = unpack
+        thread = runtime.hold_output(self._gate)
+        try:
+            for kind, data in page.events:
+                seq += 1
+                if kind is not last:
+                    last, read = kind, self._readers.get(kind) or self._reader(kind)
+                apply(read(unpack(data)))
+        except MessageError as error:
+            raise RecoveryError(self._name, seq, str(error)) from None
+        except Exception as error:
+            why = f"apply() failed on {last and last.name}: {describe(error)}"
+            raise RecoveryError(self._name, seq, why) from error
+        finally:
+            runtime.release_output(thread)
+
+    def _reader(self, kind: Kind) -> Callable[[Any], object]:
+        cls, read = records.reader_of(kind)
+        if not issubclass(cls, accepted_events(type(self._actor))):  # type: ignore[arg-type]
+            raise MessageError(not_accepted(type(self._actor), cls))
+        self._readers[kind] = read
+        return read

@@ -1,0 +1,198 @@
+"""The reminders of one running actor: a copy of the stored ones, with a local timer for each."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+from node.actors.mailbox import Signal
+from node.errors import MessageError
+from node.journal.store import DELAY_MAX_S, Kind, Name, Reminder
+from node.persistence import records
+from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.transaction import Transaction
+
+REMINDERS_MAX = 1000
+KEY_MAX = 256
+INTERVAL_MIN_S = 0.001
+BACKOFF_S, BACKOFF_MAX_S = 1.0, 60.0
+_TIMER_MAX_S = 86_400.0  # a longer wait is made of several timers
+
+
+@dataclass(slots=True, eq=False)
+class Entry(Signal):
+    """One reminder. It is also the mailbox item that delivers it. `due` is in loop time."""
+
+    key: bytes
+    kind: Kind
+    data: bytes
+    interval_s: float | None
+    due: float
+    timer: asyncio.TimerHandle | None = None
+
+
+def encode_key(key: str) -> bytes:
+    """Validate a reminder's key and return its stored form."""
+    if not isinstance(key, str):
+        raise TypeError(f"invalid reminder key {key!r:.80}: expected a string")
+    if not 0 < len(key) <= KEY_MAX:
+        raise ValueError(f"invalid reminder key {key!r:.80}: expected 1 to {KEY_MAX} characters")
+    return key.encode("utf-8", "surrogatepass")
+
+
+class ReminderBook:
+    """An actor's reminders. `fire` receives each one that becomes due.
+
+    The book outlives the actor's instances, so that a failing reminder keeps its backoff. `shard`
+    is stored with each reminder, for the member that polls for it.
+    """
+
+    __slots__ = ("_entries", "_failures", "_fire", "_loop", "_shard")
+
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop, shard: int, fire: Callable[[Entry], None]
+    ) -> None:
+        self._loop = loop
+        self._shard = shard
+        self._fire = fire
+        self._entries: dict[bytes, Entry] = {}
+        self._failures: dict[bytes, tuple[int, float]] = {}  # count, and the earliest next run
+
+    def load(self, name: Name, stored: Mapping[bytes, Reminder], loaded_at: float) -> None:
+        """Take over the stored reminders. Raises `RecoveryError` if one cannot be read."""
+        for key, reminder in stored.items():
+            try:
+                _, interval_s = records.decode_reminder(reminder.kind, reminder.data)
+            except MessageError as error:
+                why = f"its reminder {key.decode(errors='replace')!r}: {error}"
+                raise RecoveryError(name, None, why) from None
+            due = loaded_at + reminder.delay_s
+            self._entries[key] = Entry(key, reminder.kind, reminder.data, interval_s, due)
+        for entry in sorted(self._entries.values(), key=lambda entry: (entry.due, entry.key)):
+            self._arm(entry)
+
+    def clear(self) -> None:
+        """Forget the reminders of an instance that ends."""
+        for entry in self._entries.values():
+            _disarm(entry)
+        self._entries = {}
+
+    def get(self, key: bytes, transaction: Transaction | None) -> Entry | None:
+        """Return the reminder under `key`, as it will be after the transaction."""
+        if transaction is not None and transaction.reminded and key in transaction.reminded:
+            return transaction.reminded[key]
+        return self._entries.get(key)
+
+    def is_current(self, entry: Entry) -> bool:
+        """Return whether a queued reminder has not been replaced or cancelled."""
+        return self._entries.get(entry.key) is entry
+
+    def has_due(self, within_s: float) -> bool:
+        """Return whether any reminder is due now or within `within_s`."""
+        soon = self._loop.time() + within_s
+        return any(entry.due <= soon for entry in self._entries.values())
+
+    def set(
+        self,
+        transaction: Transaction,
+        key: bytes,
+        delay_s: float,
+        interval_s: float | None,
+        message: object,
+    ) -> None:
+        """Add a reminder to the transaction."""
+        least = 0.0 if interval_s is None else INTERVAL_MIN_S
+        if not isinstance(delay_s, int | float) or not least <= delay_s <= DELAY_MAX_S:
+            raise ValueError(
+                f"reminder {key.decode(errors='replace')!r}: invalid delay {delay_s!r}: expected "
+                f"{least:g} to {DELAY_MAX_S:g} seconds"
+            )
+        interval_s = None if interval_s is None else float(interval_s)
+        kind, data = records.encode_reminder(message, interval_s)
+        old = self.get(key, transaction)
+        if old is None:
+            self._check_count(transaction)
+        elif old.interval_s == interval_s is not None and self.message_of(old) == message:
+            return
+        self._change(
+            transaction, key, Entry(key, kind, data, interval_s, self._loop.time() + delay_s)
+        )
+
+    def cancel(self, transaction: Transaction, key: bytes) -> None:
+        """Add the deletion of a reminder to the transaction."""
+        if self.get(key, transaction) is not None:
+            self._change(transaction, key, None)
+
+    def consume(self, transaction: Transaction, entry: Entry) -> None:
+        """Delete a reminder that is being delivered, or schedule its next run."""
+        following = None
+        if (interval_s := entry.interval_s) is not None:
+            now = self._loop.time()
+            due = entry.due + interval_s if entry.due + interval_s > now else now + interval_s
+            following = Entry(entry.key, entry.kind, entry.data, interval_s, due)
+        self._change(transaction, entry.key, following)
+
+    def put_back(self, transaction: Transaction, entry: Entry) -> None:
+        """Undo `consume`, so that the reminder is delivered again after a backoff."""
+        if transaction.reminded is not None:
+            transaction.reminded.pop(entry.key, None)
+        self.failed(entry)
+
+    def message_of(self, entry: Entry) -> object:
+        """Return a reminder's message."""
+        return records.decode_reminder(entry.kind, entry.data)[0]
+
+    def _change(self, transaction: Transaction, key: bytes, entry: Entry | None) -> None:
+        transaction.reserve(len(key) + (0 if entry is None else len(entry.data)))
+        if transaction.reminded is None:
+            transaction.reminded = {}
+        transaction.reminded[key] = entry
+
+    def _check_count(self, transaction: Transaction) -> None:
+        changed = transaction.reminded or {}
+        if len(self._entries) + len(changed) < REMINDERS_MAX:
+            return
+        added = sum((new is not None) - (key in self._entries) for key, new in changed.items())
+        if len(self._entries) + added >= REMINDERS_MAX:
+            raise PersistError(
+                f"this actor has {REMINDERS_MAX} reminders, which is the limit; keep the schedule "
+                f"in its state with one reminder for the next item, or use more entities"
+            )
+
+    def commit(self, transaction: Transaction) -> None:
+        """Apply the changes of a handler that has returned, and put them into stored form."""
+        now = self._loop.time()
+        stored = transaction.reminders = {}
+        for key, entry in (transaction.reminded or {}).items():
+            self._failures.pop(key, None)
+            if old := self._entries.pop(key, None):
+                _disarm(old)
+            stored[key] = None
+            if entry is not None:
+                delay_s = min(max(0.0, entry.due - now), DELAY_MAX_S)
+                stored[key] = Reminder(entry.kind, entry.data, delay_s, self._shard)
+                self._entries[key] = entry
+                self._arm(entry)
+
+    def failed(self, entry: Entry) -> None:
+        """Deliver a reminder again after a backoff."""
+        count = self._failures.get(entry.key, (0, 0.0))[0]
+        delay_s = min(BACKOFF_S * 2.0 ** min(count, 10), BACKOFF_MAX_S)
+        self._failures[entry.key] = count + 1, self._loop.time() + delay_s
+        if self.is_current(entry):
+            self._arm(entry)
+
+    def _arm(self, entry: Entry) -> None:
+        due = max(entry.due, self._failures.get(entry.key, (0, -math.inf))[1])
+        delay_s = max(0.0, due - self._loop.time())
+        if delay_s > _TIMER_MAX_S:
+            entry.timer = self._loop.call_later(_TIMER_MAX_S, self._arm, entry)
+        else:
+            entry.timer = self._loop.call_later(delay_s, self._fire, entry)
+
+
+def _disarm(entry: Entry) -> None:
+    if entry.timer is not None:
+        entry.timer.cancel()

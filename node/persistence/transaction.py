@@ -1,0 +1,179 @@
+"""What one message changes, and the output that is held back until those changes are durable."""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+import functools
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from node.actors.mailbox import Delivery
+from node.errors import MailboxFullError, MessageError, TenureError
+from node.persistence.commits import Change
+from node.persistence.errors import PersistError
+from node.serialization.payloads import require_wire_name
+from node.serialization.schema import CHECKS
+
+if TYPE_CHECKING:
+    from node.actors.ask import Asker
+    from node.actors.ref import ActorRef
+    from node.actors.runtime import Runtime
+    from node.persistence.reminders import Entry
+
+COMMIT_BYTES_MAX = 1 << 20
+AWAIT_AFTER_PERSIST = (
+    "a handler awaited after persist(), so nothing of this message was written; await first and "
+    "persist last, or run the effect after the commit with reminders.once(key, 0, message)"
+)
+_IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes})
+
+
+class Transaction(Change):
+    """The changes and output of one message, or of `pre_start`.
+
+    While the handler runs, it is the runtime's `OutputGate` and stands in for the real `asker`.
+    `error` is set by a violation that fails the message even if the handler catches it.
+    """
+
+    __slots__ = (
+        "actions",
+        "asker",
+        "error",
+        "failure",
+        "has_reply",
+        "is_applying",
+        "reminded",
+        "reply",
+        "runtime",
+    )
+
+    def __init__(self, runtime: Runtime, asker: Asker | None = None) -> None:
+        super().__init__()
+        self.runtime = runtime
+        self.asker = asker
+        self.has_reply = self.is_applying = False
+        self.reply: object = None
+        self.failure: TenureError | None = None
+        self.error: BaseException | None = None
+        self.reminded: dict[bytes, Entry | None] | None = None  # `reminders`, before encoding
+        self.actions: list[tuple[Callable[[], object], Callable[[], object] | None]] | None = None
+
+    def reserve(self, size: int) -> None:
+        """Count bytes towards the commit. Raises `PersistError` beyond the limit."""
+        if self.size + size > COMMIT_BYTES_MAX:
+            raise PersistError(
+                f"this message would write {self.size + size} bytes, and the limit is "
+                f"{COMMIT_BYTES_MAX}; store large data elsewhere and persist a reference to it"
+            )
+        self.size += size
+
+    def later(self, action: Callable[[], object], undo: Callable[[], object] | None = None) -> None:
+        """Run `action` once the commit is durable, or `undo` if it is abandoned."""
+        if self.actions is None:
+            self.actions = []
+        self.actions.append((action, undo))
+
+    # In place of the asker
+
+    def answer(self, value: object) -> None:
+        """Hold the reply."""
+        self.has_reply = True
+        self.reply = value if type(value) in _IMMUTABLE else frozen(value)
+
+    def fail(self, error: TenureError) -> None:
+        """Hold a failure, which may reveal state just as a reply does."""
+        self.has_reply, self.failure = True, error
+
+    # As the output gate
+
+    def hold(self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None) -> None:
+        """Hold a tell, but raise its errors now."""
+        self.check_not_applying("send messages")
+        self.check_sendable(ref, message, sender)
+        self.later(functools.partial(self._tell, ref, frozen(message), sender))
+
+    def before_ask(self) -> None:
+        """Refuse an ask that could reveal events before they are durable."""
+        self.check_not_applying("send messages")
+        if self.events:
+            self.error = PersistError(AWAIT_AFTER_PERSIST)
+            raise self.error
+
+    def check_not_applying(self, what: str) -> None:
+        """Raise `PersistError` inside `apply`, whose effects every replay would repeat."""
+        if self.is_applying:
+            raise PersistError(f"apply() must not {what}; do that in the handler")
+
+    def check_sendable(
+        self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None
+    ) -> None:
+        """Raise the `MessageError` that sending would raise."""
+        CHECKS[type(message)](message)
+        if not ref.is_local or self.runtime.router(ref.path, ref.uid) is not None:
+            require_wire_name(type(message))
+            self.runtime.remote.check(Delivery(message, sender, None, ref.path, ref.uid))
+
+    def _tell(self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None) -> None:
+        try:
+            ref.tell(message, sender)
+        except MailboxFullError:
+            pass  # it is a dead letter already
+        except MessageError as error:
+            self.runtime.log("cannot send a message after its commit", ref.path, error=str(error))
+
+    # Outcomes
+
+    def release(self) -> None:
+        """Send the output. Raises `MessageError` if the reply cannot be serialized."""
+        if self.actions is not None:
+            for action, _ in self.actions:
+                self.runtime.isolate(action)
+        if self.has_reply and self.asker is not None:
+            if self.failure is None:
+                self.asker.answer(self.reply)
+            else:
+                self.asker.fail(self.failure)
+
+    def abandon(self, error: TenureError) -> None:
+        """Discard the output, and fail the ask with `error`."""
+        self.roll_back()
+        if self.asker is not None:
+            self.asker.fail(error)
+
+    def roll_back(self) -> None:
+        """Discard the changes and the held messages."""
+        actions, self.actions = self.actions, None
+        self.events, self.size = [], 0
+        self.receipts = self.reminders = self.reminded = self.snapshot = None
+        for _, undo in actions or ():
+            if undo is not None:
+                self.runtime.isolate(undo)
+
+
+def frozen(value: Any) -> Any:
+    """Copy the containers and dataclasses in a value, so that later events cannot change it."""
+    kind = type(value)
+    if kind in _IMMUTABLE:
+        return value
+    if kind is list:
+        return [item if type(item) in _IMMUTABLE else frozen(item) for item in value]
+    if isinstance(value, dict):
+        result = copy.copy(value)
+        for key, item in value.items():
+            if type(item) not in _IMMUTABLE:
+                result[key] = frozen(item)
+        return result
+    if isinstance(value, tuple):
+        return tuple.__new__(kind, map(frozen, value))
+    if isinstance(value, list | set | bytearray):
+        return copy.copy(value)
+    if not dataclasses.is_dataclass(kind):
+        return value
+    result = value if value.__dataclass_params__.frozen else copy.copy(value)
+    for field in dataclasses.fields(kind):
+        item = getattr(value, field.name, None)
+        if type(item) not in _IMMUTABLE and (copied := frozen(item)) is not item:
+            result = copy.copy(value) if result is value else result
+            object.__setattr__(result, field.name, copied)
+    return result

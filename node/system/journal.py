@@ -1,0 +1,57 @@
+"""Open a system's journal when it is first needed, and close it at the end."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from node.environment.interface import Environment
+from node.settings.model import Settings
+
+if TYPE_CHECKING:
+    from node.actors.runtime import Runtime
+    from node.journal.store import Journal
+    from node.persistence.service import Membership, Persistence
+
+
+class LazyPersistence:
+    """Creates the `Persistence` on the first call of `get`; until then `opened` is None.
+
+    `journal` replaces the URL in the settings, and stays open at the end. `owners` returns the
+    system's runtime and, if it is a cluster member, its membership.
+    """
+
+    def __init__(
+        self,
+        settings: Settings,
+        environment: Environment,
+        journal: Journal | None,
+        owners: Callable[[], tuple[Runtime, Membership | None]],
+    ) -> None:
+        self.opened: Persistence | None = None
+        self._settings = settings
+        self._environment = environment
+        self._given = journal
+        self._owners = owners
+
+    def get(self) -> Persistence:
+        """Return the system's persistence."""
+        if self.opened is None:
+            from node.persistence.service import Persistence
+
+            runtime, membership = self._owners()
+            journal = self._given or self._environment.open_journal(self._settings.journal)
+            self.opened = Persistence(runtime, journal, self._settings.cluster_name, membership)
+        return self.opened
+
+    @property
+    def problem(self) -> str:
+        """Why persistent actors cannot make progress; empty if they can, or if there are none."""
+        return "" if self.opened is None else self.opened.problem
+
+    async def close(self) -> None:
+        """Stop the background work, and close a journal that was opened from a URL."""
+        if self.opened is not None:
+            await self.opened.close()
+            if self._given is None:
+                await self.opened.client.journal.close()
