@@ -114,12 +114,12 @@ def _downing_lines(cluster: dict[str, Any]) -> list[tuple[str, str]]:
     if not isinstance(downing, dict):
         return []
     verdict, decides_in_s = downing.get("verdict"), downing.get("decides_in_s")
-    words = [f"downing {downing.get('strategy')}"]
+    parts = [f"downing {downing.get('strategy')}"]
     if verdict:
-        words.append(str(verdict))
+        parts.append(str(verdict))
     if decides_in_s:
-        words.append(f"decides in {decides_in_s:.1f} s")
-    line = f"{', '.join(words)}: {downing.get('explain', '')}"
+        parts.append(f"decides in {decides_in_s:.1f} s")
+    line = f"{', '.join(parts)}: {downing.get('explain', '')}"
     lines = [(line, "yellow" if verdict or downing.get("doomed") else "dim")]
     contact = downing.get("contact")
     if contact and contact["asked"]:

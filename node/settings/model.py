@@ -360,8 +360,8 @@ def refused_store(url: str, error: ValueError, key: str = "lease") -> SettingsEr
     from lease.urls import shown as shown_url
 
     redact_error(error, url)
-    name, words = shown_url(url), str(error)
-    return SettingsError(f"{key}={words}" if words.startswith(name) else f"{key}={name}: {words}")
+    name, text = shown_url(url), str(error)
+    return SettingsError(f"{key}={text}" if text.startswith(name) else f"{key}={name}: {text}")
 
 
 def settings_from(settings: Settings | None = None, /, **values: Any) -> Settings:

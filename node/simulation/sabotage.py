@@ -1,9 +1,4 @@
-"""Planted faults: what the checkers must find, or they find nothing.
-
-Decides, for each name, which rule of the product is taken out. Each is a context manager around a
-run in this process; nothing of it is reachable in a node that runs. Called by
-`node.simulation.command` and by tests.
-"""
+"""Injected bugs that the simulation's checks must detect. Each patches out one safety rule."""
 
 from __future__ import annotations
 
@@ -33,7 +28,7 @@ from singleton.messages import AnswerKind, HandOverAsk
 
 @contextlib.contextmanager
 def sabotage(name: str) -> Iterator[None]:
-    """Run with one planted fault; raises KeyError for a name that is not in `SABOTAGES`."""
+    """Inject the named bug for the duration of the block. An unknown name raises `KeyError`."""
     patches = SABOTAGES[name][1]()
     before = [(owner, attribute, vars(owner)[attribute]) for owner, attribute, _ in patches]
     try:
@@ -125,22 +120,23 @@ def _ungated_children() -> Patches:
 
 
 def _candidate_answers() -> Patches:
-    # Views are mended by gossip, and with the question the older one's record comes along: so two
-    # candidates meet only where one of them missed a notice, as in the kind *move*.
+    # Gossip repairs views, so two candidates meet only if one missed a notice (scenario "move").
     answer = SingletonMachine._answer_ask
 
-    def and_go_on(self: SingletonMachine, asker: Member, ask: HandOverAsk, now: float) -> None:
+    def yield_and_continue(
+        self: SingletonMachine, asker: Member, ask: HandOverAsk, now: float
+    ) -> None:
         if self.state not in CANDIDATE:
             answer(self, asker, ask, now)
             return
         self._answer(asker.id, ask.round, AnswerKind.NONE)
 
-    return [(SingletonMachine, "_answer_ask", and_go_on)]
+    return [(SingletonMachine, "_answer_ask", yield_and_continue)]
 
 
 def _digest_without_reachability() -> Patches:
-    # Contact and promises do not rest on it, so two never act. But who is heard in one direction
-    # only then counts as one that has seen the accusation, and its accusers end along with it.
+    # Instances cannot overlap, because contact and promises do not use the digest. But after a
+    # one-way cut, the accused member appears to have seen the accusation, and its accusers exit.
     def moved(self: MembershipTable, delta: int) -> None:
         self.counter += 1
         self.version += 1
@@ -149,8 +145,8 @@ def _digest_without_reachability() -> Patches:
 
 
 def _nonce_per_process() -> Patches:
-    # A renewal that landed unheard counts from the attempt that came after it. As long as there is
-    # contact nobody else asks for the lease, so it is a step beyond the lease that is found.
+    # A renewal whose reply was lost is dated from the next attempt. No other member asks for the
+    # lease while contact lasts, so the check finds a step after expiry rather than an overlap.
     def landed(self: LeaseMachine, record: LeaseRecord | None) -> float | None:
         mine = record is not None and record.holder == self.holder
         return self._written_at if mine else None
@@ -165,19 +161,19 @@ def _early_release() -> Patches:
 
     return [
         *map(and_release, ("_stand_down", "_withdraw_and_stop", "_lose_lease")),
-        *_without_lease(),  # where the lease is gone its gate would close as well
+        *_without_lease(),  # otherwise releasing the lease would close the gate
     ]
 
 
 def _term_from_up_number() -> Patches:
     begin = CoordinatorMachine._begin_term
 
-    def at_its_age(self: CoordinatorMachine, now: float, why: str) -> None:
+    def from_up_number(self: CoordinatorMachine, now: float, why: str) -> None:
         me = None if self._view is None else self._view.by_id.get(self.self_id)
         self._number = (0 if me is None else me.up_number) - 1
         begin(self, now, why)
 
-    return [(CoordinatorMachine, "_begin_term", at_its_age)]
+    return [(CoordinatorMachine, "_begin_term", from_up_number)]
 
 
 def _rebuild_without_report() -> Patches:
@@ -191,47 +187,47 @@ def _rebuild_without_report() -> Patches:
 
 
 SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
-    "no-contact": ("whatever is unique acts without contact", _no_contact),
-    "no-joint": ("only the present view is counted, not the last converged one", _no_joint),
-    "no-quiet": ("nobody waits until the last grants are over", _no_quiet),
+    "no-contact": ("singletons and entities run without contact", _no_contact),
+    "no-joint": ("only the current view counts, not the last converged one", _no_joint),
+    "no-quiet": ("downing does not wait for contact to expire", _no_quiet),
     "crash-is-a-vote": ("a member continues after any proven crash", _crash_is_a_vote),
     "silence-is-contact": (
         "after a proven crash, a member that hosts nothing assumes that it had contact",
         _silence_is_contact,
     ),
-    "found-by-seeds-only": ("a restarted process asks its seeds alone", _found_by_seeds_only),
-    "no-gate": ("user code is never held", _no_gate),
-    "gate-per-message": ("a coroutine that was begun is never held", _gate_per_message),
+    "found-by-seeds-only": ("a restarted process asks only its seeds", _found_by_seeds_only),
+    "no-gate": ("user code runs without authority", _no_gate),
+    "gate-per-message": ("a started coroutine resumes without authority", _gate_per_message),
     "ungated-children": ("the tasks that a handler awaits are not gated", _ungated_children),
     "candidate-answers": (
-        "a candidate answers whoever asks, and goes on with what it was answered",
+        "a candidate yields to another one but remains a candidate",
         _candidate_answers,
     ),
     "digest-without-reachability": (
-        "members whose views differ in who is reachable take them for equal",
+        "views that differ in reachability are treated as equal",
         _digest_without_reachability,
     ),
     "nonce-per-process": (
-        "with downing+lease: any record of ours is taken for our latest write",
+        "with downing+lease: any own record is mistaken for the latest write",
         _nonce_per_process,
     ),
     "early-release": (
-        "with downing+lease: the lease is released when a stop is ordered",
+        "with downing+lease: the lease is released before the instance has stopped",
         _early_release,
     ),
     "term-from-up-number": (
-        "with sharding: the number of a term is the age of its member, not one more than any",
+        "with sharding: a term's number is its member's up number, so it can decrease",
         _term_from_up_number,
     ),
     "rebuild-without-report": (
-        "with sharding: shards are allocated although some have not said what they have",
+        "with sharding: shards are allocated before all regions have reported",
         _rebuild_without_report,
     ),
 }
-"""Name → what it takes out, and how."""
+"""Name → (description, function that returns the patches)."""
 
 UNDER_A_LEASE = frozenset({"nonce-per-process", "early-release"})
-"""What does harm only where there is a lease."""
+"""The bugs that need a lease."""
 
 OF_SHARDING = frozenset({"term-from-up-number", "rebuild-without-report"})
-"""What is a matter of sharded entities."""
+"""The bugs that need sharded entities."""

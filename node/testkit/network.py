@@ -102,7 +102,7 @@ class SimNetwork:
         return self._places[name]
 
     def move(self, name: str, host: str) -> None:
-        """Give a node another address. Nothing replies at its previous one any more."""
+        """Change a node's address. The previous one no longer responds."""
         place = self._places[name]
         self._addresses = {key: at for key, at in self._addresses.items() if at is not place}
         place.host = host

@@ -133,7 +133,7 @@ class StandInSharding:
 
     def rebalance(self, *, type_name: str) -> str:
         if type_name != "cart":
-            raise LookupError(f"this node knows no sharded type {type_name!r}")
+            raise LookupError(f"unknown sharded type {type_name!r}")
         self.calls.append(type_name)
         return "2 at 127.0.0.1:25520"
 
