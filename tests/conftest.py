@@ -34,17 +34,17 @@ _running: list[pytest.Item] = []
 
 
 class HowMany(Protocol):
-    """Picks the count of the present run."""
+    """Selects a count for a short or a long run."""
 
     def __call__(self, *, short: int, long: int) -> int:
-        """`short` in `make test`, `long` in `make test-long`."""
+        """Return `long` under `--long`, otherwise `short`."""
 
 
 def loop_name() -> str:
-    """The loop of this run; a wrong name is an error, never quietly the other loop."""
+    """Return the name of this run's event loop, rejecting an unknown one."""
     name = _LOOP_NAME
     if name not in LOOPS:
-        raise pytest.UsageError(f"TENURE_TEST_LOOP={name!r} is none of {sorted(LOOPS)}")
+        raise pytest.UsageError(f"TENURE_TEST_LOOP={name!r} must be one of {sorted(LOOPS)}")
     if _running and not _running[-1].get_closest_marker("real_loop"):
         pytest.fail(
             "this test calls loop_name() in a way that support/real_loop.py does not detect, so it "
@@ -72,12 +72,12 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Same examples at every run of `make test`; fresh ones, and more, with `--long`."""
+    """Configure Hypothesis (deterministic unless `--long`), the hang guard and server checks."""
     settings.register_profile("short", deadline=None, derandomize=True, max_examples=100)
     settings.register_profile("long", deadline=None, print_blob=True, max_examples=2_000)
     settings.load_profile("long" if config.getoption("--long") else "short")
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
-        # Started in the background of a script: the processes of tests would ignore it as well.
+        # A background job ignores SIGINT, and the tests' child processes would inherit that.
         signal.signal(signal.SIGINT, signal.default_int_handler)
     limit_s = config.getoption("--hang-limit")
     if limit_s is None:
@@ -159,14 +159,14 @@ def pytest_runtest_makereport():
 def pytest_asyncio_loop_factories(
     config: pytest.Config, item: pytest.Item
 ) -> Mapping[str, Callable[[], asyncio.AbstractEventLoop]]:
-    """One loop per run, named by the environment."""
+    """Use the event loop that TENURE_TEST_LOOP selects."""
     name = loop_name()
     return {name: LOOPS[name]}
 
 
 @pytest.fixture(scope="session")
 def how_many(request: pytest.FixtureRequest) -> HowMany:
-    """Counts that differ between a short and a long run."""
+    """Return a function that selects a count for a short or a long run."""
     long_run = bool(request.config.getoption("--long"))
 
     def pick(*, short: int, long: int) -> int:

@@ -14,11 +14,11 @@ class Greet:
 
 @message("greeted")
 class Greeted(Ask[str]):
-    """Answered with the last greeting."""
+    """Request the last greeting."""
 
 
 class Hello(Actor):
-    """Greets somebody."""
+    """Greets `whom`."""
 
     def __init__(self, whom: str) -> None:
         self.whom = whom
@@ -41,7 +41,7 @@ class Schedule(Ask[str]):  # a message that is answered with a str
 
 
 class JobScheduler(Actor):
-    """Schedules jobs; the cluster runs one of it."""
+    """Schedules jobs. The cluster runs it as a singleton."""
 
     def __init__(self, prefix: str = "queued") -> None:
         self.prefix = prefix
@@ -53,7 +53,7 @@ class JobScheduler(Actor):
 
 @message("remind.in")
 class RemindIn:
-    """Remind me after so many seconds."""
+    """Request a reminder after `delay_s`."""
 
     delay_s: float
 
@@ -65,11 +65,11 @@ class Reminded:
 
 @message("pending")
 class Pending(Ask[int]):
-    """Answered with the number of reminders to come."""
+    """Request the number of pending reminders."""
 
 
 class Reminder(Actor):
-    """Reminds somebody, later."""
+    """Sends delayed reminders to `whom`."""
 
     def __init__(self, whom: ActorRef[Reminded]) -> None:
         self.whom = whom

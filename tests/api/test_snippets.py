@@ -49,8 +49,7 @@ class Unstartable(Actor):
         raise RuntimeError("no database")
 
 
-async def test_an_actor_locally() -> None:
-    """No port, no sockets."""
+async def test_local_actor_needs_no_port() -> None:
     async with ActorSystem() as system:
         hello = system.spawn(Hello, "world", name="hello")  # Hello("world"), built where it runs
         hello.tell(Greet())
@@ -68,7 +67,7 @@ async def test_three_ways_to_start_are_the_same() -> None:
 
 
 async def test_ask_typed() -> None:
-    """mypy knows that this is an int."""
+    """mypy infers the reply type."""
     async with ActorSystem() as system:
         counter = system.spawn(Counter, 40)
         n: int = await counter.ask(Add(2))
@@ -81,7 +80,7 @@ async def test_errors_of_an_ask() -> None:
         with pytest.raises(UnhandledMessageError, match="Schedule"):
             await counter.ask(Schedule("42"))
         with pytest.raises(MessageError, match=r"Add\.amount"):
-            await counter.ask(Add("two"))  # type: ignore[arg-type]  # the wrong type is the test
+            await counter.ask(Add("two"))  # type: ignore[arg-type]  # deliberately wrong
         system.stop(counter)
         await system.runtime.stopped(counter)
         with pytest.raises(DeadActorError):
@@ -92,8 +91,8 @@ async def test_errors_of_an_ask() -> None:
         assert issubclass(AskTimeoutError, TimeoutError)
 
 
-async def test_a_singleton() -> None:
-    """At level none, any node can ask; messages are buffered while there is no host."""
+async def test_singleton_is_reachable_from_every_node() -> None:
+    """Messages are buffered while there is no host."""
     async with ActorSystem(port=0, found=True) as first:
         scheduler = first.cluster.singleton.start(type_name="job-scheduler", actor=JobScheduler)
         assert await scheduler.ask(Schedule("42")) == "queued 42"
@@ -111,7 +110,7 @@ async def test_a_singleton() -> None:
 
 
 async def test_a_proxy_reaches_a_singleton_that_its_node_never_hosts() -> None:
-    """I-41, I-59: also started before there is a host; the message waits."""
+    """I-41, I-59: the proxy may start before there is a host."""
     async with ActorSystem(port=0, found=True) as first:
         seed = first.cluster.self_id.address
         async with ActorSystem(port=0, seeds=[seed]) as second:
@@ -146,7 +145,7 @@ def test_a_local_system_has_no_cluster() -> None:
 
 
 @pytest.mark.parametrize(
-    ("kwargs", "words"),
+    ("kwargs", "expected"),
     [
         ({"port": 70_000}, "port=70000"),
         ({"seeds": ["a:1"]}, "needs a port"),
@@ -161,16 +160,16 @@ def test_a_local_system_has_no_cluster() -> None:
         ({"ack_timeout_s": 9.0}, "ack_timeout_s=9.0"),
     ],
 )
-def test_a_wrong_setting_stops_the_construction(kwargs: dict[str, Any], words: str) -> None:
-    """I-148, I-149: it names key, value and mend."""
+def test_invalid_setting_raises_in_the_constructor(kwargs: dict[str, Any], expected: str) -> None:
+    """I-148, I-149: the error names the setting and its value."""
     with pytest.raises(SettingsError) as caught:
         ActorSystem(**kwargs)
-    assert words in str(caught.value)
+    assert expected in str(caught.value)
 
 
 @pytest.mark.parametrize("host", ["localhost", "127.0.0.1", "[::1]", "::1"])
 async def test_hosts_and_seeds_may_be_names_or_numbers_of_either_family(host: str) -> None:
-    """A name is resolved once: two names of one address are one identity."""
+    """A name is resolved once, so two names for one address are one identity."""
     async with ActorSystem(host=host, port=0, found=True) as first:
         me = first.cluster.self_id
         plain = host.strip("[]")
@@ -181,7 +180,7 @@ async def test_hosts_and_seeds_may_be_names_or_numbers_of_either_family(host: st
             assert (await first.cluster.up(2, timeout_s=5)).by_id.keys() == view.by_id.keys()
 
 
-async def test_a_seed_that_names_ourselves_otherwise_is_ourselves() -> None:
+async def test_seed_that_is_another_name_of_this_node_is_recognized() -> None:
     port = free_port()
     async with ActorSystem(host="127.0.0.1", port=port, seeds=[f"localhost:{port}"]) as system:
         await system.cluster.up(timeout_s=5)
@@ -210,7 +209,7 @@ async def test_a_singleton_that_cannot_be_built_is_refused_where_it_is_started(
         {"restart_on_termination": "no"},
     ],
 )
-async def test_a_wrong_argument_of_a_singleton_is_named(kwargs: dict[str, Any]) -> None:
+async def test_invalid_singleton_argument_is_named_in_the_error(kwargs: dict[str, Any]) -> None:
     async with ActorSystem(port=0, found=True) as system:
         start: Any = system.cluster.singleton.start
         with pytest.raises(SettingsError, match=next(iter(kwargs))):
@@ -230,7 +229,7 @@ def test_every_package_tells_type_checkers_that_it_is_typed() -> None:
         assert Path(package.__file__).with_name("py.typed").exists()
 
 
-async def test_a_singleton_whose_start_fails_says_so() -> None:
+async def test_singleton_state_reports_a_failed_start() -> None:
     async with ActorSystem(port=0, found=True) as system:
         await system.cluster.up()
         system.cluster.singleton.start(type_name="x", actor=Unstartable)
@@ -243,15 +242,15 @@ async def test_a_singleton_whose_start_fails_says_so() -> None:
         assert "no database" in row["explain"]
 
 
-async def test_a_machine_that_breaks_its_promise_ends_the_node_as_a_bug() -> None:
+async def test_state_machine_failure_exits_with_70() -> None:
     system = await ActorSystem.start(port=0, found=True)
     await system.cluster.up()
-    system.daemon.feed(object())  # nothing reads this: our own mistake
+    system.daemon.feed(object())  # no state machine handles this event
     ended = await asyncio.wait_for(asyncio.ensure_future(system.terminated), 10)
     assert ended.exit_code == 70
 
 
-async def test_leave_is_waited_for_by_all_who_call_it() -> None:
+async def test_concurrent_leave_calls_all_complete() -> None:
     system = await ActorSystem.start(port=0, found=True)
     await asyncio.gather(system.leave(), system.leave())
     ended = await system.terminated

@@ -1,4 +1,4 @@
-"""What the other process of these tests runs (`--app tests.faults.apps:sink`)."""
+"""The application of the peer process (`--app tests.faults.apps:sink`)."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.processes.apps import Journal
 
 @message("tests.faults.number")
 class Number:
-    """One of many; `filler` gives it its weight."""
+    """A numbered message, padded by `filler`."""
 
     number: int
     filler: bytes = b""
@@ -18,26 +18,24 @@ class Number:
 
 @message("tests.faults.who-is-there")
 class WhoIsThere(Ask[ActorRef[Any]]):
-    """Answered with the very actor, its node's uid and its own included."""
+    """Request a ref to this exact actor, including its uid and its node's."""
 
 
 class Sink(Actor):
-    """Writes down each number it gets."""
+    """Records each number."""
 
     def __init__(self) -> None:
         self._handled = Journal("handled")
 
     @on(Number)
     def take(self, msg: Number) -> None:
-        """Note it."""
         self._handled.write(msg.number)
 
     @on(WhoIsThere)
     def tell_who(self, msg: WhoIsThere) -> ActorRef[Any]:
-        """This one."""
         return self.context.self
 
 
 def sink(system: ActorSystem) -> None:
-    """A sink under `/user/sink`."""
+    """Start a sink at `/user/sink`."""
     system.spawn(Sink, name="sink")

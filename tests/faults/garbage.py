@@ -1,7 +1,7 @@
-"""Bytes that no well-meaning peer sends: good frames, damaged in ways that get past the first look.
+"""Generators of damaged frames.
 
-Random bytes rarely get far, so most of what is made here is valid msgpack: a good value in which
-one place was replaced by another value, moved, or taken out.
+Random bytes rarely pass the first check, so most results are valid msgpack in which one element was
+replaced, inserted or removed.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _ODD: list[Any] = [
 
 
 def damaged(rng: random.Random, whole: Sequence[bytes]) -> bytes:
-    """One frame, or the body of one: noise, a good one with bytes changed, or another value."""
+    """Return random bytes, or a frame from `whole` with some bytes or values changed."""
     choice = rng.random()
     if choice < 0.1:
         return rng.randbytes(rng.randint(0, 200))
@@ -36,13 +36,12 @@ def damaged(rng: random.Random, whole: Sequence[bytes]) -> bytes:
 
 
 class _Reader:
-    """What `msgpack.Unpacker` reads from."""
+    """A file-like source for `msgpack.Unpacker`."""
 
     def __init__(self, data: bytes) -> None:
         self._data = data
 
     def read(self, _count: int) -> bytes:
-        """All at once."""
         data, self._data = self._data, b""
         return data
 
@@ -58,7 +57,7 @@ def _changed_bytes(rng: random.Random, frame: bytes) -> bytes:
 
 
 def changed_value(rng: random.Random, value: Any, depth: int = 0) -> Any:
-    """The value with one place in it changed."""
+    """Return `value` with one element changed."""
     if isinstance(value, list) and value and depth < 8 and rng.random() < 0.85:
         made = list(value)
         place = rng.randrange(len(made))
@@ -78,7 +77,7 @@ def changed_value(rng: random.Random, value: Any, depth: int = 0) -> Any:
 
 
 def nested(depth: int) -> list[Any]:
-    """A list in a list in a list …"""
+    """Return an empty list nested `depth` levels deep."""
     made: list[Any] = []
     for _ in range(depth):
         made = [made]

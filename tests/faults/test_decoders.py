@@ -1,6 +1,6 @@
-"""The real decoders of both lanes under damaged input: nothing is raised, and nothing is kept.
+"""The decoders of both lanes neither raise nor leak memory on damaged input (I-132, I-133).
 
-`make test` reads 20,000 inputs per lane, `make test-long` 1,000,000 (I-132, I-133).
+`make test` feeds 20,000 inputs per lane and `make test-long` 1,000,000.
 """
 
 from __future__ import annotations
@@ -32,13 +32,13 @@ from tests.conftest import HowMany
 from tests.faults.garbage import damaged, nested
 from tests.support.runtimes import A, Add, B, Greet, Pair
 
-STRANGER = NodeId("10.0.0.9", 25520, 9)
-BLOCKS_MAX = 3_000  # memory blocks in use afterwards, beyond those before: interned names, caches
+PEER = NodeId("10.0.0.9", 25520, 9)
+BLOCKS_MAX = 3_000  # allowed growth in memory blocks, for interned names and caches
 
 
 @pytest.fixture(autouse=True)
 def _quiet() -> Iterator[None]:
-    """The log of a hundred thousand dead letters is not the matter here."""
+    """Silence the dead letter logs."""
     logging.disable(logging.CRITICAL)
     yield
     logging.disable(logging.NOTSET)
@@ -51,7 +51,7 @@ def blocks_in_use() -> int:
 
 
 def without_growth(work: Callable[[int], None], count: int) -> None:
-    """Do the work in a first part, which may warm up, and a second one, which may keep nothing."""
+    """Warm up with a quarter of the work, then check that the rest retains no memory."""
     first = count // 4
     work(first)
     before = blocks_in_use()
@@ -59,15 +59,15 @@ def without_growth(work: Callable[[int], None], count: int) -> None:
     assert blocks_in_use() - before < BLOCKS_MAX
 
 
-# -- the control lane
+# The control lane
 
 
 def control_bodies() -> list[bytes]:
-    """Good control messages of every kind that carries anything."""
+    """Return valid encoded control messages of the kinds that carry data."""
     member = Member(
-        STRANGER, name="n", roles=("web",), status=Status.UP, up_number=3, types=("singleton:x",)
+        PEER, name="n", roles=("web",), status=Status.UP, up_number=3, types=("singleton:x",)
     )
-    tombstone = Tombstone(STRANGER, 5, Cause.LEFT)
+    tombstone = Tombstone(PEER, 5, Cause.LEFT)
     sent: list[object] = [
         g.Ping(1, A),
         g.Ack(1),
@@ -88,7 +88,7 @@ def control_bodies() -> list[bytes]:
 
 
 def test_control_frames(how_many: HowMany) -> None:
-    """Of a damaged frame: messages of checked fields, or a counted refusal."""
+    """A damaged frame yields validated messages or a counted refusal."""
     rng = random.Random("control frames")
     whole = control_bodies()
     head = wire.encode_head(g.Head(1, 2, 3, 4))
@@ -112,7 +112,7 @@ def test_control_frames(how_many: HowMany) -> None:
         assert outcomes[outcome] > count // 200, outcomes
 
 
-# -- the data lane
+# The data lane
 
 
 @message("test.faults.parcel")
@@ -124,8 +124,6 @@ class Parcel(Ask[bytes]):
 
 
 class Depot(Actor):
-    """Answers, and watches whoever it is told of."""
-
     @on(Add)
     def add(self, msg: Add) -> int:
         return msg.amount
@@ -138,7 +136,7 @@ class Depot(Actor):
     @on(Greet)
     def greet(self, msg: Greet) -> None:
         if msg.name == "fail":
-            raise ValueError("told to")
+            raise ValueError("requested")
 
 
 class Watcher(Actor):
@@ -149,7 +147,7 @@ class Watcher(Actor):
 
 
 def data_frames() -> list[bytes]:
-    """What a real node sends: told, asked, answered, failed, watched, ended; both versions."""
+    """Return real frames of versions 1 and 2: tell, ask, reply, failure, watch and termination."""
     found = []
     for version in (1, 2):
         pair = Pair(version)
@@ -175,19 +173,19 @@ def data_frames() -> list[bytes]:
 
 
 def test_data_frames(how_many: HowMany) -> None:
-    """Whatever a member sends: no exception, bounded memory, and nothing left when it is gone."""
+    """Damaged frames raise nothing, and the sender's removal frees all their memory."""
     rng = random.Random("data frames")
     whole = data_frames()
 
     def work(count: int) -> None:
         for start in range(0, count, 5_000):
-            _stormy_member(rng, whole, min(5_000, count - start))
+            _send_damaged_frames(rng, whole, min(5_000, count - start))
 
     without_growth(work, how_many(short=20_000, long=1_000_000))
 
 
-def _stormy_member(rng: random.Random, whole: list[bytes], count: int) -> None:
-    """A member that sends `count` damaged frames, and then is removed."""
+def _send_damaged_frames(rng: random.Random, whole: list[bytes], count: int) -> None:
+    """Feed `count` damaged frames from a member, then remove it."""
     pair = Pair()
     runtime = pair.runtime
     depot = runtime.spawn(Depot, name="depot", supervision=Resume())
@@ -210,8 +208,8 @@ def _stormy_member(rng: random.Random, whole: list[bytes], count: int) -> None:
     runtime.remote.node_removed(B)
 
 
-def test_pieces_of_large_messages(how_many: HowMany) -> None:
-    """A damaged piece ends its own message; what is unfinished stays bounded."""
+def test_chunks_of_large_messages(how_many: HowMany) -> None:
+    """A damaged chunk aborts only its own message, and unfinished messages are bounded."""
     rng = random.Random("pieces")
     whole = data_frames()
     large = [
@@ -245,7 +243,7 @@ def test_pieces_of_large_messages(how_many: HowMany) -> None:
 
 @pytest.mark.parametrize("depth", [33, 500, 511, 512, 5_000, 100_000])
 def test_deep_nesting_is_refused_and_costs_little(depth: int) -> None:
-    """Also when each level claims a million items: their memory is never touched."""
+    """Each level may claim a million items, whose memory must not be touched."""
     head = wire.encode_head(g.Head(1, 2, 3, 4))
     million = b"\xdd\x00\x10\x00\x00" * depth
     slim = b"\x91" * depth + b"\xc0"
@@ -259,8 +257,8 @@ def test_deep_nesting_is_refused_and_costs_little(depth: int) -> None:
     assert len(pair.refused) == 2
 
 
-def test_a_field_nested_too_deep_is_refused_where_the_frame_is_not() -> None:
-    """I-133: 40 levels are good msgpack, and more than a message may have."""
+def test_too_deeply_nested_field_is_refused_in_a_valid_frame() -> None:
+    """I-133: 40 levels are valid msgpack but exceed the limit for messages."""
     pair = Pair()
     pair.runtime.spawn(Depot, name="depot")
     pair.settle()

@@ -1,5 +1,4 @@
-"""A fork after the start: every use in the child fails with a text that says what to do instead,
-and the parent, whose sockets the child has inherited, notices nothing."""
+"""After a fork, every use of the system in the child raises, and the parent is unaffected."""
 
 from __future__ import annotations
 
@@ -16,7 +15,7 @@ from node import ActorSystem, TenureError
 from tests.api.snippets import Add, Counter
 from tests.conftest import LOOPS
 
-warnings.simplefilter("ignore", DeprecationWarning)  # of 3.12: this process has threads
+warnings.simplefilter("ignore", DeprecationWarning)  # 3.12 warns about fork with threads
 
 
 async def main():
@@ -35,11 +34,11 @@ async def main():
                 finally:
                     os._exit(0)
             os.close(writer)
-            told = await asyncio.to_thread(os.read, reader, 65536)
+            errors = await asyncio.to_thread(os.read, reader, 65536)
             os.waitpid(pid, 0)
             for number in range(2, 100):
                 assert await far.ask(Add(1)) == number
-    print(json.dumps([json.loads(told), (await first.terminated).exit_code]))
+    print(json.dumps([json.loads(errors), (await first.terminated).exit_code]))
 
 
 def in_child(system, here, far):
@@ -75,7 +74,7 @@ with asyncio.Runner(loop_factory=LOOPS[sys.argv[1]]) as runner:
 """
 
 
-def test_a_forked_child_cannot_use_the_system_and_the_parent_goes_on() -> None:
+def test_forked_child_cannot_use_the_system_and_the_parent_continues() -> None:
     result = subprocess.run(
         [sys.executable, "-c", SCRIPT, loop_name()],
         cwd=ROOT,
@@ -85,10 +84,10 @@ def test_a_forked_child_cannot_use_the_system_and_the_parent_goes_on() -> None:
         check=False,
     )
     assert result.returncode == 0, result.stderr
-    told, exit_code = json.loads(result.stdout.splitlines()[-1])
+    errors, exit_code = json.loads(result.stdout.splitlines()[-1])
     assert exit_code == 0
-    assert len(told) == 6
-    for use, text in told.items():
+    assert len(errors) == 6
+    for use, text in errors.items():
         assert text.startswith("WrongProcessError: "), (use, text)
         assert "forked" in text
         assert "spawn or forkserver" in text

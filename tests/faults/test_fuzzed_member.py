@@ -1,7 +1,6 @@
-"""20,000 frames of noise to each lane of a whole member: it lives on, and says so briefly.
+"""A member survives 20,000 frames of noise on each lane, with little logging (I-79, I-132).
 
-Half of them come over connections that introduced themselves, so that they reach the decoders, the
-membership and the runtime (I-79, I-132).
+Half of the frames follow a handshake, so they reach the decoders, gossip and the runtime.
 """
 
 from __future__ import annotations
@@ -25,11 +24,11 @@ from node.transport.interface import Lane
 from tests.api.snippets import Add, Counter
 
 FRAMES = 20_000
-STRANGER = NodeId("127.0.0.1", 1, 4711)
+PEER = NodeId("127.0.0.1", 1, 4711)
 
 
 def noise(rng: random.Random, whole: list[bytes]) -> bytes:
-    """Random bytes, or a good frame that was damaged."""
+    """Return random bytes or a damaged frame."""
     if rng.random() < 0.3:
         return rng.randbytes(rng.randint(1, 300))
     frame = bytearray(rng.choice(whole))
@@ -41,21 +40,21 @@ def noise(rng: random.Random, whole: list[bytes]) -> bytes:
 
 
 def control_frames(system: ActorSystem) -> list[bytes]:
-    """Good frames of our cluster, as a stranger would send them."""
+    """Return valid control frames of this cluster, as a non-member would send them."""
     view = system.cluster.view
     assert view is not None
     head = w.encode_head(g.Head(view.cluster_id, 1, 2, 3))
     me = view.self_id
-    ghost = Member(STRANGER, status=Status.UP, up_number=9, types=("singleton:x",))
+    ghost = Member(PEER, status=Status.UP, up_number=9, types=("singleton:x",))
     messages: list[object] = [
         g.Ping(1, me),
-        g.PingRequest(1, STRANGER),
+        g.PingRequest(1, PEER),
         g.Gossip(members=(ghost,)),
-        g.Gossip(tombstones=(Tombstone(STRANGER, 5, Cause.LEFT),)),
-        g.Gossip(suspicions=(g.Suspicion(me, 0, STRANGER),)),
+        g.Gossip(tombstones=(Tombstone(PEER, 5, Cause.LEFT),)),
+        g.Gossip(suspicions=(g.Suspicion(me, 0, PEER),)),
         g.ViewSeen(3),
         g.SyncOffer((), (), (), 0),
-        g.JoinRequest(Member(STRANGER), "tenure", system.settings.agreement(), ("127.0.0.1:9",)),
+        g.JoinRequest(Member(PEER), "tenure", system.settings.agreement(), ("127.0.0.1:9",)),
         g.JoinConfirm(5),
         g.WhoAreYou("tenure", 7, 0, 5),
         g.IAm("tenure", 7, 99, 5),
@@ -65,7 +64,7 @@ def control_frames(system: ActorSystem) -> list[bytes]:
 
 
 def data_frames(system: ActorSystem) -> list[bytes]:
-    """Good envelopes of every kind, to actors that are there and that are not."""
+    """Return valid envelopes of every kind, to existing and missing actors."""
     view = system.cluster.view
     assert view is not None
     head = w.encode_data_head(view.cluster_id, 2)
@@ -100,7 +99,7 @@ def dealer(context: zmq.Context[zmq.Socket[bytes]], port: int) -> zmq.Socket[byt
 
 
 async def until(fact: Callable[[], bool]) -> None:
-    """Wait for a fact, at most 60 s."""
+    """Wait up to 60 s for `fact()`."""
     async with asyncio.timeout(60):
         while not fact():
             await asyncio.sleep(0.01)
@@ -130,11 +129,11 @@ async def test_noise_on_a_lane(
             read += 1
             original(*arguments)
 
-        # What came over the known connection is read here, one call a frame.
+        # Count the frames that arrive over the connection that sent a hello.
         monkeypatch.setattr(Daemon, reader, counted)
         with zmq.Context() as context:
             known, unknown = dealer(context, port), dealer(context, port)
-            known.send(pack_hello(Hello(STRANGER, lane, 2, 0, 1, 1, 2)))
+            known.send(pack_hello(Hello(PEER, lane, 2, 0, 1, 1, 2)))
             for number in range(FRAMES):
                 (known if number % 2 else unknown).send(noise(rng, whole))
                 if number % 500 == 0:

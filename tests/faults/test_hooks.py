@@ -1,4 +1,4 @@
-"""An exception in every hook of a user: it is reported, it stays there, and the node works on."""
+"""An exception in any user hook is reported and contained, and the node keeps working."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ WAIT_S = 10.0
 
 
 class UnprintableError(Exception):
-    """Not even its text can be had."""
+    """An exception whose `__str__` raises."""
 
     def __str__(self) -> str:
         raise RuntimeError("no text")
 
 
 class NoExceptionError(BaseException):
-    """What no `except Exception` sees."""
+    """An exception that `except Exception` does not catch."""
 
 
 ERRORS: list[Callable[[], BaseException]] = [
@@ -57,7 +57,7 @@ class Poke(Ask[str]):
     how: str
 
     def __repr__(self) -> str:
-        raise RuntimeError("no picture of a message")
+        raise RuntimeError("no repr")
 
 
 @message("tests.faults.fussy")
@@ -85,7 +85,7 @@ class Witness(Actor):
 
 
 class Fragile(Actor):
-    """Raises in the hook it is told to."""
+    """Raises in the hook named by `hook`."""
 
     def __init__(self, hook: str, error: Callable[[], BaseException]) -> None:
         self.hook = hook
@@ -165,7 +165,7 @@ HOOKS = [
 
 
 @pytest.mark.parametrize("hook", HOOKS)
-async def test_whatever_a_hook_raises_stays_in_its_actor(hook: str) -> None:
+async def test_exception_in_a_hook_is_contained_in_its_actor(hook: str) -> None:
     loop = asyncio.get_running_loop()
     stray: list[dict[str, Any]] = []
     loop.set_exception_handler(lambda _loop, context: stray.append(context))
@@ -195,7 +195,7 @@ async def test_whatever_a_hook_raises_stays_in_its_actor(hook: str) -> None:
     assert stray == []
 
 
-async def test_an_ask_is_told_what_its_handler_raised() -> None:
+async def test_ask_fails_with_the_exception_of_its_handler() -> None:
     async with ActorSystem() as system:
         for number, error in enumerate(ERRORS):
             fragile = system.spawn(Fragile, "await", error, name=f"f{number}")
@@ -203,7 +203,7 @@ async def test_an_ask_is_told_what_its_handler_raised() -> None:
                 await fragile.ask(Poke("now"), timeout_s=WAIT_S)
 
 
-async def test_a_router_goes_on_when_the_users_key_function_raises() -> None:
+async def test_router_survives_an_exception_in_the_key_function() -> None:
     def key(_: object) -> str:
         raise errors[-1]()
 
@@ -221,7 +221,7 @@ async def test_a_router_goes_on_when_the_users_key_function_raises() -> None:
         assert len(failed) == count
 
 
-async def test_a_subscriber_that_raises_does_not_keep_the_event_from_others() -> None:
+async def test_failing_subscriber_does_not_affect_other_subscribers() -> None:
     def broken(_: DeadLetter) -> None:
         raise NoExceptionError
 
@@ -244,12 +244,12 @@ async def test_a_setup_that_raises_leaves_nothing_open(error: BaseException) -> 
         await ActorSystem.start(port=0, found=True, before_join=setup)
 
 
-async def test_a_hook_at_the_end_that_raises_does_not_keep_the_node_from_ending() -> None:
+async def test_failing_before_close_hook_does_not_block_the_shutdown() -> None:
     def before_close() -> None:
         raise ValueError("broken")
 
     port = 0
-    for _ in range(2):  # the second time on the same port: it was closed
+    for _ in range(2):  # reusing the port shows that it was closed
         system = await ActorSystem.start(port=port, found=True, before_close=before_close)
         port = system.cluster.self_id.port
         assert await system.spawn(Witness).ask(Poke("now")) == "here"
@@ -257,8 +257,7 @@ async def test_a_hook_at_the_end_that_raises_does_not_keep_the_node_from_ending(
         assert (await system.terminated).exit_code == 0
 
 
-async def test_a_message_that_refuses_itself_at_the_other_node_fails_its_ask_at_once() -> None:
-    """The constructor of a message is user code as well; its sender had no objection."""
+async def test_message_constructor_that_raises_at_the_receiver_fails_the_ask_at_once() -> None:
     async with ActorSystem(port=0, found=True) as first:
         seed = first.cluster.self_id.address
         async with ActorSystem(port=0, seeds=[seed]) as second:

@@ -1,6 +1,6 @@
-"""Messages that cannot travel, and asks nobody can answer: told at once, and nothing else suffers.
+"""Unserializable messages and unanswerable asks fail at once, without affecting other messages.
 
-Two real nodes on one loop; `far` refs lead through their sockets.
+Two real nodes run on one loop; the `far` refs go through their sockets.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from node import (
 
 WAIT_S = 10.0
 ASK_S = 60.0
-AT_ONCE_S = 5.0  # by its timeout an ask would fail much later
+AT_ONCE_S = 5.0  # far below the ask timeout
 
 
 @message("tests.faults.note")
@@ -64,7 +64,7 @@ class Nameless:
 
 
 class Desk(Actor):
-    """Keeps what it gets; answers what cannot travel."""
+    """Stores its messages and returns unserializable replies."""
 
     def __init__(self, kept: list[object]) -> None:
         self.kept = kept
@@ -86,7 +86,7 @@ class Desk(Actor):
 
 
 class Nodes:
-    """`first` with a desk, `second` with a ref to it."""
+    """Node `first` runs a desk, and `second` has a ref to it."""
 
     def __init__(self, first: ActorSystem, second: ActorSystem) -> None:
         self.first = first
@@ -96,11 +96,11 @@ class Nodes:
         self.far = self.ref("/user/desk")
 
     def ref(self, path: str) -> ActorRef[Any]:
-        """The second node's ref to something on the first."""
+        """Return the second node's ref to a path on the first."""
         return self.second.resolve(f"{self.first.cluster.self_id.address}{path}")
 
     async def until_kept(self, count: int) -> None:
-        """Wait until the desk has got so many."""
+        """Wait until the desk has received `count` messages."""
         async with asyncio.timeout(WAIT_S):
             while len(self.kept) < count:
                 await asyncio.sleep(0.001)
@@ -117,19 +117,18 @@ async def two_nodes() -> AsyncIterator[Nodes]:
             yield Nodes(first, second)
 
 
-def in_itself() -> list[Any]:
-    """A list that contains itself."""
+def cyclic_list() -> list[Any]:
     made: list[Any] = []
     made.append(made)
     return made
 
 
-CANNOT_TRAVEL: list[tuple[Any, str]] = [
+UNSERIALIZABLE: list[tuple[Any, str]] = [
     (Note(text=5), "Note.text: expected str, got int"),  # type: ignore[arg-type]
     (Note(number=2**64), "an int beyond 64 bits"),
     (Note(anything=object()), "expected a plain value"),
     (Note(anything=[{1, 2}]), "expected a plain value"),
-    (Note(anything=in_itself()), "nested deeper than 32 levels"),
+    (Note(anything=cyclic_list()), "nested deeper than 32 levels"),
     (Note(text="\ud800"), "tests.faults.note: cannot be encoded"),
     (Note(at=dt.datetime(2026, 1, 1)), "without time zone"),
     (Note(data=b"x" * (9 * 1024 * 1024)), "at most .* ; send it in parts"),
@@ -139,20 +138,19 @@ CANNOT_TRAVEL: list[tuple[Any, str]] = [
 ]
 
 
-async def test_what_cannot_travel_is_told_to_its_sender_and_to_nobody_else() -> None:
-    """I-134: before, between and after them good ones arrive, in order; also the first one to an
-    actor the peer has not been told of."""
+async def test_unserializable_message_raises_only_at_its_sender() -> None:
+    """I-134: valid messages in between arrive in order, including the first one to a path."""
     async with two_nodes() as nodes:
-        for number, (wrong, text) in enumerate(CANNOT_TRAVEL):
+        for number, (wrong, text) in enumerate(UNSERIALIZABLE):
             with pytest.raises(MessageError, match=text):
                 nodes.far.tell(wrong)
             with pytest.raises(MessageError, match=text):
                 await nodes.far.ask(wrong)
             nodes.far.tell(Note(number=number))
         nodes.far.tell(SecondNote("last"))
-        await nodes.until_kept(len(CANNOT_TRAVEL) + 1)
+        await nodes.until_kept(len(UNSERIALIZABLE) + 1)
         assert nodes.kept == [
-            *(Note(number=number) for number in range(len(CANNOT_TRAVEL))),
+            *(Note(number=number) for number in range(len(UNSERIALIZABLE))),
             SecondNote("last"),
         ]
         for system in (nodes.first, nodes.second):
@@ -160,7 +158,7 @@ async def test_what_cannot_travel_is_told_to_its_sender_and_to_nobody_else() -> 
             assert not system.counters()["data-refused-bad frame"]
 
 
-async def test_an_actor_that_sends_what_cannot_travel_fails_and_nobody_else() -> None:
+async def test_actor_that_sends_an_unserializable_message_fails_alone() -> None:
     class Sender(Actor):
         def __init__(self, to: ActorRef[Any]) -> None:
             self.context.timers.once("t", 0.0, "send")
@@ -182,7 +180,7 @@ async def test_an_actor_that_sends_what_cannot_travel_fails_and_nobody_else() ->
 
 
 @pytest.mark.parametrize("what", ["object", "surrogate", "too large", "nameless"])
-async def test_an_answer_that_cannot_travel_fails_its_ask_at_once(what: str) -> None:
+async def test_unserializable_reply_fails_its_ask_at_once(what: str) -> None:
     async with two_nodes() as nodes:
         failed: list[ActorFailed] = []
         nodes.first.events.subscribe(ActorFailed, failed.append)
@@ -196,8 +194,7 @@ async def test_an_answer_that_cannot_travel_fails_its_ask_at_once(what: str) -> 
         assert await nodes.far.ask(Get("fine")) == {"a": 1}
 
 
-async def test_an_ask_to_a_dead_actor_fails_at_once_and_says_why() -> None:
-    """Not by its timeout: stopped, never there, no handler, its node left, no node at all."""
+async def test_undeliverable_ask_fails_at_once_with_the_reason() -> None:
     async with two_nodes() as nodes:
         exact = nodes.second.runtime.ref_at(nodes.desk.node, nodes.desk.path, nodes.desk.uid)
         free = "127.0.0.1:1"

@@ -1,7 +1,4 @@
-"""A peer that stops reading, and one that is restarted, while messages stream to it.
-
-The peer is a real process; what it handled is in its own journal.
-"""
+"""A real peer process stops reading or restarts while messages stream to it."""
 
 from __future__ import annotations
 
@@ -24,12 +21,12 @@ from tests.faults.apps import Number, WhoIsThere
 APP = "tests.faults.apps:sink"
 FILLER = b"f" * 30_000
 WAIT_S = 20.0
-# The limit of a link, what sockets and kernels hold beside it, and room for everything else.
+# The link's buffer limit, the socket and kernel buffers, and a margin.
 GROWTH_BYTES_MAX = 64 * 1024 * 1024 * 3
 
 
 def handled_by(directory: Path, name: str) -> list[int]:
-    """The numbers a peer has noted, in order."""
+    """Return the numbers that a peer has recorded, in order."""
     path = directory / f"{name}.handled"
     return [int(line) for line in path.read_text().split()] if path.exists() else []
 
@@ -50,8 +47,8 @@ async def until(what: str, fact: Callable[[], object]) -> None:
         raise AssertionError(f"not seen within {WAIT_S} s: {what}") from None
 
 
-async def who_is_at(sink: ActorRef[Any]) -> ActorRef[Any]:
-    """Ask who is there, again while the link is full of what the peer has not read yet."""
+async def exact_ref(sink: ActorRef[Any]) -> ActorRef[Any]:
+    """Return the sink's exact ref, retrying while the link is full."""
     async with asyncio.timeout(WAIT_S):
         while True:
             try:
@@ -61,11 +58,11 @@ async def who_is_at(sink: ActorRef[Any]) -> ActorRef[Any]:
 
 
 class Sender:
-    """This process: tells consecutive numbers, and keeps those that came back as dead letters."""
+    """Sends consecutive numbers and records those that become dead letters."""
 
     def __init__(self, system: ActorSystem) -> None:
         self.system = system
-        self.told = 0
+        self.sent = 0
         self.dead: list[int] = []
         system.events.subscribe(DeadLetter, self._note)
 
@@ -76,12 +73,12 @@ class Sender:
     def tell(self, ref: ActorRef[Number], how_many: int, filler: bytes = FILLER) -> None:
         """Tell the next numbers."""
         for _ in range(how_many):
-            self.told += 1
-            ref.tell(Number(self.told, filler))
+            self.sent += 1
+            ref.tell(Number(self.sent, filler))
 
 
 async def join(members: Members, system: ActorSystem, name: str, port: int) -> Member:
-    """A peer that both sides know as up."""
+    """Start a peer and wait until both sides see each other up."""
     seed = system.cluster.self_id.port
     member = members.start(name, port=port, seeds=[seed], app=APP)
     both = {f"127.0.0.1:{port}", system.cluster.self_id.address}
@@ -90,11 +87,8 @@ async def join(members: Members, system: ActorSystem, name: str, port: int) -> M
     return member
 
 
-async def test_a_peer_that_stops_reading_and_goes_on(members: Members) -> None:
-    """I-135: memory is bounded; then there are dead letters, at once; then it goes on, in order.
-
-    Its connection lives on meanwhile, so nothing else is lost: told = handled + dead letters.
-    """
+async def test_stalled_peer_causes_dead_letters_and_then_resumes_in_order(members: Members) -> None:
+    """I-135: memory is bounded. The connection survives, so only the dead letters are lost."""
     async with ActorSystem(port=0, found=True) as system:
         peer = await join(members, system, "b", free_port())
         sender = Sender(system)
@@ -113,22 +107,21 @@ async def test_a_peer_that_stops_reading_and_goes_on(members: Members) -> None:
         os.kill(peer.process.pid, signal.SIGCONT)
 
         def all_seen() -> bool:
-            return len(handled_by(members.directory, "b")) + len(sender.dead) == sender.told
+            return len(handled_by(members.directory, "b")) + len(sender.dead) == sender.sent
 
         await until("all that waited was handled", all_seen)
         sender.tell(sink, 100)
         await until("all that came later was handled", all_seen)
         handled = handled_by(members.directory, "b")
         assert len(sender.dead) == dead_meanwhile
-        assert handled == sorted(set(range(1, sender.told + 1)) - set(sender.dead))
+        assert handled == sorted(set(range(1, sender.sent + 1)) - set(sender.dead))
         assert system.counters()["dead letters: link_full"] == dead_meanwhile
-        assert handled[-100:] == list(range(sender.told - 99, sender.told + 1))
+        assert handled[-100:] == list(range(sender.sent - 99, sender.sent + 1))
 
 
 @pytest.mark.long
-async def test_a_peer_that_stops_for_so_long_that_it_is_given_up(members: Members) -> None:
-    """What was on its way may be lost with the connection; nothing comes twice or out of order,
-    and once it goes on it gets all that is sent from then on."""
+async def test_peer_stalled_until_it_is_unreachable_resumes_in_order(members: Members) -> None:
+    """Messages in flight may be lost with the connection, but none is duplicated or reordered."""
     async with ActorSystem(port=0, found=True) as system:
         peer = await join(members, system, "b", free_port())
         sender = Sender(system)
@@ -147,8 +140,8 @@ async def test_a_peer_that_stops_for_so_long_that_it_is_given_up(members: Member
         assert sender.dead
         os.kill(peer.process.pid, signal.SIGCONT)
         await until("it is reachable", is_reachable)
-        assert (await who_is_at(sink)).node.port == peer.port
-        first = sender.told + 1
+        assert (await exact_ref(sink)).node.port == peer.port
+        first = sender.sent + 1
         sender.tell(sink, 1_000, b"x" * 500)
         await until(
             "all that came later", lambda: handled_by(members.directory, "b")[-1:] == [first + 999]
@@ -160,7 +153,7 @@ async def test_a_peer_that_stops_for_so_long_that_it_is_given_up(members: Member
 
 
 async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> None:
-    """With `await ref.send` nothing is lost either: the sender is as slow as the peer."""
+    """With `await ref.send` the sender slows down, and nothing is lost."""
     async with ActorSystem(port=0, found=True) as system:
         peer = await join(members, system, "b", free_port())
         sender = Sender(system)
@@ -169,8 +162,8 @@ async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> Non
 
         async def send_all() -> None:
             for _ in range(5_000):
-                sender.told += 1
-                await sink.send(Number(sender.told, FILLER))
+                sender.sent += 1
+                await sink.send(Number(sender.sent, FILLER))
 
         sending = asyncio.create_task(send_all())
 
@@ -179,8 +172,8 @@ async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> Non
             waiting = [lane["waiting_bytes"] for lane in lanes if lane["lane"] == "data"]
             return bool(sum(waiting) * 2 >= system.settings.pending_bytes_max)
 
-        await until("as many wait as may", is_half_full)
-        assert 100 < sender.told < 5_000
+        await until("the link buffer is half full", is_half_full)
+        assert 100 < sender.sent < 5_000
         assert not sending.done()
         os.kill(peer.process.pid, signal.SIGCONT)
         await asyncio.wait_for(sending, WAIT_S)
@@ -190,7 +183,7 @@ async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> Non
 
 
 async def test_a_peer_restarted_under_load(members: Members) -> None:
-    """I-70: what was meant for the former process never reaches the new one at its address."""
+    """I-70: messages for the old process never reach the new one at its address."""
     async with ActorSystem(port=0, found=True) as system:
         port = free_port()
         first = await join(members, system, "b1", port)
@@ -226,12 +219,15 @@ async def test_a_peer_restarted_under_load(members: Members) -> None:
         await until("dead letters at once", lambda: len(sender.dead) > for_former + 1_000)
         stop = True
         await streaming
-        last_for_former = sender.told
+        last_for_former = sender.sent
         sender.tell(present, 1_000, b"x" * 500)
-        await until("its own", lambda: len(handled_by(members.directory, "b2")) == 1_000)
+        await until(
+            "the new process handles its messages",
+            lambda: len(handled_by(members.directory, "b2")) == 1_000,
+        )
         assert handled_by(members.directory, "b2") == list(
             range(last_for_former + 1, last_for_former + 1_001)
         )
-        told_first = handled_by(members.directory, "b1")
-        assert told_first == sorted(set(told_first))
-        assert not set(told_first) & set(sender.dead)
+        handled_by_first = handled_by(members.directory, "b1")
+        assert handled_by_first == sorted(set(handled_by_first))
+        assert not set(handled_by_first) & set(sender.dead)

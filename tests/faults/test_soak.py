@@ -1,7 +1,6 @@
-"""Hours of virtual time with random traffic on a cluster: afterwards nothing is left of it.
+"""Random traffic on a simulated cluster leaks no objects or memory.
 
-`make test-all` simulates 10 minutes, `make test-long` six hours. Leaks are counted: objects
-of every class, and what the parts keep in their tables.
+`make test-all` simulates 10 minutes and `make test-long` six hours.
 """
 
 from __future__ import annotations
@@ -37,8 +36,8 @@ from tests.conftest import HowMany
 NODES = "a b c"
 WORKERS = ("w1", "w2")
 SETTLE_S = 90.0  # longer than every timeout and window in the traffic
-MORE_OBJECTS_MAX = 40  # of one class
-MORE_FACTS_MAX = 400  # of what the flight records hold: they have other entries each time
+MORE_OBJECTS_MAX = 40  # per class
+MORE_EVENTS_MAX = 400  # the flight recorders hold a different mix of events each time
 MORE_BLOCKS_MAX = 3_000
 
 
@@ -62,8 +61,8 @@ class Fail(Ask[int]):
     pass
 
 
-@message("tests.faults.mourn")
-class Mourn:
+@message("tests.faults.watch")
+class Watch:
     ref: ActorRef[Any]
 
 
@@ -88,8 +87,8 @@ class Worker(Actor):
     def fail(self, msg: Fail) -> int:
         raise ValueError("asked to")
 
-    @on(Mourn)
-    def mourn(self, msg: Mourn) -> None:
+    @on(Watch)
+    def watch(self, msg: Watch) -> None:
         self.context.watch(msg.ref)
         self.context.timers.once("forget", 5.0, Guest(stop=True))
 
@@ -106,7 +105,7 @@ class Worker(Actor):
 
 
 class Traffic:
-    """What the users of a cluster do, by chance and by seed."""
+    """Seeded random user activity on a cluster."""
 
     def __init__(self, world: World) -> None:
         self.world = world
@@ -115,13 +114,13 @@ class Traffic:
         self.outcomes: Counter[str] = Counter()
 
     def worker(self, node: str) -> ActorRef[Any]:
-        """Some worker, seen from a node."""
+        """Return a ref on `node` to a random worker, which may not exist."""
         where = self.rng.choice(NODES.split())
         path = f"/user/{self.rng.choice([*WORKERS, 'nobody'])}"
         return self.world[node].system.resolve(f"{self.world[where].address}{path}")
 
     async def user(self, node: str) -> None:
-        """One user: one thing after the other."""
+        """Perform random operations one after another."""
         rng = self.rng
         while not self.is_over:
             await asyncio.sleep(rng.expovariate(4.0))
@@ -137,7 +136,7 @@ class Traffic:
                 elif choice < 0.7:
                     ref.tell(Work(3))
                 elif choice < 0.8:
-                    ref.tell(Mourn(self.worker(node)))
+                    ref.tell(Watch(self.worker(node)))
                 elif choice < 0.9:
                     ref.tell(Guest(stop=rng.random() < 0.5))
                 else:
@@ -147,16 +146,16 @@ class Traffic:
                 self.outcomes[type(error).__name__] += 1
 
     async def short_life(self, node: str) -> None:
-        """An actor that is watched from another node and ends."""
+        """Spawn an actor, have a worker watch it, and stop it."""
         system = self.world[node].system
         brief = system.spawn(Worker)
-        self.worker(node).tell(Mourn(brief))
+        self.worker(node).tell(Watch(brief))
         brief.tell(Work(4))
         await asyncio.sleep(0.2)
         system.stop(brief)
 
-    def trouble(self) -> None:
-        """Now and then a link is cut for a while, or a node pauses."""
+    def inject_fault(self) -> None:
+        """Cut a link for a while, or pause a node."""
         if self.is_over:
             return
         a, b = self.rng.sample(NODES.split(), 2)
@@ -168,7 +167,7 @@ class Traffic:
 
 
 def census() -> Counter[str]:
-    """Objects by class."""
+    """Count the live objects by class."""
     gc.collect()
     return Counter(
         f"{type(each).__module__}.{type(each).__qualname__}" for each in gc.get_objects()
@@ -176,7 +175,7 @@ def census() -> Counter[str]:
 
 
 def settled(world: World, traffic: Traffic) -> tuple[Counter[str], int]:
-    """What is there once the traffic has stopped and all its timeouts are over."""
+    """Stop the traffic, let all timeouts expire, and return the object and block counts."""
     traffic.is_over = True
     world.heal_all()
     world.run_for(s=SETTLE_S)
@@ -192,7 +191,7 @@ def settled(world: World, traffic: Traffic) -> tuple[Counter[str], int]:
 
 
 def _forget_names(world: World) -> None:
-    """Close all links: what was interned on a connection, up to a bound, goes with it."""
+    """Close all links, which frees the names interned on them."""
     ids = [node.system.cluster.self_id for node in world]
     for node in world:
         assert node.transport is not None
@@ -201,35 +200,35 @@ def _forget_names(world: World) -> None:
 
 
 def _bound(class_name: str) -> int:
-    is_fact = class_name == "builtins.tuple" or class_name.startswith("gossip.")
-    return MORE_FACTS_MAX if is_fact else MORE_OBJECTS_MAX
+    is_event = class_name == "builtins.tuple" or class_name.startswith("gossip.")
+    return MORE_EVENTS_MAX if is_event else MORE_OBJECTS_MAX
 
 
 def run_traffic(world: World, *, s: float) -> Traffic:
-    """So many virtual seconds of six users and some trouble."""
+    """Run six users and occasional faults for `s` virtual seconds."""
     traffic = Traffic(world)
     for node in NODES.split():
         for _ in range(2):
             task = world[node].loop.create_task(traffic.user(node))
             world[node].loop.call_later(s + SETTLE_S, task.cancel)
     for at_s in range(20, int(s), 40):
-        world.after(at_s, traffic.trouble)
+        world.after(at_s, traffic.inject_fault)
     world.run_for(s=s)
     return traffic
 
 
 @pytest.mark.slow
-def test_random_traffic_leaves_nothing_behind(how_many: HowMany) -> None:
-    """The second round, as long as it may be, adds nothing to what the first one left."""
+def test_random_traffic_leaks_nothing(how_many: HowMany) -> None:
+    """After two warm-up rounds, a round of any length retains nothing more."""
     s = float(how_many(short=600, long=6 * 3600))
     for message_type in wire.TAGS.values():
-        schema_of(message_type)  # compiled when one first travels, which may be hours from now
+        schema_of(message_type)  # otherwise compiled on first use, which may be hours later
     settings = Settings(stop_timeout_s=1.0)
     with World(5, NODES, settings=settings, into_cut="lost", trace_lines=10) as world:
         world.until_all_up()
         for node in NODES.split():
             for name in WORKERS:
-                # In hours it happens that one fails more often than a minute allows by default.
+                # Over hours, a worker sometimes exceeds the default restart limit.
                 often = Restart(retries=1_000)
                 world.spawn(Worker, name=name, node=node, supervision=often)
         settled(world, run_traffic(world, s=300.0))

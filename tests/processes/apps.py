@@ -1,7 +1,7 @@
-"""Applications that the members of the process tests run (`--app tests.processes.apps:…`).
+"""Applications for the process tests (`--app tests.processes.apps:NAME`).
 
-They write files into $DIRECTORY, named after the member: what a test asserts was written by the
-actors themselves, not by the machinery that is tested.
+They write files named after the member into $DIRECTORY, so that tests assert on what the actors did
+and not on the system's own reports.
 """
 
 from __future__ import annotations
@@ -23,18 +23,17 @@ MOVE_COUNT = 3_000
 
 
 def file(kind: str) -> Path:
-    """`<member>.<kind>` in the test's directory."""
+    """Return the path `<member>.<kind>` in the test's directory."""
     return Path(os.environ["DIRECTORY"]) / f"{os.environ['MEMBER']}.{kind}"
 
 
 class Journal:
-    """Appends one number per line, one write each: whole after a SIGKILL."""
+    """Appends one number per line with a single write, so that lines survive SIGKILL intact."""
 
     def __init__(self, kind: str) -> None:
         self._file = file(kind).open("ab", buffering=0)
 
     def write(self, number: int) -> None:
-        """Append `number`."""
         self._file.write(b"%d\n" % number)
 
 
@@ -53,34 +52,32 @@ class SlowSink(Actor):
 
     @on(Number)
     async def take(self, msg: Number) -> None:
-        """Note the number after the pause: a handler cut short notes nothing."""
+        """Record the number after the pause, so that a cancelled handler records nothing."""
         await asyncio.sleep(0.001)
         self._handled.write(msg.number)
 
 
 class QuickSink(Actor):
-    """Notes each number."""
+    """Records each number."""
 
     def __init__(self) -> None:
         self._handled = Journal("handled")
 
     @on(Number)
     def take(self, msg: Number) -> None:
-        """Note the number."""
         self._handled.write(msg.number)
 
 
 class Stubborn(Actor):
-    """Takes longer to stop than anybody wants to wait."""
+    """Takes a minute to stop."""
 
     async def post_stop(self, reason: object, /) -> None:
-        """Say that the end began, then take long."""
         file("stopping").touch()
         await asyncio.sleep(60)
 
 
 def note_dead_letters(system: ActorSystem) -> None:
-    """Write down the number of each message that became a dead letter here."""
+    """Record the number of each message that becomes a dead letter on this member."""
     dead = Journal("dead")
 
     def note(event: DeadLetter) -> None:
@@ -91,13 +88,13 @@ def note_dead_letters(system: ActorSystem) -> None:
 
 
 async def flood(system: ActorSystem) -> None:
-    """A local actor flooded by a task that never stops by itself."""
+    """Flood a local actor until the process exits."""
     note_dead_letters(system)
     sink = system.spawn(SlowSink, name="sink")
-    keep(asyncio.create_task(_tell_for_ever(sink)))
+    keep(asyncio.create_task(_tell_forever(sink)))
 
 
-async def _tell_for_ever(sink: ActorRef[Number]) -> None:
+async def _tell_forever(sink: ActorRef[Number]) -> None:
     told = Journal("told")
     number = 0
     while True:
@@ -109,13 +106,13 @@ async def _tell_for_ever(sink: ActorRef[Number]) -> None:
 
 
 def sink_singleton(system: ActorSystem) -> None:
-    """A singleton that notes what it handles."""
+    """Start a singleton that records what it handles."""
     note_dead_letters(system)
     system.cluster.singleton.start(type_name="sink", actor=QuickSink)
 
 
 async def singleton_flood(system: ActorSystem) -> None:
-    """The same, and this member tells it MOVE_COUNT numbers, also while it moves."""
+    """Start the sink singleton and send it MOVE_COUNT numbers."""
     note_dead_letters(system)
     sink = system.cluster.singleton.start(type_name="sink", actor=QuickSink)
     keep(asyncio.create_task(_tell_some(sink)))
@@ -130,7 +127,7 @@ async def _tell_some(sink: ActorRef[Number]) -> None:
 
 
 async def report_modules(system: ActorSystem) -> None:
-    """Once this member is up: the names of all modules it has loaded."""
+    """Write the names of all loaded modules once this member is up."""
     keep(asyncio.create_task(_report_modules(system)))
 
 
@@ -151,29 +148,29 @@ def broken(system: ActorSystem) -> None:
 
 
 async def given_up(system: ActorSystem) -> None:
-    """A setup whose own task was cancelled, as clients do when they give up."""
+    """A setup that raises CancelledError from a task of its own."""
     task = asyncio.create_task(asyncio.sleep(60))
     task.cancel()
     await task
 
 
 class NoExceptionError(BaseException):
-    """What no `except Exception` sees."""
+    """An exception that `except Exception` does not catch."""
 
 
 def no_exception(system: ActorSystem) -> None:
-    """A setup that raises it."""
+    """A setup that raises a BaseException."""
     raise NoExceptionError("no such thing")
 
 
 def hold(entered: str = "entered") -> None:
-    """Say that the application is at work, and do not give the loop back."""
+    """Create a marker file and block the thread."""
     (Path(os.environ["DIRECTORY"]) / entered).touch()
     threading.Event().wait(60)
 
 
 def hold_on() -> None:
-    """The same, and swallow what ends it."""
+    """Block like `hold`, and block again when interrupted."""
     try:
         hold()
     except BaseException:
@@ -182,12 +179,12 @@ def hold_on() -> None:
 
 
 def slow_setup(system: ActorSystem) -> None:
-    """A plain setup that takes long."""
+    """A synchronous setup that blocks."""
     hold()
 
 
 async def stubborn_setup(system: ActorSystem) -> None:
-    """An async setup that takes no notice of being cancelled."""
+    """An async setup that blocks when it is cancelled."""
     (Path(os.environ["DIRECTORY"]) / "entered").touch()
     try:
         await asyncio.sleep(60)
@@ -200,7 +197,7 @@ _tasks: set[asyncio.Task[None]] = set()
 
 
 def keep(task: asyncio.Task[None]) -> None:
-    """The loop holds tasks weakly; this holds them."""
+    """Keep a strong reference to `task`; the loop holds only a weak one."""
     _tasks.add(task)
 
 
@@ -210,15 +207,13 @@ class GoOn:
 
 
 class Undying(Actor):
-    """A singleton whose handler survives every cancellation, and notes its steps."""
+    """A singleton whose handler ignores cancellation and records its steps."""
 
     def pre_start(self) -> None:
-        """Begin at once."""
         self.context.self.tell(GoOn())
 
     @on(GoOn)
     async def go_on(self, msg: GoOn) -> None:
-        """Step for ever."""
         journal, number = Journal("steps"), 0
         while True:
             with contextlib.suppress(asyncio.CancelledError):
@@ -228,7 +223,7 @@ class Undying(Actor):
 
 
 def undying(system: ActorSystem) -> None:
-    """An undying singleton, and beside it an undying task that is no actor's."""
+    """Start a singleton and a plain task that both ignore cancellation."""
 
     async def run() -> None:
         while True:
@@ -239,11 +234,11 @@ def undying(system: ActorSystem) -> None:
     KEPT.append(asyncio.get_running_loop().create_task(run()))
 
 
-KEPT: list[asyncio.Task[None]] = []  # the loop itself holds tasks weakly only
+KEPT: list[asyncio.Task[None]] = []  # the loop holds only weak references
 
 
 class Counting(Actor):
-    """Hosts, and does nothing."""
+    """An idle singleton."""
 
 
 def counting(system: ActorSystem) -> None:
@@ -252,7 +247,7 @@ def counting(system: ActorSystem) -> None:
 
 
 def with_helper(system: ActorSystem) -> None:
-    """The same, and a process beside it, which outlives a killed member."""
+    """Start the singleton and a child process that would outlive a killed member."""
     helper = subprocess.Popen([sys.executable, "-c", "import time; time.sleep(300)"])
     path = Path(os.environ["DIRECTORY"]) / f"helper.{os.getpid()}"
     path.write_text(str(helper.pid))

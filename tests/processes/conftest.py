@@ -1,4 +1,4 @@
-"""Members for a test: started in its directory, gone when it ends."""
+"""The `members` fixture: real processes that run in the test's directory and end with it."""
 
 from __future__ import annotations
 

@@ -1,8 +1,7 @@
-"""A member of the one-way-cut test: its application, and how it runs behind proxies.
+"""A member for the one-way partition test. Its application writes `/cluster` to `<member>.state`.
 
-The application writes what `/cluster` shows to `<member>.state`. `python -m
-tests.processes.cut_member LOOP PORT DATA_PORT SEED_PORT WAYS` is a member whose every dial to a
-port in WAYS goes to the proxy there: nothing else of it differs from `python -m node`.
+`python -m tests.processes.cut_member LOOP PORT DATA_PORT SEED_PORT PROXIES` runs a member that
+dials the ports in PROXIES through their proxies and otherwise behaves like `python -m node`.
 """
 
 from __future__ import annotations
@@ -19,11 +18,11 @@ from node.logs import configure_logging
 from tests.conftest import LOOPS
 
 STATE_EVERY_S = 0.05
-_tasks: list[asyncio.Task[None]] = []  # the loop itself holds tasks weakly only
+_tasks: list[asyncio.Task[None]] = []  # the loop holds only weak references
 
 
 def setup(system: ActorSystem) -> None:
-    """Write the state from now on, whole at each moment."""
+    """Keep replacing the state file atomically."""
     _tasks.append(asyncio.create_task(_write_states(system)))
 
 

@@ -1,4 +1,4 @@
-"""An application whose import takes long: it loads a model, or waits for a database."""
+"""An application whose import blocks."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An application whose import takes long and swallows what ends it."""
+"""An application whose import blocks, and blocks again when interrupted."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ def test_seed_does_not_bootstrap_beside_the_successors_of_its_peers(members, is_
     members.wait_all_up([b, c])
     stop(members, b, signal.SIGTERM)
     again = launch("a-again", "a")
-    if is_shared:  # the file of b leads it to c
+    if is_shared:  # b's state file leads it to c
         members.wait_all_up([again, c])
         assert not again.seen("founded")
         assert main(["bootstrap", "--http", again.http]) == 1

@@ -1,4 +1,4 @@
-"""Real members: they form one cluster, host a singleton, survive kill -9, leave in order."""
+"""Real members form one cluster, host a singleton, survive kill -9 and leave gracefully."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ COUNTER = "counter"
 
 
 def instances(members: Sequence[Member], ends: dict[str, float]) -> list[tuple[float, float]]:
-    """When each instance ran, by the histories; `ends` says when a killed member ended."""
+    """Return each instance's lifetime from the histories. `ends` gives the times of kills."""
     spans = []
     for member in members:
         starts = [line.at_s for line in member.seen("started", singleton=COUNTER)]
@@ -29,8 +29,8 @@ def instances(members: Sequence[Member], ends: dict[str, float]) -> list[tuple[f
     return sorted(spans)
 
 
-def test_kill_9_moves_the_singleton_and_a_leave_moves_it_faster(members: Members) -> None:
-    """The demo's scenario. I-152: at no instant two instances, over the whole run."""
+def test_singleton_fails_over_after_sigkill_and_after_a_leave(members: Members) -> None:
+    """I-152: two instances never overlap."""
     three = members.start_three()
     members.wait_all_up(three)
     first = members.host_of(COUNTER)
@@ -49,13 +49,12 @@ def test_kill_9_moves_the_singleton_and_a_leave_moves_it_faster(members: Members
         assert stopped_at_s <= started_at_s
     kill_gap_s = spans[1][0] - spans[0][1]
     leave_gap_s = spans[2][0] - spans[1][1]
-    # A proven crash, and no waiting for the hand-over timeout (10 s).
+    # The crash is proven, so the 10 s hand-over timeout does not apply.
     assert kill_gap_s < 5.0
     assert leave_gap_s < 1.0
 
 
 def test_the_oldest_member_hosts(members: Members) -> None:
-    """The host is chosen from membership alone, by age."""
     first = members.start("a", port=free_port())
     members.wait_all_up([first])
     second = members.start("b", port=free_port(), seeds=[first.port])
@@ -65,8 +64,8 @@ def test_the_oldest_member_hosts(members: Members) -> None:
 
 
 @pytest.mark.slow
-def test_symmetric_starts_form_one_cluster_each(tmp_path: Path, how_many: HowMany) -> None:
-    """I-82: five processes with one seed list, started at once, are one cluster, every time."""
+def test_simultaneous_starts_form_one_cluster(tmp_path: Path, how_many: HowMany) -> None:
+    """I-82: five processes share one seed list."""
     for attempt in range(how_many(short=3, long=20)):
         directory = tmp_path / str(attempt)
         directory.mkdir()
@@ -84,8 +83,7 @@ def test_symmetric_starts_form_one_cluster_each(tmp_path: Path, how_many: HowMan
             assert [m for m in five if m.seen("started", singleton=COUNTER)] == [host]
 
 
-def test_a_member_alone_ends_in_order(members: Members) -> None:
-    """SIGTERM and SIGINT are exit code 0, also without anybody to hand over to."""
+def test_single_member_exits_gracefully_on_sigterm_and_sigint(members: Members) -> None:
     for number in (signal.SIGTERM, signal.SIGINT):
         member = members.start(number.name, port=free_port())
         members.wait_all_up([member])
@@ -94,8 +92,7 @@ def test_a_member_alone_ends_in_order(members: Members) -> None:
         assert len(member.seen("stopped", singleton=COUNTER)) == 1
 
 
-def test_sigterm_while_still_looking_for_the_cluster(members: Members) -> None:
-    """A member that waits for its seeds ends in order as well."""
+def test_member_waiting_for_its_seeds_exits_gracefully_on_sigterm(members: Members) -> None:
     mute, port = free_ports(2)
     member = members.start("a", port=port, seeds=[mute])
     members.wait("a listens", lambda: member.seen("bound"))
@@ -104,8 +101,7 @@ def test_sigterm_while_still_looking_for_the_cluster(members: Members) -> None:
     assert member.seen("member_up") == []
 
 
-def test_a_second_signal_ends_at_once(members: Members) -> None:
-    """The operator's last word: the process ends although an actor has not stopped."""
+def test_second_signal_exits_without_waiting_for_actors(members: Members) -> None:
     member = members.start("a", port=free_port(), app="tests.processes.apps:stubborn")
     members.wait_all_up([member])
     members.end(member, signal.SIGTERM)
@@ -115,8 +111,7 @@ def test_a_second_signal_ends_at_once(members: Members) -> None:
     assert members.wait_end(member) == 128 + signal.SIGTERM
 
 
-def test_a_member_without_http_loads_nothing_heavy(members: Members) -> None:
-    """aiohttp, prometheus_client, kubernetes_asyncio and rich cost those who use them."""
+def test_member_without_http_imports_no_heavy_packages(members: Members) -> None:
     member = members.start("a", port=free_port(), app="tests.processes.apps:report_modules")
     members.wait_all_up([member])
     report = members.directory / "a.modules"

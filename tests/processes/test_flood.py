@@ -1,4 +1,4 @@
-"""SIGTERM in a flood of messages: what reached a mailbox is handled, the rest is a dead letter."""
+"""SIGTERM under load: queued messages are handled, and the rest become dead letters."""
 
 from __future__ import annotations
 
@@ -11,26 +11,26 @@ from tests.processes.apps import FLOOD_BACKLOG, MOVE_COUNT
 
 
 def numbers(path: Path) -> list[int]:
-    """What a journal of `tests.processes.apps` has noted so far."""
+    """Return the numbers in a journal of `tests.processes.apps`."""
     return [int(line) for line in path.read_text().split()] if path.exists() else []
 
 
-def test_what_reached_the_mailbox_is_handled(members: Members) -> None:
-    """I-143: told = handled + dead letters, in order, and no hole in what was handled."""
+def test_queued_messages_are_handled_on_sigterm(members: Members) -> None:
+    """I-143: every message is either handled, in order and without gaps, or a dead letter."""
     member = members.start("a", port=free_port(), app="tests.processes.apps:flood")
-    handled, told, dead = (members.directory / f"a.{kind}" for kind in ("handled", "told", "dead"))
+    handled, sent, dead = (members.directory / f"a.{kind}" for kind in ("handled", "told", "dead"))
     members.wait("a flood", lambda: len(numbers(handled)) > FLOOD_BACKLOG)
-    told_before = numbers(told)[-1]
+    sent_before = numbers(sent)[-1]
     members.end(member, signal.SIGTERM)
     assert members.wait_end(member) == 0, member.log()
     handled_numbers = numbers(handled)
-    assert len(handled_numbers) >= told_before
+    assert len(handled_numbers) >= sent_before
     assert handled_numbers == list(range(1, len(handled_numbers) + 1))
-    assert handled_numbers + numbers(dead) == numbers(told)
+    assert handled_numbers + numbers(dead) == numbers(sent)
 
 
 def test_a_leave_moves_a_flooded_singleton_without_loss(members: Members) -> None:
-    """I-53: each number told to a singleton that moves is handled once, in order."""
+    """I-53: each number is handled once, in order."""
     ports = free_ports(2)
     host = members.start("a", port=ports[0], app="tests.processes.apps:sink_singleton")
     members.wait_all_up([host])

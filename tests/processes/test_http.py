@@ -1,4 +1,4 @@
-"""The HTTP of real members, and the commands that talk to it."""
+"""The HTTP API of real members, and the admin commands that use it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from node.cli.admin import Connection, RefusedError
 
 
 def ask(member: Member, method: str, path: str) -> object:
-    """The JSON a member answers."""
+    """Return the member's JSON reply."""
     assert member.http is not None
     host, port = member.http.split(":")
     return Connection(host, int(port), 10.0).ask(method, path)
@@ -35,7 +35,7 @@ def command(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 
 def serving(members: Members, member: Member) -> Member:
-    """The member, once it serves HTTP and is ready."""
+    """Wait until the member serves HTTP and sees all members up, and return it."""
 
     def ready() -> bool:
         result = command("members", "--http", str(member.http))
@@ -72,7 +72,7 @@ def test_every_member_shows_the_same_cluster(members: Members) -> None:
 
 
 def wait_ready(members: Members, member: Member) -> None:
-    """Until /health/ready answers 200."""
+    """Wait until /health/ready returns 200."""
 
     def ready() -> bool:
         try:
@@ -85,7 +85,7 @@ def wait_ready(members: Members, member: Member) -> None:
 
 
 def singletons(members: Members, member: Member, host: Member) -> list[dict[str, object]]:
-    """/singletons, once the member knows the host."""
+    """Return /singletons once the member knows the host."""
 
     def known() -> object:
         rows = ask(member, "GET", "/singletons")
@@ -98,7 +98,6 @@ def singletons(members: Members, member: Member, host: Member) -> list[dict[str,
 
 
 def test_status_and_leave_from_the_command_line(members: Members) -> None:
-    """`status` shows all, `leave` ends one member in order, the others go on."""
     three = members.start_three(http=True)
     members.wait_all_up(three)
     leaver = serving(members, three[2])
@@ -120,7 +119,7 @@ def test_status_and_leave_from_the_command_line(members: Members) -> None:
 
 @pytest.mark.slow
 def test_move_from_the_command_line(members: Members) -> None:
-    """Asked of a member that does not host it; where it cannot go is said, and what could be."""
+    """The request goes to a member that is not the host. A refusal lists the eligible members."""
     three = members.start_three(http=True)
     members.wait_all_up(three)
     host = members.host_of("counter")
@@ -141,7 +140,6 @@ def test_move_from_the_command_line(members: Members) -> None:
 
 @pytest.mark.slow
 def test_shards_from_the_command_line(members: Members) -> None:
-    """The map of all three, an order to rebalance, and what is no type."""
     three = members.start_three(http=True, app="examples.carts:setup")
     members.wait_all_up(three)
     asked = serving(members, three[1])
@@ -151,22 +149,21 @@ def test_shards_from_the_command_line(members: Members) -> None:
     assert shown.stdout.startswith(f"cart: 60 shards, coordinator {three[0].address}\n")
     (row,) = json.loads(command("shards", "--json", "--http", str(asked.http)).stdout)
     assert (row["type"], row["shard_count"]) == ("cart", 60)
-    ordered = command("rebalance", "cart", "--http", str(asked.http))
-    assert ordered.returncode == 0, ordered.stderr
-    assert ordered.stdout.startswith("started rebalancing cart")
+    result = command("rebalance", "cart", "--http", str(asked.http))
+    assert result.returncode == 0, result.stderr
+    assert result.stdout.startswith("started rebalancing cart")
     nothing = command("rebalance", "boots", "--http", str(asked.http))
     assert nothing.returncode == 1
     assert "knows no sharded type 'boots'" in nothing.stderr
 
 
 def status(member: Member) -> str:
-    """What `status` prints."""
     return command("status", "--http", str(member.http)).stdout
 
 
 @pytest.mark.slow
 def test_down_from_the_command_line(members: Members) -> None:
-    """The member that is downed stops in order and ends with 11; the command waits for it."""
+    """The downed member stops gracefully with exit code 11, and the command waits for it."""
     ports = free_ports(3)
     three = [
         members.start(
@@ -183,9 +180,9 @@ def test_down_from_the_command_line(members: Members) -> None:
     unknown = command("down", "127.0.0.1:1", "--http", str(asked.http))
     assert unknown.returncode == 1
     assert "127.0.0.1:1 is not a known member" in unknown.stderr
-    ordered = command("down", three[2].address, "--http", str(asked.http))
-    assert ordered.returncode == 0, ordered.stderr
-    assert ordered.stdout == f"{three[2].address} is down\n"
+    result = command("down", three[2].address, "--http", str(asked.http))
+    assert result.returncode == 0, result.stderr
+    assert result.stdout == f"{three[2].address} is down\n"
     assert members.wait_end(three[2]) == 11
     wait_gone(members, three[1], three[2])
     shown = command("status", "--http", str(asked.http))
@@ -196,7 +193,7 @@ def test_down_from_the_command_line(members: Members) -> None:
 
 
 def wait_gone(members: Members, member: Member, leaver: Member) -> None:
-    """Until `member` no longer counts `leaver`, and nobody else is missing."""
+    """Wait until `member` has removed `leaver`, and check that it removed no other."""
 
     def gone() -> bool:
         return bool(member.seen("member_removed"))
@@ -206,8 +203,7 @@ def wait_gone(members: Members, member: Member, leaver: Member) -> None:
     assert leaver.address in line.detail
 
 
-def test_http_ends_with_its_member(members: Members) -> None:
-    """A member that serves HTTP exits with 0 on SIGTERM like any other."""
+def test_member_that_serves_http_exits_cleanly_on_sigterm(members: Members) -> None:
     member = members.start("a", port=free_port(), http=True)
     members.wait_all_up([member])
     serving(members, member)

@@ -1,7 +1,4 @@
-"""A singleton under a lease, with real members and a real store: crash, outage, pause, leave.
-
-When it ran is what the members' histories say.
-"""
+"""A leased singleton with real members and a real store: crash, outage, pause and leave."""
 
 from __future__ import annotations
 
@@ -25,7 +22,7 @@ SINGLETON = "counter"
 
 
 def start(members: Members, tmp_path: Path, *flags: str) -> list[Member]:
-    """Three members, one store."""
+    """Start three members that share one store."""
     arguments = (
         *(
             "--protection",
@@ -40,7 +37,7 @@ def start(members: Members, tmp_path: Path, *flags: str) -> list[Member]:
     )
     three = members.start_three(http=True, arguments=arguments)
     members.wait_all_up(three)
-    # Who knows no view that all agreed on can not decide: a fault before that ends all.
+    # A member without an agreed view cannot decide, so an earlier fault would down all.
     members.wait(
         "all know an agreed view",
         lambda: all(ask(one, "/cluster")["downing"]["agreed_members"] == 3 for one in three),
@@ -63,13 +60,12 @@ def ask(member: Member, path: str) -> Any:
         return json.loads(answer.read())
 
 
-def words(member: Member) -> str:
-    """Why it runs there, or why not."""
+def explanation(member: Member) -> str:
+    """Return the member's explanation of its singletons' state."""
     return " ".join(row["explain"] for row in ask(member, "/singletons"))
 
 
-def test_a_killed_host_is_respected_for_its_ttl(members: Members, tmp_path: Path) -> None:
-    """Proven dead at once, and replaced when the lease is over."""
+def test_successor_waits_for_the_ttl_of_a_killed_host(members: Members, tmp_path: Path) -> None:
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)
     (lease,) = ask(host, "/leases")
@@ -80,8 +76,8 @@ def test_a_killed_host_is_respected_for_its_ttl(members: Members, tmp_path: Path
     assert TTL_S / 2 < started_at - at_s < TTL_S + 2.0
     (later,) = [row for row in ask(other, "/leases") if row["held_by_us"]]
     assert int(later["token"]) > int(lease["token"])
-    told = {line.token for line in other.seen("started", singleton=SINGLETON)}
-    assert told == {later["token"]}
+    recorded = {line.token for line in other.seen("started", singleton=SINGLETON)}
+    assert recorded == {later["token"]}
     shown = subprocess.run(
         [sys.executable, "-m", "node", "status", "--http", str(other.http)],
         capture_output=True, text=True, timeout=30, check=True,
@@ -90,8 +86,7 @@ def test_a_killed_host_is_respected_for_its_ttl(members: Members, tmp_path: Path
     assert later["token"] in shown
 
 
-def test_a_leave_releases_it(members: Members, tmp_path: Path) -> None:
-    """Long before the ttl."""
+def test_graceful_leave_releases_the_lease_before_its_ttl(members: Members, tmp_path: Path) -> None:
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)
     at_s = boottime_s()
@@ -104,10 +99,9 @@ def test_a_leave_releases_it(members: Members, tmp_path: Path) -> None:
     assert started[0] - at_s < TTL_S / 2
 
 
-def test_a_store_outage_stops_it_everywhere_until_the_store_is_back(
+def test_store_outage_stops_the_singleton_until_the_store_returns(
     members: Members, tmp_path: Path
 ) -> None:
-    """Before its deadline, and back by itself."""
     three = start(members, tmp_path)
     members.host_of(SINGLETON)
     with closing(sqlite3.connect(tmp_path / "leases.db", isolation_level=None)) as lock:
@@ -119,7 +113,7 @@ def test_a_store_outage_stops_it_everywhere_until_the_store_is_back(
         )
         members.wait(
             "all wait for the store",
-            lambda: any("nobody can tell" in words(one) for one in three),
+            lambda: any("nobody can tell" in explanation(one) for one in three),
         )
         assert not [each for each in events(three, down_s) if each[2] == "started"]
         lock.execute("ROLLBACK")
@@ -128,10 +122,7 @@ def test_a_store_outage_stops_it_everywhere_until_the_store_is_back(
     assert all(member.running for member in three)
 
 
-def test_a_host_that_was_stopped_for_longer_than_its_ttl_is_replaced_and_stops(
-    members: Members, tmp_path: Path
-) -> None:
-    """With a strategy or without one the lease has moved on."""
+def test_host_paused_beyond_its_ttl_is_replaced_and_stops(members: Members, tmp_path: Path) -> None:
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)
     at_s = boottime_s()

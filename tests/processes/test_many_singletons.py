@@ -1,6 +1,6 @@
-"""Two hundred singletons on one cluster start, move and stop together, with and without leases.
+"""Two hundred singletons start, move and stop together, with and without leases.
 
-Guards S1, S7 and I-28: each has one host at any time, by the histories.
+The histories must show at most one host for each at any time (I-28).
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ APP = "tests.processes.apps:two_hundred"
 
 
 def hosts(member: Member) -> dict[str, str | None]:
-    """Who hosts which, as this member sees it."""
+    """Return each singleton's host as this member sees it."""
     with urllib.request.urlopen(f"http://{member.http}/singletons", timeout=20) as answer:
         return {row["name"]: row["host"] for row in json.loads(answer.read())}
 
 
 def spans(members: Sequence[Member]) -> dict[str, list[tuple[float, float]]]:
-    """When each ran, by what all histories say; in order of their begin."""
+    """Return the lifetimes of each singleton's instances, sorted by start."""
     found: dict[str, list[tuple[float, float]]] = {}
     for member in members:
         begun: dict[str, float] = {}
@@ -60,8 +60,8 @@ def test_two_hundred_start_move_and_stop(members: Members, tmp_path: Path, lease
     host = next(member for member in three if member.address == hosts(three[0])["job-000"])
     other = next(member for member in three if member is not host)
     for number in range(0, COUNT, 4):
-        order = json.dumps({"name": f"job-{number:03d}", "to": other.address}).encode()
-        request = urllib.request.Request(f"http://{host.http}/singletons/move", data=order)
+        body = json.dumps({"name": f"job-{number:03d}", "to": other.address}).encode()
+        request = urllib.request.Request(f"http://{host.http}/singletons/move", data=body)
         with urllib.request.urlopen(request, timeout=40) as answer:
             assert json.loads(answer.read())["host"] == other.address
     at_s = boottime_s()
@@ -75,7 +75,7 @@ def test_two_hundred_start_move_and_stop(members: Members, tmp_path: Path, lease
         assert members.wait_end(member) == 0
     found = spans(three)
     assert len(found) == COUNT
-    assert sum(map(len, found.values())) >= 2 * COUNT, "all of the host moved, when it left"
+    assert sum(map(len, found.values())) >= 2 * COUNT, "every singleton moved at least once"
     for name, tenures in found.items():
         for (_, end_s), (begin_s, _) in itertools.pairwise(tenures):
             assert end_s <= begin_s, f"{name} ran twice"

@@ -1,4 +1,4 @@
-"""What operators and strangers do wrong: a text that helps and an exit code, or a counted drop."""
+"""Operator mistakes get a helpful error and an exit code. Stray connections are harmless."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def ends_with(
     app: str = COUNTER_APP,
     arguments: Sequence[str] = (),
 ) -> Member:
-    """Start a member that must end by itself, with this exit code and these words on stderr."""
+    """Start a member and check that it exits with `code` and logs all `texts`."""
     port = free_port()
     member = members.start("x", port=port, seeds=seeds, app=app, arguments=arguments)
     assert members.wait_end(member) == code, member.log()
@@ -32,8 +32,7 @@ def ends_with(
     return member
 
 
-def test_a_control_port_in_use(members: Members) -> None:
-    """Exit code 5: which port, and what to do."""
+def test_control_port_in_use_exits_with_5(members: Members) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         member = members.start("x", port=port)
@@ -43,8 +42,7 @@ def test_a_control_port_in_use(members: Members) -> None:
         assert "Traceback" not in member.log()
 
 
-def test_a_data_port_in_use(members: Members) -> None:
-    """The same for the other lane; the control port is free again."""
+def test_data_port_in_use_exits_with_5_and_frees_the_control_port(members: Members) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = str(taken.getsockname()[1])
         member = ends_with(members, 5, f":{port}: another process", arguments=["--data-port", port])
@@ -52,21 +50,18 @@ def test_a_data_port_in_use(members: Members) -> None:
         pass
 
 
-def test_an_http_port_in_use(members: Members) -> None:
-    """The same for HTTP, before the member joins."""
+def test_http_port_in_use_exits_with_5_before_joining(members: Members) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         address = f"127.0.0.1:{taken.getsockname()[1]}"
         member = ends_with(members, 5, f"http={address}", arguments=["--http", address])
         assert member.seen("member_up") == []
 
 
-def test_a_seed_that_does_not_resolve(members: Members) -> None:
-    """Exit code 4: which name, and what to do."""
+def test_unresolvable_seed_exits_with_4(members: Members) -> None:
     ends_with(members, 4, "no-such-host.invalid", "--seed", seeds=["no-such-host.invalid:25520"])
 
 
 def test_one_seed_that_resolves_is_enough(members: Members) -> None:
-    """A name that does not resolve now must not keep a member out of its cluster."""
     ports = free_ports(2)
     first = members.start("a", port=ports[0])
     members.wait_all_up([first])
@@ -85,8 +80,9 @@ def test_one_seed_that_resolves_is_enough(members: Members) -> None:
         ("tests.processes.apps:no_exception", "raised in its setup: NoExceptionError: no such"),
     ],
 )
-def test_an_application_that_fails(members: Members, app: str, text: str) -> None:
-    """Exit code 6, naming what failed; the member never joined and its port is free again."""
+def test_failing_application_exits_with_6_before_joining(
+    members: Members, app: str, text: str
+) -> None:
     member = ends_with(members, 6, text, app=app)
     assert member.seen("member_up") == []
     with socket.create_server(("127.0.0.1", member.port)):
@@ -96,22 +92,22 @@ def test_an_application_that_fails(members: Members, app: str, text: str) -> Non
 @pytest.mark.parametrize(
     ("host", "text"),
     [
-        ("192.0.2.1", "--insecure"),  # anybody in reach could join
+        ("192.0.2.1", "--insecure"),  # any reachable peer could join
         ("0.0.0.0", "use the address"),  # I-84
     ],
 )
-def test_outside_loopback_without_keys(members: Members, host: str, text: str) -> None:
-    """Exit code 2 and what to do; a wildcard is refused whatever else is given."""
+def test_non_loopback_host_without_keys_exits_with_2(
+    members: Members, host: str, text: str
+) -> None:
     ends_with(members, 2, host, text, arguments=["--host", host])
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
 @pytest.mark.parametrize("where", ["slow_import:setup", "apps:slow_setup"])
-def test_a_signal_while_the_application_is_not_ready(
+def test_signal_during_application_startup_exits_cleanly(
     members: Members, number: signal.Signals, where: str
 ) -> None:
-    """A clean end with one line, not a traceback: nothing was joined, so nothing is left."""
-    member = in_its_application(members, where)
+    member = start_blocked(members, where)
     members.end(member, number)
     assert members.wait_end(member) == 0, member.log()
     assert f"stopped before joining signal={number.name}" in member.log()
@@ -120,31 +116,33 @@ def test_a_signal_while_the_application_is_not_ready(
 
 
 @pytest.mark.parametrize("where", ["stubborn_import:setup", "apps:stubborn_setup"])
-def test_a_second_signal_ends_an_application_that_holds_on(members: Members, where: str) -> None:
-    """Exit code 128 + n at once, whatever the application catches."""
-    member = in_its_application(members, where)
+def test_second_signal_exits_even_if_the_application_catches_the_first(
+    members: Members, where: str
+) -> None:
+    """The exit code is 128 plus the signal number."""
+    member = start_blocked(members, where)
     members.end(member, signal.SIGINT)
     members.wait("the first signal is caught", lambda: (members.directory / "caught").exists())
     members.end(member, signal.SIGTERM)
     assert members.wait_end(member) == 128 + signal.SIGTERM
 
 
-def in_its_application(members: Members, app: str) -> Member:
-    """A member that is being held by its application, which says so by a file."""
+def start_blocked(members: Members, app: str) -> Member:
+    """Start a member and wait until its application blocks."""
     member = members.start("x", port=free_port(), app=f"tests.processes.{app}")
-    members.wait("the application holds it", lambda: (members.directory / "entered").exists())
+    members.wait("the application blocks", lambda: (members.directory / "entered").exists())
     return member
 
 
 @pytest.mark.parametrize("seed", ["a..b:25520", f"{'x' * 70}:25520", "[::1:5", "a:b"])
-def test_a_malformed_seed(members: Members, seed: str) -> None:
-    """Exit code 2 before anything is bound."""
+def test_malformed_seed_exits_with_2_before_binding(members: Members, seed: str) -> None:
     member = ends_with(members, 2, f"seed={seed!r} is not a valid HOST:PORT", seeds=[seed])
     assert "bound" not in member.log()
 
 
-def test_files_that_cannot_be_used(members: Members, tmp_path: Path) -> None:
-    """Exit code 2 with key, value and mend: the operator learns it now, not when it is needed."""
+def test_unusable_state_dir_or_token_file_exits_with_2_at_startup(
+    members: Members, tmp_path: Path
+) -> None:
     (tmp_path / "file").write_text("")
     state_dir, none = str(tmp_path / "file" / "x"), str(tmp_path / "none")
     ends_with(members, 2, f"state_dir={state_dir!r} cannot", arguments=["--state-dir", state_dir])
@@ -175,10 +173,10 @@ def test_a_damaged_state_file_blocks_bootstrap_until_found_is_given(
     members.wait_all_up([members.start("c", port=port, arguments=[*arguments, "--found"])])
 
 
-def test_variables_of_a_kubernetes_service(
+def test_kubernetes_service_variables_are_ignored_with_one_log_line(
     members: Members, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A Service called `tenure` in the namespace: one line at info, and the member starts."""
+    """Kubernetes sets them when the namespace has a Service named `tenure`."""
     service = {"TENURE_SERVICE_HOST": "10.0.0.7", "TENURE_PORT": "tcp://10.0.0.7:25520"}
     monkeypatch.setattr(processes, "clean_environment", lambda: {**clean_environment(), **service})
     member = members.start("a", port=free_port())
@@ -187,8 +185,7 @@ def test_variables_of_a_kubernetes_service(
     assert 'variables="TENURE_PORT TENURE_SERVICE_HOST"' in member.log()
 
 
-def test_a_wrong_setting(members: Members) -> None:
-    """Exit code 2 with key, value and mend."""
+def test_invalid_setting_exits_with_2(members: Members) -> None:
     ends_with(members, 2, "hand_over_timeout_s=-1", arguments=["--hand-over-timeout-s", "-1"])
 
 
@@ -201,10 +198,9 @@ def test_a_wrong_setting(members: Members) -> None:
         (["--frame-bytes-max", "100000"], ["frame_bytes_max", "100000", "8388608"]),
     ],
 )
-def test_a_member_that_does_not_fit_is_refused(
+def test_member_with_mismatched_settings_exits_with_3_and_both_values(
     members: Members, arguments: Sequence[str], texts: Sequence[str]
 ) -> None:
-    """Exit code 3 with both values; the cluster goes on."""
     member = members.start("a", port=free_port())
     members.wait_all_up([member])
     ends_with(members, 3, *texts, seeds=[member.port], arguments=arguments)
@@ -214,24 +210,24 @@ def test_a_member_that_does_not_fit_is_refused(
 
 
 def test_an_http_client_on_the_lanes_is_harmless(members: Members) -> None:
-    """Both lanes drop a stranger's bytes and go on; the next member joins as ever."""
+    """Both lanes drop the bytes, and another member can still join."""
     control, data, other = free_ports(3)
     member = members.start("a", port=control, arguments=["--data-port", str(data)])
     members.wait_all_up([member])
-    strangers = [talk_http(port) for port in (control, data) for _ in range(20)]
+    clients = [talk_http(port) for port in (control, data) for _ in range(20)]
     second = members.start("b", port=other, seeds=[control])
     members.wait_all_up([member, second])
-    for stranger in strangers:
-        stranger.close()
+    for client in clients:
+        client.close()
     assert member.running
-    # One line per reason at most, however many strangers come.
+    # The log has at most one line per reason, however many clients connect.
     assert len(member.log().splitlines()) < 40
     members.end(member, signal.SIGTERM)
     assert members.wait_end(member) == 0
 
 
 def talk_http(port: int) -> socket.socket:
-    """A connection on which a browser or a probe has spoken, and waits for an answer."""
+    """Send an HTTP request to `port` and return the open connection."""
     connection = socket.create_connection(("127.0.0.1", port), timeout=5)
     connection.sendall(b"GET /cluster HTTP/1.1\r\nHost: localhost\r\n\r\n" + b"x" * 500)
     return connection

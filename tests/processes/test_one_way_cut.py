@@ -1,8 +1,7 @@
-"""What goes from one host to another gets lost, the other way passes: shown, nobody goes, it heals.
+"""A one-way link failure between real members is reported, removes no member, and heals.
 
-With root each member is on a host of its own (a network namespace) and packets are lost. Without,
-they only reach each other through proxies that hold one way back, which is the milder cut; the name
-of the test says which it was.
+As root, each member runs in its own network namespace and packets are dropped. Otherwise the
+members talk through proxies that hold back one direction, which is a milder fault.
 """
 
 from __future__ import annotations
@@ -28,13 +27,13 @@ TIMEOUT_S = 60.0
 
 
 class Network(Protocol):
-    """What can lose what goes one way."""
+    """A network that can fail in one direction."""
 
     def cut(self, source: int, target: int) -> None:
-        """From now on."""
+        """Stop the traffic from `source` to `target`."""
 
     def heal(self, source: int, target: int) -> None:
-        """Until now."""
+        """Restore it."""
 
 
 class Three:
@@ -47,19 +46,19 @@ class Three:
         self._wait = members.wait
 
     def start(self, command: list[str]) -> None:
-        """The next member."""
+        """Start the next member."""
         name = NAMES[len(self.started)]
         log = self._directory / f"{name}.log"
         process = spawn(command, log, MEMBER=name, DIRECTORY=str(self._directory))
         self.started.append(Process(name, process, log))
 
     def states(self) -> list[dict[str, Any]]:
-        """What each shows as `/cluster`."""
+        """Return each member's `/cluster` state."""
         files = [self._directory / f"{name}.state" for name in NAMES]
         return [json.loads(file.read_text()) for file in files if file.exists()]
 
     def wait(self, what: str, fact: Any) -> None:
-        """Raises `NotSeenError` with what they show."""
+        """Wait for `fact`. On failure, add the members' states to the error."""
 
         def seen() -> bool:
             ended = [one.log() for one in self.started if not one.running]
@@ -72,8 +71,8 @@ class Three:
             error.add_note(json.dumps(self.states(), indent=1))
             raise
 
-    def are_whole(self) -> bool:
-        """All see three up, reachable and unsuspected, over links of which none fails."""
+    def are_healthy(self) -> bool:
+        """Return whether every member sees three healthy members and no failing link."""
         states = self.states()
         return len(states) == len(NAMES) and all(
             len(state["members"]) == len(NAMES)
@@ -86,7 +85,6 @@ class Three:
         )
 
     def close(self) -> None:
-        """Kill and reap."""
         for one in self.started:
             one.process.kill()
         for one in self.started:
@@ -115,14 +113,16 @@ def _behind_proxies(directory: Path) -> Iterator[Three]:
             three = Three(directory, members, proxies)
             try:
                 for number, own in enumerate(ports):
-                    ways = {
+                    proxy_ports = {
                         port: proxies.way(number, other)
                         for other, theirs in enumerate(ports)
                         for port in theirs
                         if other != number
                     }
                     member = [sys.executable, "-m", "tests.processes.cut_member", loop_name()]
-                    three.start([*member, *map(str, own), str(ports[A][0]), json.dumps(ways)])
+                    three.start(
+                        [*member, *map(str, own), str(ports[A][0]), json.dumps(proxy_ports)]
+                    )
                 yield three
             finally:
                 three.close()
@@ -133,15 +133,14 @@ KINDS = {"namespaces": _on_hosts, "proxies": _behind_proxies}
 
 @pytest.fixture(params=[pytest.param("namespaces", marks=pytest.mark.namespaces), "proxies"])
 def three(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Three]:
-    """Three members, in each network that can be made here."""
+    """Three members, in each kind of network."""
     yield from KINDS[request.param](tmp_path)
 
 
 @pytest.mark.slow
-def test_a_one_way_cut_is_shown_removes_nobody_and_heals(three: Three) -> None:
-    """I-86: what A sends to B is lost; C reaches both. A member shows the link between them as
-    failing, all three stay members that are up, and once it passes again nothing fails."""
-    three.wait("three are up", three.are_whole)
+def test_one_way_link_failure_is_reported_removes_no_member_and_heals(three: Three) -> None:
+    """I-86: traffic from A to B is lost, and C reaches both."""
+    three.wait("three are up", three.are_healthy)
     three.network.cut(A, B)
 
     def shown() -> list[Any]:
@@ -155,5 +154,5 @@ def test_a_one_way_cut_is_shown_removes_nobody_and_heals(three: Three) -> None:
     for state in states:
         assert [one["status"] for one in state["members"]] == ["up"] * len(NAMES)
     three.network.heal(A, B)
-    three.wait("all is whole again", three.are_whole)
+    three.wait("all members are healthy again", three.are_healthy)
     assert all(one.running for one in three.started)

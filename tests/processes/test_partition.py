@@ -1,9 +1,8 @@
-"""Three real members that are cut apart: one side lives, the loser is out, restarts, joins again.
+"""Partitions between three real members: the losing side exits, restarts and rejoins.
 
-With root each member is on a host of its own (a network namespace). Without, they only reach each
-other through proxies that hold back what passes, and let all of it go when the cut heals, which is
-the milder cut with the later mail; the name of the test says which it was. What acted is what the
-subject actor itself wrote.
+As root, each member runs in its own network namespace. Otherwise the members talk through proxies
+that buffer the traffic and release it when the partition heals. The tests check the singleton's own
+step log.
 """
 
 from __future__ import annotations
@@ -31,7 +30,7 @@ QUICK = (
     *("--down-after-s", f"{DOWN_AFTER_S:g}", "--contact-s", "1.5"),
 )
 TAKEOVER_AT_ONCE_S = 1.5
-"""Far below `DOWN_AFTER_S`: nobody waited for a view to become stable."""
+"""Far below `DOWN_AFTER_S`, so the failover cannot have waited for a stable view."""
 
 
 def _on_hosts(directory: Path) -> Iterator[Cluster]:
@@ -55,13 +54,12 @@ KINDS = {"namespaces": _on_hosts, "proxies": _behind_proxies}
 
 @pytest.fixture(params=[pytest.param("namespaces", marks=pytest.mark.namespaces), "proxies"])
 def three(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Cluster]:
-    """Three members, in each network that can be made here."""
+    """Three members, in each kind of network."""
     yield from KINDS[request.param](tmp_path)
 
 
-def test_the_host_that_is_cut_off_falls_silent_goes_and_joins_again(three: Cluster) -> None:
-    """I-89, I-99: cut off alone, the host begins no step once another instance does, downs itself
-    with exit code 10 and a reason; the two others live. Restarted, it joins after the heal."""
+def test_isolated_host_is_suspended_exits_and_rejoins(three: Cluster) -> None:
+    """I-89, I-99: it runs no step after its successor has started, and exits with code 10."""
     three.start()
     three.restarts = False
     old = three.settle()
@@ -72,7 +70,7 @@ def test_the_host_that_is_cut_off_falls_silent_goes_and_joins_again(three: Clust
     first_s = three.wait(
         "another instance acts", lambda: three.steps.first_of_another(old, at_s), TIMEOUT_S
     )
-    assert first_s - at_s > DOWN_AFTER_S, "it was not decided by time"
+    assert first_s - at_s > DOWN_AFTER_S, "the decision came before down_after_s"
     three.wait("the loser exits", lambda: not loser.running, TIMEOUT_S)
     assert loser.process.returncode == DOWNED, loser.member.log()
     assert "keep-majority" in loser.lines("downing_decided", at_s)[-1].detail
@@ -90,9 +88,8 @@ def test_the_host_that_is_cut_off_falls_silent_goes_and_joins_again(three: Clust
     assert three.steps.overlap_s(at_s) == 0.0
 
 
-def test_a_host_that_slept_begins_no_step_before_it_exits(tmp_path: Path) -> None:
-    """I-86: stopped until another instance acts and continued, the host begins no step at all: it
-    finds that its contact is over first, and exits when it is told that it is down."""
+def test_paused_host_runs_no_step_before_it_exits(tmp_path: Path) -> None:
+    """I-86: on resuming it finds its contact expired, and exits when it learns that it is down."""
     network = LoopbackNetwork(free_ports(COUNT))
     flags = [*QUICK, *NO_PROOF]
     with Cluster(tmp_path, network, flags, loop=loop_name()) as cluster:
@@ -115,9 +112,8 @@ def test_a_host_that_slept_begins_no_step_before_it_exits(tmp_path: Path) -> Non
         assert cluster.steps.overlap_s(at_s) == 0.0
 
 
-def test_a_crash_that_the_kernel_proves_is_taken_over_at_once(tmp_path: Path) -> None:
-    """`kill -9` of the host, all on one kernel: another instance acts long before `down_after_s`,
-    and nobody else exits."""
+def test_crash_proven_by_the_kernel_fails_over_at_once(tmp_path: Path) -> None:
+    """The successor starts long before `down_after_s`, and no other member exits."""
     network = LoopbackNetwork(free_ports(COUNT))
     with Cluster(tmp_path, network, QUICK, loop=loop_name()) as cluster:
         cluster.start()
@@ -137,9 +133,8 @@ def test_a_crash_that_the_kernel_proves_is_taken_over_at_once(tmp_path: Path) ->
 
 
 @pytest.mark.slow
-def test_while_the_lease_store_is_down_nobody_acts_and_nobody_ends(tmp_path: Path) -> None:
-    """`kill -9` of the host under lease-majority while the store takes no write. The
-    others neither act nor end; one acts as soon as the store is back."""
+def test_lease_majority_waits_for_the_store_without_hosting_or_exiting(tmp_path: Path) -> None:
+    """The host is killed during a store outage. A successor starts when the store returns."""
     store = tmp_path / "leases.db"
     network = LoopbackNetwork(free_ports(COUNT))
     by_lease = ("--downing", "lease-majority", "--lease", f"sqlite:///{store}")
@@ -173,9 +168,10 @@ def test_while_the_lease_store_is_down_nobody_acts_and_nobody_ends(tmp_path: Pat
 
 @pytest.mark.namespaces
 def test_between_namespaces_no_crash_is_proven(tmp_path: Path) -> None:
-    """`kill -9` of the host in a namespace of its own: nobody holds the crash proven and the others
-    wait for `down_after_s`. One kernel runs them all: were its word taken here, what the bench
-    measures between hosts would be shortened by a proof that no network carries."""
+    """Namespaces share a kernel, but its proof of a crash must not be used between them.
+
+    Otherwise benchmarks would measure a faster failover than real hosts can achieve.
+    """
     with Hosts(COUNT) as hosts:
         network = NamespaceNetwork(hosts)
         with Cluster(tmp_path, network, QUICK, loop=loop_name()) as cluster:

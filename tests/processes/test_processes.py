@@ -1,7 +1,4 @@
-"""`python -m node --processes N`: members watched over, and the leases of one that crashed.
-
-Members are found by the children of their supervisor, and end with it.
-"""
+"""`python -m node --processes N`: supervised members, and releasing the leases of a crashed one."""
 
 from __future__ import annotations
 
@@ -26,11 +23,11 @@ from tests.conftest import loop_name
 APP = "tests.processes.apps:"
 WAIT_S = 40.0
 TTL_S = 30.0
-"""Longer than a test waits for anything: what comes before was given back."""
+"""Longer than any wait in these tests, so an earlier takeover proves a release."""
 
 
 class Supervised:
-    """A supervisor with its members, on ports in a row; `http` and `histories` by member."""
+    """A supervisor and its members, on consecutive ports."""
 
     def __init__(self, directory: Path, count: int, *flags: str, app: str = "counting") -> None:
         self.count = count
@@ -52,7 +49,7 @@ class Supervised:
             )
 
     def wait(self, what: str, fact: Callable[[], Any], within_s: float = WAIT_S) -> Any:
-        """The first true value of `fact()`; what cannot be asked yet is not true."""
+        """Return the first truthy value of `fact()`, retrying on errors."""
         until = time.monotonic() + within_s
         while time.monotonic() < until:
             try:
@@ -70,7 +67,7 @@ class Supervised:
             return json.loads(answer.read())
 
     def until_up(self) -> int:
-        """All up, and the counter hosted; the number of its host."""
+        """Wait until all members are up and the counter is hosted. Return the host's index."""
 
         def hosted() -> Any:
             for member in range(self.count):
@@ -86,7 +83,7 @@ class Supervised:
         return int(host.rpartition(":")[2]) - self.port
 
     def pid(self, member: int) -> int:
-        """Of the process that runs as this member now."""
+        """Return the pid of the member's current process."""
         mine = f"\0--port\0{self.port + member}\0"
         me = self.process.pid
         children = Path(f"/proc/{me}/task/{me}/children").read_text().split()
@@ -95,7 +92,7 @@ class Supervised:
         )
 
     def events(self, since_s: float, *names: str) -> list[tuple[float, int]]:
-        """When the singleton did so, and where; of all members."""
+        """Return the time and member of each matching singleton event."""
         found = []
         for member in range(self.count):
             for line in Path(f"{self.directory}/history.{member}").read_text().splitlines():
@@ -105,7 +102,7 @@ class Supervised:
         return sorted(found)
 
     def end(self) -> int:
-        """SIGTERM; the exit code."""
+        """Send SIGTERM and return the exit code."""
         self.process.send_signal(signal.SIGTERM)
         return self.process.wait(timeout=WAIT_S)
 
@@ -139,10 +136,10 @@ def leased(directory: Path) -> list[str]:
     ]
 
 
-def test_a_crashed_host_does_not_cost_the_ttl(
+def test_supervisor_releases_the_lease_of_a_crashed_member_and_restarts_it(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
-    """Its lease is given back when nobody of its process group is left; it comes back itself."""
+    """The lease is released once the member's process group is empty."""
     three = supervised(3, *leased(tmp_path))
     host = three.until_up()
     (before,) = [row["token"] for row in three.ask(host, "/leases")]
@@ -152,19 +149,19 @@ def test_a_crashed_host_does_not_cost_the_ttl(
         "another one hosts", lambda: three.events(killed_s, "started")[0], 10.0
     )
     assert successor != host
-    assert started_s - killed_s < 5.0, "not the ttl"
+    assert started_s - killed_s < 5.0, "the successor waited for the TTL"
     (after,) = [row["token"] for row in three.ask(successor, "/leases")]
     assert int(after) > int(before)
-    assert three.until_up() == successor, "who crashed is started again, and joins"
+    assert three.until_up() == successor, "the crashed member restarts and joins"
     assert three.end() == 0
     assert "released the lease of an exited process" in three.log.read_text()
 
 
 @pytest.mark.slow
-def test_processes_that_a_member_has_started_end_before_its_lease_is_given_back(
+def test_child_processes_of_a_member_exit_before_its_lease_is_released(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
-    """They may act for it still."""
+    """They might still be working under that lease."""
     three = supervised(3, *leased(tmp_path), app="with_helper")
     host = three.until_up()
     helper = int(
@@ -178,7 +175,7 @@ def test_processes_that_a_member_has_started_end_before_its_lease_is_given_back(
     assert three.end() == 0
 
 
-def test_told_to_end_all_leave_in_order(
+def test_sigterm_makes_all_members_leave_gracefully(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
     three = supervised(3, *leased(tmp_path))
@@ -191,32 +188,32 @@ def test_told_to_end_all_leave_in_order(
 
 
 @pytest.mark.slow
-def test_who_was_downed_by_an_operator_stays_down(
+def test_member_downed_by_an_operator_is_not_restarted(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
     three = supervised(3, "--downing", "keep-majority")
     three.until_up()
-    order = json.dumps({"address": f"127.0.0.1:{three.port + 2}"}).encode()
+    body = json.dumps({"address": f"127.0.0.1:{three.port + 2}"}).encode()
     url = f"http://127.0.0.1:{three.http}/cluster/down"
-    with urllib.request.urlopen(urllib.request.Request(url, data=order), timeout=40) as answer:
+    with urllib.request.urlopen(urllib.request.Request(url, data=body), timeout=40) as answer:
         assert json.loads(answer.read())["down"] is True
     three.wait(
-        "its end is told", lambda: "exit_code=11 starts_again=False" in three.log.read_text()
+        "the exit is logged", lambda: "exit_code=11 starts_again=False" in three.log.read_text()
     )
     with pytest.raises(StopIteration):
         three.pid(2)
-    assert three.end() == 11, "the greatest of all"
+    assert three.end() == 11, "the highest exit code of the members"
 
 
 def runs(pid: int) -> bool:
-    """Also false for one that has ended and that nobody has waited for."""
+    """Return whether the process exists and is not a zombie."""
     try:
         return "State:\tZ" not in Path(f"/proc/{pid}/status").read_text()
     except (FileNotFoundError, ProcessLookupError):
         return False
 
 
-def test_members_whose_supervisor_was_killed_serve_on_and_say_so(
+def test_members_keep_running_and_warn_when_their_supervisor_is_killed(
     supervised: Callable[..., Supervised],
 ) -> None:
     two = supervised(2)
@@ -226,22 +223,22 @@ def test_members_whose_supervisor_was_killed_serve_on_and_say_so(
         two.process.kill()
         two.process.wait(timeout=WAIT_S)
         until = time.monotonic() + WAIT_S
-        words = "the crash guard is off"
-        while two.log.read_text().count(words) < 2 and time.monotonic() < until:
+        expected = "the crash guard is off"
+        while two.log.read_text().count(expected) < 2 and time.monotonic() < until:
             time.sleep(0.02)
         assert [two.ask(member, "/health/ready")["ready"] for member in range(2)] == [True, True]
-        assert two.log.read_text().count(words) == 2, two.log.read_text()
+        assert two.log.read_text().count(expected) == 2, two.log.read_text()
     finally:
         for pid in pids:
             os.kill(pid, signal.SIGTERM)
     until = time.monotonic() + WAIT_S
     while any(map(runs, pids)):
-        assert time.monotonic() < until, "members that were told to leave do not end"
+        assert time.monotonic() < until, "the members did not exit on SIGTERM"
         time.sleep(0.02)
 
 
 @pytest.mark.parametrize(
-    ("flags", "words"),
+    ("flags", "expected"),
     [
         (["--processes", "0"], "must be from 1 to"),
         (["--processes", "many"], "invalid int value"),
@@ -250,7 +247,9 @@ def test_members_whose_supervisor_was_killed_serve_on_and_say_so(
         (["--processes", "2", "--lease", "sqlite:"], "names no file"),
     ],
 )
-def test_what_cannot_work_is_said_before_anything_starts(flags: list[str], words: str) -> None:
+def test_invalid_flags_are_refused_before_any_member_starts(
+    flags: list[str], expected: str
+) -> None:
     done = subprocess.run(
         [sys.executable, "-m", "node", *flags],
         cwd=ROOT,
@@ -261,4 +260,4 @@ def test_what_cannot_work_is_said_before_anything_starts(flags: list[str], words
         check=False,
     )
     assert done.returncode == 2
-    assert words in done.stderr
+    assert expected in done.stderr

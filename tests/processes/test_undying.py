@@ -1,4 +1,4 @@
-"""User code that survives cancellation does not act beside its successor, nor for ever (I-27)."""
+"""User code that ignores cancellation neither overlaps its successor nor blocks the exit (I-27)."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from node.system.history import boottime_s
 APP = "tests.processes.apps:undying"
 
 
-def test_a_handler_that_ignores_cancellation_is_ended_before_the_next_host_starts(
+def test_handler_that_ignores_cancellation_is_abandoned_before_the_next_host_starts(
     members: Members, tmp_path: Path
 ) -> None:
     ports = free_ports(2)
@@ -26,9 +26,9 @@ def test_a_handler_that_ignores_cancellation_is_ended_before_the_next_host_start
     members.wait("the next host", lambda: second.seen("started", singleton="undying"))
     written = steps.stat().st_size
     begun_at_s = boottime_s()
-    # The process ends although a task of its own ignores cancellation too.
+    # The process exits although a plain task also ignores cancellation.
     assert members.wait_end(first) == 0, first.log()
-    assert steps.stat().st_size == written, "it acted beside its successor"
+    assert steps.stat().st_size == written, "the handler overlapped its successor"
     assert boottime_s() - begun_at_s < 10
     assert "ignore cancellation" in first.log()
     assert "abandoned" in first.log()

@@ -1,4 +1,4 @@
-"""The project's Python files, parsed; what the style tests share."""
+"""Find and parse the project's Python files for the style tests."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ WHEEL_PACKAGES = ("downing", "gossip", "lease", "node", "sharding", "singleton")
 TOP_LEVEL_PACKAGES = (*WHEEL_PACKAGES, "bench", "tests")
 FOLDERS = (*TOP_LEVEL_PACKAGES, "examples")
 
-# Everything that decides; of `lease` and `node` the modules that do.
+# The pure state machines and their supporting modules.
 PURE = (
     "downing",
     "gossip",
@@ -46,7 +46,7 @@ def tree(path: Path) -> ast.Module:
 
 
 def imported(module: ast.AST) -> Iterator[tuple[str, int]]:
-    """(dotted module, line) of each import below `module`."""
+    """Yield (dotted module, line) for each import below `module`."""
     for node in ast.walk(module):
         if isinstance(node, ast.Import):
             for alias in node.names:
@@ -56,8 +56,7 @@ def imported(module: ast.AST) -> Iterator[tuple[str, int]]:
 
 
 def imported_at_start(module: ast.Module) -> Iterator[tuple[str, int]]:
-    """(dotted module, line) of what importing the file imports: not inside functions, not under
-    `if TYPE_CHECKING`."""
+    """Like `imported`, but skip imports inside functions and under `if TYPE_CHECKING`."""
     waiting: list[ast.AST] = [module]
     while waiting:
         node = waiting.pop()

@@ -1,4 +1,4 @@
-"""Style as far as a machine can check it: sizes, names of what must not be used, docstrings."""
+"""Code rules that ruff does not check: function length, purity, lazy imports and docstrings."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.style.sources import (
 
 FUNCTION_LINES_MAX = 80
 
-# A machine gets `now` with each call and its randomness by constructor: these would go round that.
+# State machines receive the time and their random generator as arguments, and perform no I/O.
 BANNED_IN_PURE = frozenset(
     [
         "aiohttp",
@@ -59,12 +59,11 @@ HEAVY_MODULES = {
     "lease.kubernetes": Path("lease/kubernetes.py"),
     "node.entity_stores.etcd": Path("node/entity_stores/etcd.py"),
 }
-"""Made of such a package, and imported by nobody else who does not use them."""
+"""Modules that import a heavy package at load time, and so must be imported lazily themselves."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
 
 
-def test_functions_fit_a_screen() -> None:
-    """Functions have at most 80 lines; no file or class has a limit."""
+def test_functions_have_at_most_80_lines() -> None:
     too_long = [
         f"{path}:{node.lineno} {node.name}"
         for path in files()
@@ -75,7 +74,7 @@ def test_functions_fit_a_screen() -> None:
     assert_none(too_long)
 
 
-def test_machines_import_nothing_of_the_world() -> None:
+def test_state_machines_import_no_io_modules() -> None:
     """State machines import no event loop, socket, clock, log or process module."""
     breaches = [
         f"{path}:{line} imports {name}"
@@ -86,7 +85,7 @@ def test_machines_import_nothing_of_the_world() -> None:
     assert_none(breaches)
 
 
-def test_machines_use_only_the_type_of_random() -> None:
+def test_state_machines_use_only_injected_randomness() -> None:
     """State machines use only the `random.Random` they are given, and never `hash`."""
     breaches = [
         f"{path}:{line} {what}" for path in files(*PURE) for what, line in _unseeded(tree(path))
@@ -94,8 +93,7 @@ def test_machines_use_only_the_type_of_random() -> None:
     assert_none(breaches)
 
 
-def test_heavy_packages_are_imported_where_they_are_used() -> None:
-    """A node that does not serve HTTP must not pay for what does."""
+def test_heavy_packages_are_imported_lazily() -> None:
     breaches = [
         f"{path}:{line} imports {name}"
         for path in files(*WHEEL_PACKAGES)
@@ -109,16 +107,16 @@ def test_heavy_packages_are_imported_where_they_are_used() -> None:
     assert_none(breaches)
 
 
-def test_tests_wait_for_facts() -> None:
-    """No test sleeps and hopes; inside a `while` a sleep is the pause between two looks."""
+def test_tests_sleep_only_in_polling_loops() -> None:
     breaches = [
-        f"{path}:{line}" for path in files("tests") for line in sorted(_hopeful_sleeps(tree(path)))
+        f"{path}:{line}"
+        for path in files("tests")
+        for line in sorted(_sleeps_outside_loops(tree(path)))
     ]
     assert_none(breaches)
 
 
-def test_what_is_public_says_what_it_promises() -> None:
-    """Each module, public class and public function of the six packages has a docstring."""
+def test_public_definitions_have_docstrings() -> None:
     missing = [
         f"{path}:{line} {name}"
         for path in files(*WHEEL_PACKAGES)
@@ -127,20 +125,18 @@ def test_what_is_public_says_what_it_promises() -> None:
     assert_none(missing)
 
 
-def test_top_level_packages_are_exactly_the_planned_ones() -> None:
-    """Eight packages; what else lies in the root is no package."""
+def test_top_level_packages_are_the_expected_ones() -> None:
     found = {path.parent.name for path in ROOT.glob("*/__init__.py")}
     assert found == set(TOP_LEVEL_PACKAGES)
 
 
-def test_no_loose_ends() -> None:
-    """Nothing is left for later inside the code: it is done, or it is an issue."""
-    words = re.compile(r"\b(TO" r"DO|FIX" r"ME|X" r"XX)\b")
+def test_no_todo_markers() -> None:
+    markers = re.compile(r"\b(TO" r"DO|FIX" r"ME|X" r"XX)\b")
     found = [
         f"{path}:{number}"
         for path in files()
         for number, line in enumerate((ROOT / path).read_text().splitlines(), 1)
-        if words.search(line)
+        if markers.search(line)
     ]
     assert_none(found)
 
@@ -158,7 +154,7 @@ def _sleeps(module: ast.AST) -> set[int]:
     }
 
 
-def _hopeful_sleeps(module: ast.Module) -> set[int]:
+def _sleeps_outside_loops(module: ast.Module) -> set[int]:
     polls = [_sleeps(node) for node in ast.walk(module) if isinstance(node, ast.While)]
     return _sleeps(module).difference(*polls)
 

@@ -1,4 +1,4 @@
-"""The wheel holds the six packages and nothing else, installs, and runs."""
+"""The wheel contains only the six packages, installs, and runs."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def run(*command: str | Path, cwd: Path) -> str:
-    """Run to a good end, away from our own paths; what it printed."""
+    """Run a command without the checkout's environment variables and return its output."""
     environment = {
         key: value
         for key, value in os.environ.items()
@@ -37,8 +37,7 @@ def run(*command: str | Path, cwd: Path) -> str:
     return result.stdout
 
 
-def test_the_wheel_holds_the_six_packages_only(wheel: Path) -> None:
-    """No tests, no benches, no examples, and the licence with it."""
+def test_wheel_contains_only_the_six_packages_and_the_licence(wheel: Path) -> None:
     names = zipfile.ZipFile(wheel).namelist()
     tops = {name.split("/")[0] for name in names}
     assert {top for top in tops if not top.endswith(".dist-info")} == set(WHEEL_PACKAGES)
@@ -52,12 +51,8 @@ def test_the_wheel_holds_the_six_packages_only(wheel: Path) -> None:
     assert modules == sources
 
 
-def test_it_installs_and_runs_away_from_the_checkout(wheel: Path, tmp_path: Path) -> None:
-    """A fresh environment with nothing of the checkout runs the command line.
-
-    Only the project's own wheel is installed; the dependencies are lent by this environment, so
-    that no registry is asked. `test_it_installs_with_its_dependencies` resolves them as well.
-    """
+def test_wheel_installs_and_runs_outside_the_checkout(wheel: Path, tmp_path: Path) -> None:
+    """The dependencies are borrowed from this environment, so no package index is needed."""
     python = fresh_environment(tmp_path)
     install(python, wheel, "--no-deps", "--no-index", cwd=tmp_path)
     site_packages = run(
@@ -68,15 +63,14 @@ def test_it_installs_and_runs_away_from_the_checkout(wheel: Path, tmp_path: Path
 
 
 @pytest.mark.long
-def test_it_installs_with_its_dependencies(wheel: Path, tmp_path: Path) -> None:
-    """The same with every dependency resolved and installed by pip."""
+def test_wheel_installs_with_its_dependencies(wheel: Path, tmp_path: Path) -> None:
     python = fresh_environment(tmp_path)
     install(python, wheel, cwd=tmp_path)
     assert_runs(python, tmp_path)
 
 
 def fresh_environment(folder: Path) -> Path:
-    """The interpreter of a new virtual environment."""
+    """Create a virtual environment and return its interpreter."""
     run(sys.executable, "-m", "venv", "--without-pip", folder / "venv", cwd=folder)
     return folder / "venv" / "bin" / "python"
 
@@ -88,7 +82,7 @@ def install(python: Path, wheel: Path, *options: str, cwd: Path) -> None:
 
 
 def assert_runs(python: Path, cwd: Path) -> None:
-    """The command line answers, by module and by script, from the installed files."""
+    """Check that both entry points run from the installed files."""
     where = run(python, "-c", "import node; print(node.__file__)", cwd=cwd)
     assert where.startswith(str(cwd / "venv"))
     assert "--seed" in run(python, "-m", "node", "--help", cwd=cwd)

@@ -1,4 +1,4 @@
-"""Runtimes in virtual time, wired back to back: what the tests of the actor runtime stand on."""
+"""Actor runtimes in virtual time, alone or wired in pairs, for the runtime and remoting tests."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Stage:
         self.runtime.events.subscribe(ActorFailed, self.failures.append)
 
     def make(self, node: NodeId | None, **settings: Any) -> Runtime:
-        """A runtime on this loop."""
+        """Create a runtime on this loop."""
         remoting = {key: settings.pop(key) for key in _REMOTE_OPTIONS if key in settings}
         return Runtime(
             loop=self.loop,
@@ -56,22 +56,22 @@ class Stage:
         )
 
     def run(self, coroutine: Coroutine[Any, Any, T], within_s: float = 600.0) -> T:
-        """Run it to its end in virtual time."""
+        """Run `coroutine` to completion in virtual time."""
         task = self.loop.create_task(coroutine)
         until = self.timeline.now + within_s
         assert self.timeline.run(until, task.done), f"not done after {within_s} virtual s"
         return task.result()
 
     def run_for(self, s: float) -> None:
-        """Let virtual time go by."""
+        """Advance virtual time by `s` seconds."""
         self.timeline.run(self.timeline.now + s)
 
     def settle(self) -> None:
-        """Let everything happen that is due now."""
+        """Run all callbacks that are due now."""
         self.run_for(0.0)
 
     def whys(self) -> list[str]:
-        """Why messages became dead letters, in order."""
+        """Return the reason of each dead letter, in order."""
         return [letter.why.name for letter in self.letters]
 
 
@@ -86,7 +86,7 @@ class Intercept(PathRouter):
 
 
 class Wire:
-    """A `DataLink` of a test: every message is a frame of its own, handed to `transmit`."""
+    """A `DataLink` that passes each message to `transmit` as a frame of its own."""
 
     def __init__(self, transmit: Callable[[bytes, object], None], version: int = 2) -> None:
         self.version = version
@@ -105,7 +105,7 @@ class Wire:
         self._transmit(payload, item)
 
     def hurry(self) -> None:
-        """Everything leaves at once."""
+        """Do nothing: frames are never queued."""
 
     def send_piece(self, piece: Piece, item: object) -> None:
         self.large.append((piece.header, [bytes(piece.data)]))
@@ -114,16 +114,18 @@ class Wire:
         self.large.append((envelope, parts))
 
     async def room(self) -> None:
-        """There always is."""
+        """Return at once: the link is never full."""
 
     def end(self) -> None:
-        """Its connection is lost, and its names with it."""
+        """Simulate a lost connection, which discards its interned names."""
         self.is_ended, self.takes_short = True, False
 
 
 class Pair(Stage):
-    """Two nodes on one loop. A frame takes 1 ms; `cut` drops it and says so to the sender,
-    `lossy` drops it silently."""
+    """Two nodes on one loop, with 1 ms per frame.
+
+    `cut` drops frames and notifies the sender; `lossy` drops them silently.
+    """
 
     def __init__(self, version: int = 2, **settings: Any) -> None:
         self.cut = self.lossy = False
@@ -137,7 +139,7 @@ class Pair(Stage):
         self.far.events.subscribe(DeadLetter, self.far_letters.append)
 
     def link(self, sender: NodeId, to: NodeId) -> Wire:
-        """The way from one to the other."""
+        """Return the link from `sender` to `to`."""
         if (sender, to) not in self.links:
             self.links[sender, to] = Wire(
                 lambda payload, item: self._send(sender, to, payload, item), self._version
@@ -157,27 +159,27 @@ class Pair(Stage):
             self.loop.call_later(0.001, runtimes[to].remote.inbound.skip, sender, payload, memory)
 
     def to_far(self, path: str, uid: int = 0) -> ActorRef[Any]:
-        """Node A's ref to something on node B."""
+        """Return node A's ref to a path on node B."""
         return self.runtime.ref_at(B, path, uid)
 
 
 @message("test.add")
 class Add(Ask[int]):
-    """Answered with the sum so far."""
+    """An ask with an int reply."""
 
     amount: int
 
 
 @message("test.greet")
 class Greet:
-    """Told."""
+    """A message without a reply."""
 
     name: str
 
 
 @message("test.unknown")
 class Unheard(Ask[str]):
-    """Nobody handles it."""
+    """An ask that no actor handles."""
 
 
 class Collector(Actor):
@@ -187,5 +189,4 @@ class Collector(Actor):
         self.into = into
 
     def receive(self, message: Any, /) -> None:
-        """Keep it."""
         self.into.append(message)

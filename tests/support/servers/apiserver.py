@@ -1,4 +1,4 @@
-"""A real Kubernetes API server on loopback, over a real etcd, for tests and benches; ended by pid.
+"""A real Kubernetes API server on loopback, backed by a real etcd.
 
 `install.sh kube-apiserver` installs the program. No kubelet or controller runs: the tests use only
 Lease objects, roles and service accounts.
@@ -39,7 +39,7 @@ def program() -> str:
 
 
 class ApiServer:
-    """One API server in `folder`, over an etcd of its own."""
+    """An API server and its own etcd, in `folder`."""
 
     def __init__(self, folder: Path) -> None:
         self.etcd = EtcdCluster(folder)
@@ -53,7 +53,7 @@ class ApiServer:
         self.admin_token_file = self.token_file("admin", ADMIN_TOKEN)
 
     def start(self) -> ApiServer:
-        """Start both; returns when the server is ready, and has namespace and role."""
+        """Start both, wait until the server is ready, and create the namespace and role."""
         key = self._folder / "service-accounts.key"
         subprocess.run(
             ["openssl", "genrsa", "-out", str(key), "2048"], check=True, capture_output=True
@@ -103,17 +103,16 @@ class ApiServer:
             time.sleep(0.1)
 
     def restart(self) -> None:
-        """Kill it and start it again; what etcd has stored is there."""
+        """Kill the server and start it again. The data in etcd survives."""
         self._kill()
         self._launch()
 
     def signal(self, number: signal.Signals) -> None:
-        """Send it a signal."""
         assert self.process is not None
         self.process.send_signal(number)
 
     def stop(self) -> None:
-        """End both, by pid."""
+        """Stop both processes."""
         self._kill()
         self.etcd.stop()
 
@@ -130,12 +129,12 @@ class ApiServer:
         except OSError:
             return False
 
-    # -- as the administrator
+    # Requests as the administrator
 
     def call(
         self, method: str, path: str, body: object = None, *, raw: bool = False
     ) -> tuple[int, Any]:
-        """Status and body."""
+        """Send a request and return its status and body."""
         context = ssl.create_default_context()
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         request = urllib.request.Request(
@@ -156,7 +155,7 @@ class ApiServer:
             return error.code, text if raw else json.loads(text)
 
     def create_namespace(self, name: str) -> None:
-        """With what `examples/kubernetes/lease-rbac.yaml` says."""
+        """Create a namespace with the objects of `examples/kubernetes/lease-rbac.yaml`."""
         self.must("POST", "/api/v1/namespaces", {"metadata": {"name": name}})
         places = {
             "ServiceAccount": f"/api/v1/namespaces/{name}/serviceaccounts",
@@ -170,21 +169,21 @@ class ApiServer:
             self.must("POST", places[document["kind"]], document)
 
     def must(self, method: str, path: str, body: object = None) -> Any:
-        """The body of an answer that is no error."""
+        """Send a request and return its body, raising on an error status."""
         status, answer = self.call(method, path, body)
         if status >= 300:
             raise RuntimeError(f"{method} {path}: {status} {answer}")
         return answer
 
     def service_token(self, namespace: str = NAMESPACE, account: str = "tenure") -> str:
-        """A token as a pod of this account has one."""
+        """Return a service account token, as a pod would have."""
         path = f"/api/v1/namespaces/{namespace}/serviceaccounts/{account}/token"
         body = {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": {}}
         token: str = self.must("POST", path, body)["status"]["token"]
         return token
 
     def token_file(self, name: str, token: str) -> Path:
-        """A file with this token, replaced in one step as a kubelet does it."""
+        """Write a token file atomically, as the kubelet does, and return its path."""
         file = self._folder / f"{name}.token"
         new = file.with_suffix(".new")
         new.write_text(token)
@@ -192,7 +191,7 @@ class ApiServer:
         return file
 
     def store_url(self, token_file: Path, namespace: str = NAMESPACE) -> str:
-        """For `lease.from_url`."""
+        """Return the URL for `lease.from_url`."""
         return (
             f"kubernetes://{namespace}?server={self.url}&token_file={token_file}"
             f"&ca_file={self.ca_file}"

@@ -1,7 +1,7 @@
-"""What a Kubernetes API server does with Lease objects, in this process, and whatever goes wrong.
+"""An in-process fake of the Kubernetes Lease API, with fault injection.
 
-Each behaviour was seen on a real one; `tests/lease/test_kubernetes.py` asks the same of both. For
-fast tests, and for answers that a real server gives at its own times only.
+It keeps tests fast and can produce responses that a real server gives only rarely.
+`tests/lease/test_kubernetes.py` runs the same checks against both.
 """
 
 from __future__ import annotations
@@ -31,9 +31,11 @@ Fault = Callable[[web.Request], web.StreamResponse | None]
 
 
 class FakeApiServer:
-    """Leases of one namespace. `faults` are asked first, each of them once, oldest first: one that
-    returns a response answers in the server's place. `lose_answers`: so many requests are carried
-    out and the connection is cut instead of an answer."""
+    """Serves the Leases of one namespace.
+
+    Each request consumes the oldest entry of `faults`; a response from it replaces the server's.
+    The next `lose_answers` writes are applied, but their connections are cut before the reply.
+    """
 
     def __init__(self, folder: Path) -> None:
         self.objects: dict[str, dict[str, Any]] = {}
@@ -57,7 +59,7 @@ class FakeApiServer:
 
     @property
     def store_url(self) -> str:
-        """For `lease.from_url`."""
+        """The URL for `lease.from_url`."""
         return (
             f"kubernetes://{NAMESPACE}?server={self.url}&token_file={self.token_file}"
             f"&ca_file={self.ca_file}"
@@ -80,11 +82,10 @@ class FakeApiServer:
         return self
 
     async def stop(self) -> None:
-        """Close."""
         if self._runner is not None:
             await self._runner.cleanup()
 
-    # -- what is served
+    # Request handling
 
     async def _serve(self, request: web.Request) -> web.StreamResponse:
         self.requests.append((request.method, request.path))
@@ -108,8 +109,8 @@ class FakeApiServer:
             rf"/apis/{re.escape(GROUP)}/v1/namespaces/([^/]+)/leases(?:/([^/]+))?", request.path
         )
         if found is None:
-            words = "the server could not find the requested resource"
-            return _status(404, "NotFound", words, "")
+            text = "the server could not find the requested resource"
+            return _status(404, "NotFound", text, "")
         namespace, name = found.groups()
         if request.query.get("watch", "").lower() in ("true", "1") and name is None:
             return await self._watch(request)
@@ -153,11 +154,11 @@ class FakeApiServer:
         if (refused := _invalid(body)) is not None:
             return refused
         if "resourceVersion" in body["metadata"]:
-            words = "resourceVersion should not be set on objects to be created"
-            return _status(500, "", words, name)
+            text = "resourceVersion should not be set on objects to be created"
+            return _status(500, "", text, name)
         if name in self.objects:
-            words = f'leases.{GROUP} "{name}" already exists'
-            return _status(409, "AlreadyExists", words, name)
+            text = f'leases.{GROUP} "{name}" already exists'
+            return _status(409, "AlreadyExists", text, name)
         return await self._store(name, body, None)
 
     async def _replace(self, namespace: str, name: str, body: Any) -> web.StreamResponse:
@@ -165,8 +166,8 @@ class FakeApiServer:
             return refused
         metadata = body["metadata"]
         if metadata.get("name") != name:
-            words = "the name of the object does not match the name on the URL"
-            return _status(400, "BadRequest", words, name)
+            text = "the name of the object does not match the name on the URL"
+            return _status(400, "BadRequest", text, name)
         current = self.objects.get(name)
         changed = (
             f'Operation cannot be fulfilled on leases.{GROUP} "{name}": the object has been '
@@ -174,12 +175,12 @@ class FakeApiServer:
         )
         if current is None:
             if metadata.get("uid"):
-                words = f"Precondition failed: UID in precondition: {metadata['uid']}"
-                return _status(409, "Conflict", words, name)
+                text = f"Precondition failed: UID in precondition: {metadata['uid']}"
+                return _status(409, "Conflict", text, name)
             return await self._store(name, body, None)
         if not metadata.get("resourceVersion"):
-            words = "metadata.resourceVersion: Invalid value: 0x0: must be specified for an update"
-            return _status(422, "Invalid", words, name)
+            text = "metadata.resourceVersion: Invalid value: 0x0: must be specified for an update"
+            return _status(422, "Invalid", text, name)
         if metadata.get("uid", current["metadata"]["uid"]) != current["metadata"]["uid"]:
             return _status(409, "Conflict", "Precondition failed: UID in precondition", name)
         if metadata["resourceVersion"] != current["metadata"]["resourceVersion"]:
@@ -207,7 +208,7 @@ class FakeApiServer:
         self.revision += 1
         body["metadata"]["resourceVersion"] = str(self.revision)
         self.objects[name] = body
-        await self._tell("ADDED" if current is None else "MODIFIED", body)
+        await self._notify("ADDED" if current is None else "MODIFIED", body)
         return web.json_response(body, status=201 if current is None else 200)
 
     async def _delete(self, name: str) -> web.StreamResponse:
@@ -217,13 +218,13 @@ class FakeApiServer:
         return web.json_response({"kind": "Status", "status": "Success"})
 
     async def delete(self, name: str) -> None:
-        """As somebody with kubectl would."""
+        """Delete a Lease, as `kubectl delete` would."""
         gone = self.objects.pop(name)
         self.revision += 1
         gone["metadata"]["resourceVersion"] = str(self.revision)
-        await self._tell("DELETED", gone)
+        await self._notify("DELETED", gone)
 
-    async def _tell(self, kind: str, found: dict[str, Any]) -> None:
+    async def _notify(self, kind: str, found: dict[str, Any]) -> None:
         self._log.append((self.revision, kind, copy.deepcopy(found)))
         async with self._changes:
             self._changes.notify_all()
@@ -274,7 +275,7 @@ def _status(code: int, reason: str, message: str, name: str) -> web.Response:
 
 
 def _invalid(body: Any) -> web.Response | None:
-    """What decoding and validation refuse."""
+    """Return the error response if `body` fails decoding or validation."""
     metadata, spec = body.get("metadata", {}), body.get("spec", {})
     name = metadata.get("name", "")
     for field in ("renewTime", "acquireTime"):
@@ -286,8 +287,8 @@ def _invalid(body: Any) -> web.Response | None:
     if not NAME.fullmatch(name) or len(name) > 253:
         return _status(422, "Invalid", f'Lease.{GROUP} "{name}" is invalid: metadata.name', name)
     if seconds <= 0:
-        words = (
+        text = (
             f'Lease.{GROUP} "{name}" is invalid: spec.leaseDurationSeconds: must be greater than 0'
         )
-        return _status(422, "Invalid", words, name)
+        return _status(422, "Invalid", text, name)
     return None

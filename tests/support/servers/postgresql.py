@@ -1,7 +1,7 @@
-"""A real PostgreSQL server on a socket of its own, for tests; ended by pid.
+"""A real PostgreSQL server on a private socket.
 
-The programs come from the distribution's package `postgresql`. The server refuses to run as root,
-so it runs as the user of the package then.
+The programs come from the distribution's `postgresql` package. The server refuses to run as root,
+so under root it runs as the package's user.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class Postgresql:
         self._primary = standby_of
         self.port = free_port() if tcp else 5432
         self._programs = _programs()
-        # Not below pytest's folders: the other user does not get there.
+        # Not under pytest's temporary folder, which the postgres user cannot access.
         self._folder = tempfile.TemporaryDirectory(prefix="tenure-postgresql-")
         self._socket = Path(self._folder.name)
         self._data = self._socket / "data"
@@ -135,18 +135,18 @@ class Postgresql:
         return str(self._socket)
 
     def ask(self, sql: str, **variables: object) -> list[str]:
-        """What psql prints for this text, line by line, without headings."""
-        words = [f"--set={name}={value}" for name, value in variables.items()]
+        """Run `sql` with psql and return the output lines, without headers."""
+        arguments = [f"--set={name}={value}" for name, value in variables.items()]
         done = self._run(
             "psql", "-h", str(self._socket), "-d", "postgres", "-X", "-q", "-A", "-t",
-            "-p", str(self.port), "--set=ON_ERROR_STOP=1", *words, text=sql,
+            "-p", str(self.port), "--set=ON_ERROR_STOP=1", *arguments, text=sql,
         )  # fmt: skip
         return done.splitlines()
 
-    def _run(self, program: str, *words: str, text: str = "") -> str:
+    def _run(self, program: str, *arguments: str, text: str = "") -> str:
         as_user = ["runuser", "-u", USER, "--"] if os.geteuid() == 0 else []
         done = subprocess.run(
-            [*as_user, str(self._programs / program), *words], input=text, capture_output=True,
+            [*as_user, str(self._programs / program), *arguments], input=text, capture_output=True,
             text=True, timeout=60, cwd="/",
             env={name: value for name, value in os.environ.items() if not name.startswith("PG")},
         )  # fmt: skip
