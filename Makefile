@@ -1,4 +1,4 @@
-# Every target sets up .venv by itself; `make PYTHON=python3.12 setup` picks the interpreter.
+# Every target creates .venv if needed; `make PYTHON=python3.12 setup` picks the interpreter.
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
@@ -63,13 +63,13 @@ help:
 
 setup: $(STAMP)
 
-# The stamp is only as young as what it depends on: a changed dependency installs again.
+# The stamp depends on pyproject.toml, so a changed dependency triggers a reinstall.
 $(STAMP): pyproject.toml
 	test -x $(BIN)/python || $(PYTHON) -m venv $(VENV) || { \
-	  echo "no .venv: $(PYTHON) cannot make one. Needed is Python 3.11 or later with venv" >&2; \
-	  echo "(Debian: apt-get install python3-venv), or name another: make PYTHON=…" >&2; exit 1; }
+	  echo "cannot create .venv with $(PYTHON): Python 3.11 or later with venv is required" >&2; \
+	  echo "(Debian: apt-get install python3-venv). To use another interpreter: make PYTHON=…" >&2; exit 1; }
 	$(BIN)/python -m pip install --quiet --editable '.[dev]'
-	@# Where PYTHONDONTWRITEBYTECODE is set, each member would compile all this at its start.
+	@# Precompile: under PYTHONDONTWRITEBYTECODE every member would otherwise compile at startup.
 	$(BIN)/python -m compileall -q node gossip downing lease sharding singleton bench examples
 	touch $@
 
