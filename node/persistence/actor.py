@@ -7,6 +7,7 @@ from typing import Any, ClassVar, Generic, TypeVar, cast
 
 from node.actors.actor import Actor
 from node.persistence.cell import PersistentCell
+from node.persistence.reminders import encode_key
 
 S = TypeVar("S")
 
@@ -63,7 +64,8 @@ class PersistentActor(Actor, Generic[S]):
                 contains a ref.
             PersistError: The call is outside a handler, or the commit would exceed 1 MiB.
         """
-        self._persistent_cell.persist(events)
+        cell: Any = self.context._cell
+        cell.persist(self, events)
 
     @property
     def reminders(self) -> Reminders:
@@ -95,19 +97,23 @@ class Reminders:
 
     def once(self, key: str, delay_s: float, message: object) -> None:
         """Deliver `message` after `delay_s` seconds, replacing the reminder under `key`."""
-        self._cell.remind(key, delay_s, None, message)
+        self._set(key, delay_s, None, message)
 
     def every(self, key: str, interval_s: float, message: object) -> None:
         """Deliver `message` every `interval_s` seconds. Runs missed during downtime become one.
 
         Setting the same interval and message again keeps the schedule, so `pre_start` may call it.
         """
-        self._cell.remind(key, interval_s, interval_s, message)
+        self._set(key, interval_s, interval_s, message)
+
+    def _set(self, key: str, delay_s: float, interval_s: float | None, message: object) -> None:
+        transaction = self._cell.writable("set a reminder")
+        self._cell.book.set(transaction, encode_key(key), delay_s, interval_s, message)
 
     def cancel(self, key: str) -> None:
         """Cancel a reminder, even if it is already due. An unknown key is ignored."""
-        self._cell.cancel_reminder(key)
+        self._cell.book.cancel(self._cell.writable("cancel a reminder"), encode_key(key))
 
     def is_active(self, key: str) -> bool:
         """Return whether the reminder under `key` will be delivered again."""
-        return self._cell.has_reminder(key)
+        return self._cell.book.get(encode_key(key), self._cell.transaction) is not None

@@ -7,10 +7,8 @@ after its commits have finished. A fenced instance is replaced at its next messa
 
 from __future__ import annotations
 
-import asyncio
 import functools
 import inspect
-import logging
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Sequence
 from types import CoroutineType
 from typing import TYPE_CHECKING, Any, cast
@@ -32,39 +30,25 @@ from node.actors.mailbox import (
 from node.actors.pipe import Pipe
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason, describe, failure_text
-from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
-from node.journal.errors import JournalDamagedError
-from node.journal.store import Name, Receipt
-from node.persistence import records
-from node.persistence.commits import Stream
-from node.persistence.errors import IdempotencyKeyError, PersistError, RecoveryError
-from node.persistence.receipts import Receipts, digest_of, key_of
-from node.persistence.recovery import (
-    StreamErasedError,
-    accepted_events,
-    not_accepted,
-    recover,
-)
-from node.persistence.reminders import Entry, ReminderBook, encode_key
-from node.persistence.snapshots import snapshots_of
+from node.errors import ActorFailedError, TenureError
+from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.receipts import Receipts
+from node.persistence.records import encode_event
+from node.persistence.recovery import StreamErasedError, accepted_events, not_accepted, recover
+from node.persistence.reminders import Entry, ReminderBook
+from node.persistence.snapshots import add_snapshot
 from node.persistence.transaction import AWAIT_AFTER_PERSIST, Transaction, frozen
+from node.persistence.writer import StreamWriter
 from node.serialization.messages import KEYED
 from node.serialization.schema import ANSWERS
 
 if TYPE_CHECKING:
     from node.persistence.actor import PersistentActor
-    from node.persistence.client import Claim
     from node.persistence.service import Persistence
 
-RECLAIM_S, RECLAIM_MAX_S = 0.05, 2.0  # the backoff between claims of a contested stream
-CONTESTED_S = 10.0  # fencing events closer than this count as one contest
-_URGENT = (StopMark, ChildFailed, SiblingFailed)
+_URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
 _WAKE = Signal()  # makes a fenced actor claim its stream again without a message
-_FENCED = "another writer has claimed or erased its stream"
-_UNCONFIRMED = (
-    "{why}, so this message may or may not have taken effect; repeat it only if it has an "
-    "idempotency key or is safe to repeat"
-)
+_RUNNING = State.RUNNING
 
 AnyCoroutine = Coroutine[Any, Any, object]
 
@@ -74,68 +58,48 @@ class PersistentCell(Cell):
 
     __slots__ = (
         "_book",
-        "_claim",
-        "_coroutine",
-        "_fences",
-        "_is_waiting",
-        "_key",
-        "_on_settled",
+        "_events",
         "_persistence",
-        "_progress_at",
         "_receipts",
-        "_reminder",
         "_snapshot_seq",
-        "_stop_timer",
-        "_transaction",
         "name",
         "sequence_number",
+        "transaction",
+        "writer",
     )
+    actor: PersistentActor[Any] | None
 
     def bind(self, persistence_id: str | None) -> None:
         """Attach the cell to its stream. Raises `ValueError` if it has none, or that is taken."""
         self._persistence: Persistence = self.runtime.persistence()
-        self.name: Name = self._persistence.register(self, persistence_id)
+        self.name = self._persistence.register(self, persistence_id)
+        self.writer = StreamWriter(self._persistence.client, self.path, self.turn)
+        self.transaction: Transaction | None = None  # of the running handler or `pre_start`
         self.sequence_number = self._snapshot_seq = 0
-        self._claim: Claim | None = None
+        self._events = accepted_events(self.cls)  # type: ignore[arg-type]
         self._book: ReminderBook | None = None
         self._receipts: Receipts | None = None
-        self._transaction: Transaction | None = None  # of the running handler or `pre_start`
-        self._coroutine: Any = None  # of that handler, if it is async
-        self._key: tuple[bytes, bytes] | None = None  # the message's idempotency key and digest
-        self._reminder: Entry | None = None  # the reminder being delivered
-        self._is_waiting = False  # the first message in the mailbox waits for the journal
-        self._on_settled: Callable[[], None] | None = None
-        self._progress_at = 0.0  # the start of the current wait for the journal
-        self._stop_timer: asyncio.TimerHandle | None = None
-        self._fences = (0, 0.0)  # in this contest, and the time of the last one
-
-    @property
-    def _instance(self) -> PersistentActor[Any]:
-        return cast("PersistentActor[Any]", self.actor)
 
     @property
     def is_idle(self) -> bool:
         """True if the actor has no work and no unconfirmed commit."""
-        return super().is_idle and (self._claim is None or self._claim.is_settled)
+        return super().is_idle and self.writer.is_settled
 
     @property
     def silence(self) -> str:
         """Why an ask has no reply yet, for its timeout error."""
         location = self._persistence.client.journal.location
-        if self._is_blocked:
+        if self.writer.is_blocked:
             return f"it is waiting for the journal {location}"
-        if self.state is State.STARTING and self._claim is None and self.actor is not None:
+        if self.state is State.STARTING and self.writer.claim is None and self.actor is not None:
             return f"it is recovering from the journal {location}"
         return super().silence
 
-    @property
-    def _is_blocked(self) -> bool:
-        return self._is_waiting or (self._claim is not None and not self._claim.is_settled)
-
     # The API of `PersistentActor`
 
-    def _writable(self, what: str) -> Transaction:
-        transaction = self._transaction
+    def writable(self, what: str) -> Transaction:
+        """Return the caller's transaction. Raises `PersistError` if it cannot do `what` in one."""
+        transaction = self.transaction
         if transaction is None or self.runtime.check_thread() is not transaction:
             raise PersistError(
                 f"{self.path}: cannot {what} here; do it in a handler or in pre_start, and not in "
@@ -144,17 +108,16 @@ class PersistentCell(Cell):
         transaction.check_not_applying(what)
         return transaction
 
-    def persist(self, events: Sequence[object]) -> None:
+    def persist(self, actor: PersistentActor[Any], events: Sequence[object]) -> None:
         """Add events to the transaction and apply them."""
-        transaction = self._transaction
+        transaction = self.transaction
         if transaction is None or transaction is not self.runtime.output or transaction.is_applying:
-            transaction = self._writable("persist events")
-        actor = self._instance
+            transaction = self.writable("persist events")
         encoded, size = [], 0
         for event in events:
-            encoded.append(pair := records.encode_event(event))
+            encoded.append(pair := encode_event(event))
             size += len(pair[1])
-            if not isinstance(event, accepted_events(self.cls)):  # type: ignore[arg-type]
+            if not isinstance(event, self._events):
                 raise PersistError(not_accepted(self.cls, type(event)))
         transaction.reserve(size)
         transaction.events += encoded
@@ -169,37 +132,25 @@ class PersistentCell(Cell):
         finally:
             transaction.is_applying = False
 
-    def remind(self, key: str, delay_s: float, interval_s: float | None, message: object) -> None:
-        """Add a reminder to the transaction."""
-        transaction = self._writable("set a reminder")
-        self._reminders().set(transaction, encode_key(key), delay_s, interval_s, message)
-
-    def cancel_reminder(self, key: str) -> None:
-        """Add the deletion of a reminder to the transaction."""
-        self._reminders().cancel(self._writable("cancel a reminder"), encode_key(key))
-
-    def has_reminder(self, key: str) -> bool:
-        """Return whether a reminder exists, counting the changes of the current message."""
-        return self._reminders().get(encode_key(key), self._transaction) is not None
-
-    def _reminders(self) -> ReminderBook:
+    @property
+    def book(self) -> ReminderBook:
+        """The actor's reminders."""
         if self._book is None:
-            shard = self._persistence.shard_hash(self.name)
-            self._book = ReminderBook(self.runtime.loop, shard, self._reminder_due)
+            self._book = ReminderBook(self.runtime.loop, self.name, self._reminder_due)
         return self._book
 
     # Start
 
     def _pre_start(self, actor: Actor) -> None:
         self.sequence_number = 0
-        self._hook(self._recover, self._recovered)
+        self._hook(functools.partial(self._recover, actor), self._recovered)
 
-    async def _recover(self) -> None:
+    async def _recover(self, actor: Any) -> None:
         async with self._persistence.recoveries:
-            found = await recover(self._persistence.client, self.name, self._instance)
+            found = await recover(self._persistence.client, self.name, actor)
         if found.reminders:
-            self._reminders().load(self.name, found.reminders, found.loaded_at)
-        self._claim = Stream(found.head, self)
+            self.book.load(found.reminders, found.loaded_at)
+        self.writer.open(found.head)
         self.sequence_number, self._snapshot_seq = found.head.seq, found.snapshot_seq
         self.runtime.count("journal: recoveries")
 
@@ -211,23 +162,24 @@ class PersistentCell(Cell):
         elif error is not None:
             self._fail(error, None)
         else:
-            self._transaction = transaction = Transaction(self.runtime)
+            self.transaction = transaction = Transaction(self.runtime)
             self._hook(functools.partial(self._call_pre_start, transaction), self._pre_started)
 
     def _call_pre_start(self, transaction: Transaction) -> object:
+        assert self.actor is not None
         thread = self.runtime.hold_output(transaction)
         try:
-            self._coroutine = self._instance.pre_start()
+            transaction.coroutine = self.actor.pre_start()
         finally:
             self.runtime.release_output(thread)
-        return self._coroutine
+        return transaction.coroutine
 
     def _pre_started(self, error: BaseException | None) -> None:
-        transaction = self._transaction
+        transaction = self.transaction
         if error is None and transaction is not None:
             if transaction.size:
                 transaction.later(_nothing, self._wake_up)  # a fenced start must be repeated
-            error = self._commit(transaction, None)
+            error = self._commit(transaction, None, None)
         self._started(error)
 
     def _stop_unrecoverable(self, error: RecoveryError) -> None:
@@ -249,110 +201,96 @@ class PersistentCell(Cell):
     def _work(self) -> AnyCoroutine | None:
         mailbox, gate = self.mailbox, self._gate
         for _ in range(BATCH):
-            if gate is not None and not self._may_begin(gate):
-                return None
             if not mailbox:
                 self._scheduled = False
                 if self._receipts is not None:
                     self._receipts.trim()
                 return None
-            if not self._is_ready(mailbox[0]):
+            if gate is not None and not self._may_begin(gate):
                 return None
-            coroutine = self._handle(mailbox.popleft())
-            if coroutine is not None or self.state is not State.RUNNING:
-                return coroutine
-            if self.look():
-                break
+            if mailbox:
+                if not self._is_ready(mailbox[0]):
+                    return None
+                coroutine = self._handle(mailbox.popleft())
+                if coroutine is not None or self.state is not _RUNNING:
+                    return coroutine
+                if mailbox and self.look():
+                    break
         self.runtime.ready(self.turn)
         return None
 
-    def _is_ready(self, item: object) -> bool:
+    def _is_ready(self, item: Any) -> bool:
         """Return whether the next item may start. If not, arrange for another turn."""
-        claim, client = self._claim, self._persistence.client
+        writer, client, kind = self.writer, self._persistence.client, type(item)
+        claim = writer.claim
         assert claim is not None
-        if isinstance(item, _URGENT):
+        if kind in _URGENT:
             return True
         if claim.is_fenced:
-            self._reclaim()
+            if self._stop_reason is not None and self._hand_over is not None:
+                self._begin_stop(self._stop_reason)  # its successor handles the other messages
+            else:
+                self._replace("it was fenced", writer.reclaim_delay_s())
             return False
-        message = item.message if isinstance(item, Delivery | TimerTick) else item
-        if (claim.waiting or claim.sent) and (
-            claim.is_full or (claim.size and self._may_await(message))
-        ):
-            pass  # `finished` resumes
-        elif client.queue.is_full:
-            client.when_space(self._resume)
-        elif type(message) in KEYED and not isinstance(item, TimerTick):
-            if self._has_receipt(claim, message):
-                return True
-        else:
-            return True
-        if claim.is_settled:
-            self._progress_at = self.runtime.clock()
-        self._is_waiting = True
-        return False
+        message = item.message if kind is Delivery or kind is TimerTick else item
+        is_waiting = bool(claim.waiting or claim.sent) and (
+            claim.is_full or (claim.size > 0 and self._may_await(message))
+        )
+        if not is_waiting and client.queue.is_full:
+            is_waiting = True
+            client.when_space(writer.resume)
+        if not is_waiting and type(message) in KEYED and kind is not TimerTick:
+            receipts = self._receipts = self._receipts or Receipts(client, claim.head)
+            is_waiting = not receipts.prepare(message, self.mailbox or (), writer.resume)
+        if is_waiting:
+            writer.pause()
+        return not is_waiting
 
     def _may_await(self, message: object) -> bool:
-        if isinstance(message, Pipe | Entry):
-            return True
         kind = type(message)
+        if kind is Pipe or kind is Entry:
+            return True
         handler = self._behaviour or self._handlers.get(kind) or find_handler(self.cls, kind)
         return _is_async(getattr(handler, "__func__", handler))
 
-    def _has_receipt(self, claim: Claim, message: object) -> bool:
-        try:
-            key = key_of(message)
-        except IdempotencyKeyError:
-            return True  # `_replay_receipt` reports it
-        if self._receipts is None:
-            self._receipts = Receipts()
-        if key is None or key in self._receipts:
-            return True
-        client = self._persistence.client
-        self._receipts.look_up(client, claim.head, self.mailbox or (), self._resume)
-        return False
-
-    def _resume(self) -> None:
-        if self._is_waiting:
-            self._is_waiting = False
-            self.runtime.ready(self.turn)
-
     def _wake_urgently(self) -> None:
-        self._resume()
+        self.writer.resume()
         super()._wake_urgently()
 
     def _handle(self, item: object) -> AnyCoroutine | None:
         """Run the handler of one item, and return its coroutine if it is async."""
         reminder = item if type(item) is Entry else None
         if reminder is not None:
-            if not self._reminders().is_current(reminder):
+            if not self.book.is_current(reminder):
                 return None
-            item = self._reminders().message_of(reminder)
+            item = self.book.message_of(reminder)
         message, handler = (None, None) if item is _WAKE else self._open(item)
         if handler is None:
             if reminder is not None:
-                self._reminders().failed(reminder)
+                self.book.failed(reminder)
             return None
-        runtime = self.runtime
-        transaction = self._transaction = Transaction(runtime, self._asker)
-        self.current, self._asker, self._reminder = item, cast(Any, transaction), reminder
-        is_keyed = type(message) in KEYED and not (reminder or isinstance(item, Signal | Pipe))
+        runtime, receipts, result = self.runtime, self._receipts, None
+        transaction = self.transaction = Transaction(runtime, self._asker)
+        self.current, self._asker = item, cast(Any, transaction)
         thread = runtime.hold_output(transaction)
         try:
-            result = None
             if reminder is not None:
-                self._reminders().consume(transaction, reminder)
-            if not (is_keyed and self._replay_receipt(transaction, message)):
+                self.book.consume(transaction, reminder)
+            elif (
+                receipts and not isinstance(item, Signal) and receipts.replay(transaction, message)
+            ):
+                self._asker = handler = None
+            if handler is not None:
                 result = handler(self.actor, message)
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
             transaction.error = error
         finally:
             runtime.release_output(thread)
         if type(result) is CoroutineType:
-            self._coroutine = result
-            assert self._claim is not None
-            return self._after_commits(result) if self._claim.size else result
-        if (failure := self._commit(transaction, result)) is not None:
+            transaction.coroutine = result
+            claim = self.writer.claim
+            return self._after_commits(result) if claim and claim.size else result
+        if (failure := self._commit(transaction, message, result)) is not None:
             self._fail(failure, message)
         return None
 
@@ -360,10 +298,10 @@ class PersistentCell(Cell):
         """Delay the coroutine of a handler that `_may_await` took for a plain function."""
         try:
             settled = self.runtime.loop.create_future()
-            self._on_settled = lambda: None if settled.done() else settled.set_result(None)
-            if self._is_blocked:
-                await settled
-            return None if self._claim is None or self._claim.is_fenced else await coroutine
+            self.writer.when_settled(lambda: None if settled.done() else settled.set_result(None))
+            await settled
+            claim = self.writer.claim
+            return None if claim is None or claim.is_fenced else await coroutine
         finally:
             coroutine.close()
 
@@ -375,7 +313,7 @@ class PersistentCell(Cell):
         end_step: Callable[[], object],
     ) -> object:
         """Gate the output of each step of an async handler or `pre_start`, and commit a handler."""
-        runtime, transaction = self.runtime, self._transaction
+        runtime, transaction = self.runtime, self.transaction
         if transaction is None:
             return await drive(runner, coroutine, begin_step, end_step)
         thread = runtime.hold_output(transaction)
@@ -388,219 +326,101 @@ class PersistentCell(Cell):
         def end() -> None:
             runtime.release_output(thread)
             end_step()
-            is_suspended = self._coroutine is not None and self._coroutine.cr_frame is not None
-            if transaction.events and is_suspended and transaction.error is None:
+            if transaction.events and transaction.coroutine.cr_frame and not transaction.error:
                 transaction.error = PersistError(AWAIT_AFTER_PERSIST)
                 runtime.loop.call_soon(cancel)
 
         def cancel() -> None:
-            if self._transaction is transaction:
+            if self.transaction is transaction:
                 runner.cancel_now()
 
         result = await drive(runner, coroutine, begin, end)
         if transaction.error is not None:
             return Failed(transaction.error)
-        is_handler = self.state is State.RUNNING and self._transaction is transaction
-        if is_handler and type(result) is not Failed:
-            failure = self._commit(transaction, result)
+        if (
+            self.state is _RUNNING
+            and self.transaction is transaction
+            and type(result) is not Failed
+        ):
+            failure = self._commit(transaction, self._message(), result)
             return None if failure is None else Failed(failure)
         return result
 
-    def _replay_receipt(self, transaction: Transaction, message: object) -> bool:
-        """Answer a keyed message from its receipt, or return False if its handler must run."""
-        try:
-            key = key_of(message)
-            if key is None:
-                return False
-            assert self._receipts is not None
-            found, digest = self._receipts.get(key), digest_of(message)
-            if found is None:
-                self._key = key, digest
-                return False
-            if isinstance(found, JournalDamagedError):
-                raise found
-            if found.digest != digest:
-                raise IdempotencyKeyError(
-                    f"the idempotency key {key.decode(errors='replace')!r} was already used for a "
-                    f"different message to {self.name}; use a new key for each request"
-                )
-            self.runtime.count("journal: repeated keys")
-            self.answer(records.decode_answer(type(message), found.answer))
-        except ActorFailedError as stored:
-            self._asker = None
-            transaction.fail(stored)
-        except TenureError as error:
-            self.fail_message(error)
-        return True
-
-    # Commits
-
-    def _commit(self, transaction: Transaction, result: object) -> BaseException | None:
+    def _commit(
+        self, transaction: Transaction, message: object, result: object
+    ) -> BaseException | None:
         """Submit the transaction of a handler that returned, or return why it has failed."""
         if transaction.error is not None:
             return transaction.error
         try:
             if self._asker is not None:
                 self._asker = None
-                if transaction.asker is not None or self._key is not None:
+                if transaction.asker is not None or transaction.key is not None:
                     transaction.answer(result)
-            if self._key is not None:
-                self._add_receipt(transaction, *self._key)
+            if self._receipts is not None and transaction.key is not None:
+                self._receipts.record(transaction, type(message))
             elif transaction.has_reply and transaction.failure is None:
-                schema = ANSWERS[type(self._message())]
+                schema = ANSWERS[type(message)]
                 if not schema.takes_any:
                     schema.check(transaction.reply)
         except (TenureError, RecursionError) as error:
             return error
         if transaction.reminded is not None:
-            self._reminders().commit(transaction)
-        every = self._instance.snapshot_every
+            self.book.commit(transaction)
+        actor = self.actor
+        assert actor is not None
+        every = actor.snapshot_every
         if every is not None and self.sequence_number - self._snapshot_seq >= every:
-            self._add_snapshot(transaction)
-        self._transaction = self._coroutine = self._key = self._reminder = None
+            self._snapshot_seq = self.sequence_number
+            add_snapshot(transaction, actor, self.sequence_number)
+        self.transaction = None
         if transaction.size or transaction.has_reply or transaction.actions:
-            self._submit(transaction)
+            self.writer.submit(transaction)
         return None
-
-    def _add_receipt(self, transaction: Transaction, key: bytes, digest: bytes) -> None:
-        failure = transaction.failure
-        if transaction.has_reply and failure is None:
-            answer = records.encode_answer(type(self._message()), transaction.reply)
-        elif not transaction.size:
-            return  # nothing took effect here, so a repeat may run the handler
-        elif isinstance(failure, ActorFailedError):
-            answer = records.encode_failure(failure.type_name, failure.text)
-        else:
-            why = "this message took effect before, but this actor did not reply to it"
-            answer = records.encode_failure(IdempotencyKeyError.__name__, why)
-        transaction.reserve(len(key) + len(answer))
-        transaction.receipts = {key: Receipt(digest, answer)}
-        assert self._receipts is not None
-        self._receipts.wrote(key, transaction.receipts[key])
-
-    def _add_snapshot(self, transaction: Transaction) -> None:
-        self._snapshot_seq = self.sequence_number
-        snapshots = snapshots_of(self._instance)
-        try:
-            if isinstance(snapshots, str):
-                raise MessageError(snapshots)
-            transaction.snapshot = snapshots.take(self._instance.state, self.sequence_number)
-        except MessageError as error:
-            self.runtime.count("journal: snapshots skipped")
-            text = "cannot take a snapshot, so recovery replays more events"
-            self.runtime.log(text, self.path, error=str(error))
-        else:
-            self.runtime.count("journal: snapshots")
-            transaction.size += len(transaction.snapshot.data)
-
-    def _submit(self, transaction: Transaction) -> None:
-        claim = self._claim
-        if claim is None or claim.is_fenced:
-            transaction.abandon(self._unconfirmed(_FENCED))
-            return
-        if not (claim.waiting or claim.sent):
-            self._progress_at = self.runtime.looked_at
-        self._persistence.client.commit(claim, transaction)
-
-    def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
-        """Release the output of confirmed transactions, or discard that of dropped ones."""
-        if is_durable:
-            for transaction in changes:
-                if transaction.receipts and self._receipts is not None:
-                    self._receipts.confirmed(transaction.receipts)
-                try:
-                    transaction.release()
-                except MessageError as error:
-                    self.runtime.actor_failed(self, error, "answer", "resume")
-        else:
-            self._discard(changes, _FENCED)
-        self._advance()
-
-    def _advance(self) -> None:
-        if self._is_waiting:
-            self._resume()
-        if self._claim is not None and not self._claim.is_settled:
-            self._progress_at = self.runtime.clock()
-        elif self._on_settled is not None:
-            settled, self._on_settled = self._on_settled, None
-            settled()
-
-    def _discard(self, changes: Sequence[Transaction], why: str) -> None:
-        if changes:
-            text = f"a persistent actor dropped unconfirmed messages: {why}"
-            self.runtime.log(text, self.path, level=logging.WARNING, messages=len(changes))
-        for transaction in changes:
-            transaction.abandon(self._unconfirmed(why))
-
-    def _unconfirmed(self, why: str) -> TenureError:
-        return AuthorityLostError(f"{self.path}: {_UNCONFIRMED.format(why=why)}")
-
-    def _reclaim(self) -> None:
-        if self._stop_reason is not None and self._hand_over is not None:
-            self._begin_stop(self._stop_reason)  # its successor handles the remaining messages
-            return
-        now, (count, last_at) = self.runtime.clock(), self._fences
-        count = count if now - last_at < CONTESTED_S else 0
-        self._fences = count + 1, now
-        delay_s = min(RECLAIM_S * 2.0 ** min(count - 1, 10), RECLAIM_MAX_S) if count else 0.0
-        self._replace("it was fenced", delay_s * self.runtime.rng.uniform(0.5, 1.0))
-
-    def give_up(self, why: str = "it stopped before the journal confirmed its commits") -> None:
-        """Treat the claim as lost, and fail the messages whose commits are not confirmed."""
-        if self._claim is not None:
-            self._discard(self._persistence.client.give_up(self._claim), why)
-            self._advance()
 
     # Failures
 
     def _fail(self, error: BaseException, message: object, during: str = "") -> None:
-        transaction = self._transaction
+        transaction = self.transaction
         if transaction is None or self._is_loss(error):
             super()._fail(error, message, during)
             return
         self._asker = None
-        is_dirty = self._roll_back(transaction, _failure(error))
+        is_dirty = self._roll_back(transaction)
+        if transaction.asker is not None:
+            transaction.fail(_failure(error))
+            self.writer.submit(transaction)
         super()._fail(error, message, during)
-        if is_dirty and self.state is State.RUNNING:
+        if is_dirty and self.state is _RUNNING:
             self._replace("its handler failed after persist()")
 
     def _stopped_early(self, why: Why = Why.STOPPED_EARLY) -> None:
-        transaction, is_dirty = self._transaction, False
+        transaction = self.transaction
         if transaction is not None:
-            self._asker, transaction.asker = transaction.asker, None
-            is_dirty = self._roll_back(transaction, None)
+            self._asker = transaction.asker
+            if self._roll_back(transaction):
+                # The caller may go on to stop the actor, so the restart is only queued.
+                error = PersistError("its handler was interrupted after persist()")
+                reason = StopReason(StopCause.RESTARTED, str(error))
+                self._ensure_mailbox().appendleft(SiblingFailed(error, 0.0, reason, self.actor))
         super()._stopped_early(why)
-        if is_dirty and self._claim is not None:
-            # Earlier commits must finish, but this instance's state is ahead of them.
-            self._ensure_mailbox().appendleft(
-                SiblingFailed(
-                    PersistError("its handler was interrupted after persist()"),
-                    0.0,
-                    StopReason(StopCause.RESTARTED, "its handler was interrupted after persist()"),
-                    self.actor,
-                )
-            )
 
     def _put_back(self, coroutine: AnyCoroutine) -> bool:
-        transaction = self._transaction
-        if transaction is None or self._reminder is not None or not super()._put_back(coroutine):
+        transaction = self.transaction
+        if transaction is None or transaction.reminder or not super()._put_back(coroutine):
             return False
-        self._roll_back(transaction, None)
+        self._roll_back(transaction)
         return True
 
-    def _roll_back(self, transaction: Transaction, failure: TenureError | None) -> bool:
+    def _roll_back(self, transaction: Transaction) -> bool:
         """Discard a transaction, and return whether it had changed the state."""
-        is_dirty, reminder = bool(transaction.events), self._reminder
-        self._transaction = self._coroutine = self._key = self._reminder = None
+        is_dirty, self.transaction = bool(transaction.events), None
+        if transaction.reminder is not None:
+            self.book.put_back(transaction)
         transaction.roll_back()
-        if reminder is not None:
-            self._reminders().failed(reminder)
-        if failure is not None and transaction.asker is not None:
-            transaction.fail(failure)
-            self._submit(transaction)
         return is_dirty
 
-    # Output other than tells and replies
+    # Output other than tells
 
     def reply(self, value: object) -> None:
         """Set the reply. The journal's fencing takes the place of the check of authority."""
@@ -608,7 +428,7 @@ class PersistentCell(Cell):
 
     def forward(self, refs: Iterable[ActorRef[Any]], message: object | None) -> None:
         """Forward the current message once its commit is durable."""
-        transaction, targets = self._transaction, tuple(refs)
+        transaction, targets = self.transaction, tuple(refs)
         if transaction is None:
             super().forward(targets, message)
             return
@@ -616,20 +436,18 @@ class PersistentCell(Cell):
         sender = self.current.sender if isinstance(self.current, Delivery) else None
         for ref in targets:
             transaction.check_sendable(ref, content, sender)
-        asker = transaction.asker if self._asker is not None else None
-        self._asker = None
+        asker, self._asker = self._asker and transaction.asker, None
         for ref in targets:
             delivery = Delivery(content, sender, asker, ref.path, ref.uid)
             transaction.later(functools.partial(self.runtime.send, ref, delivery))
 
     def stash_current(self) -> None:
         """Stash the current message without using up its key. A reminder backs off instead."""
-        transaction, reminder = self._transaction, self._reminder
-        self._key = self._reminder = None
+        transaction = self.transaction
         if transaction is not None:
-            transaction.asker = None
-        if transaction is not None and reminder is not None:
-            self._reminders().put_back(transaction, reminder)
+            transaction.asker = transaction.key = None
+        if transaction is not None and transaction.reminder is not None:
+            self.book.put_back(transaction)
         else:
             super().stash_current()
 
@@ -651,27 +469,22 @@ class PersistentCell(Cell):
             else:
                 discard()
 
-        if self._transaction is None:
+        if self.transaction is None:
             super().pipe(awaitable, on_result, on_error)
         else:
-            self._transaction.later(start, discard)
+            self.transaction.later(start, discard)
 
     # Reminders
 
     def _reminder_due(self, entry: Entry) -> None:
         """Deliver a reminder behind the commit that set it, and only if the claim still holds."""
-        self._check_claim(functools.partial(self.push, entry))
+        self.writer.check_claim(functools.partial(self.push, entry), self._wake_up)
 
     def wake(self) -> None:
         """React to the journal listing a due reminder, which another writer may have set."""
-        is_known = self._book is not None and self._book.has_due(within_s=1.0)
-        if self.state is State.RUNNING and self._claim and (self._claim.is_fenced or not is_known):
-            self._check_claim(_nothing)
-
-    def _check_claim(self, then: Callable[[], None]) -> None:
-        check = Transaction(self.runtime)
-        check.later(then, self._wake_up)
-        self._submit(check)
+        claim, is_known = self.writer.claim, self._book and self._book.has_due(within_s=1.0)
+        if self.state is _RUNNING and claim is not None and (claim.is_fenced or not is_known):
+            self.writer.check_claim(_nothing, self._wake_up)
 
     def _wake_up(self) -> None:
         self.push(_WAKE)
@@ -681,60 +494,40 @@ class PersistentCell(Cell):
     def order_stop(self, reason: StopReason, *, drain: bool = True) -> None:
         """Stop as any actor does, but wait for the journal for at most the stop timeout."""
         super().order_stop(reason, drain=drain)
-        self._limit_wait()
+        if self.state is not State.STOPPED:
+            self.writer.limit_waits(functools.partial(Cell.order_stop, self, reason, drain=False))
 
     def kill(self, reason: StopReason) -> None:
         """Stop without waiting for the journal."""
         super().kill(reason)
-        self.give_up()
+        self.writer.give_up()
 
     def end_now(self, reason: StopReason) -> None:
         """Stop within this call, without waiting for the journal."""
         self._is_forced = self.closed = True
-        self.give_up()
+        self.writer.give_up()
         super().end_now(reason)
 
     def _end_dependents(self, reason: StopReason, then: Callable[[], None]) -> None:
         """End an instance, after its commits, so that its output precedes that of `post_stop`."""
-        if self._transaction is not None:
-            self._roll_back(self._transaction, None)
+
+        def settled() -> None:
+            self.writer.claim = None
+            Cell._end_dependents(self, reason, then)
+
+        if self.transaction is not None:
+            self._roll_back(self.transaction)
         if self._book is not None:
             self._book.clear()
         if self._receipts is not None:
             self._receipts.cancel()
-        self._is_waiting, self._receipts, self._on_settled = False, None, None
-
-        def settled() -> None:
-            self._claim = None
-            Cell._end_dependents(self, reason, then)
-
-        if not self._is_blocked:
-            settled()
-            return
-        self._on_settled = settled
-        if self._is_forced:
-            self.give_up()
-        elif self.closed:
-            self._limit_wait()
-
-    def _limit_wait(self, delay_s: float | None = None) -> None:
-        if self._stop_timer is None and self.state is not State.STOPPED:
-            delay_s = delay_s or self.runtime.stop_timeout_s
-            self._stop_timer = self.runtime.loop.call_later(delay_s, self._check_wait)
-
-    def _check_wait(self) -> None:
-        self._stop_timer = None
-        left_s = self._progress_at + self.runtime.stop_timeout_s - self.runtime.clock()
-        if not self._is_blocked or left_s > 0.001:
-            self._limit_wait(left_s if self._is_blocked else None)
-            return
-        assert self._stop_reason is not None
-        super().order_stop(self._stop_reason, drain=False)
-        self.give_up()
+            self._receipts = None
+        if self.closed and not self.writer.is_settled:
+            self.writer.limit_waits(_nothing)
+        self.writer.when_settled(settled)
 
     def _terminated(self, error: BaseException | None) -> None:
-        if self._stop_timer is not None:
-            self._stop_timer.cancel()
+        self.writer.close()
         self._persistence.unregister(self)
         super()._terminated(error)
 

@@ -24,7 +24,7 @@ Result = TypeVar("Result")
 
 
 class Writer(Protocol):
-    """The owner of a claim; `PersistentCell` implements and documents it."""
+    """The owner of a claim; `StreamWriter` implements and documents it."""
 
     def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None: ...
 

@@ -92,7 +92,7 @@ class JournalReader:
         name = Name(self._persistence.cluster, type_name, entity_id.encode())
         existed = await erase_stream(self._journal, name)
         if existed and (cell := self._persistence.cells.get(name)):
-            cell.give_up("its stream was erased")
+            cell.writer.give_up("its stream was erased")
             cell.wake()
         return existed
 

@@ -7,6 +7,7 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import functools
 import uuid
 from collections.abc import Callable, Iterable
 from hashlib import blake2b
@@ -15,10 +16,13 @@ from typing import Any
 
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
+from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Receipt
+from node.persistence import records
 from node.persistence.client import JournalClient
 from node.persistence.errors import IdempotencyKeyError
+from node.persistence.transaction import Transaction
 from node.serialization.messages import KEYED, wire_name
 
 KEY_MAX = 256
@@ -84,56 +88,84 @@ def _is_default(field: dataclasses.Field[Any], value: object) -> bool:
 class Receipts:
     """The receipts that one instance knows: those it has looked up, and its unconfirmed ones."""
 
-    __slots__ = ("_found", "_lookup", "_unconfirmed")
+    __slots__ = ("_client", "_found", "_head", "_lookup", "_unconfirmed")
 
-    def __init__(self) -> None:
+    def __init__(self, client: JournalClient, head: Head) -> None:
+        self._client = client
+        self._head = head
         self._found: dict[bytes, Found] = {}
         self._unconfirmed: dict[bytes, Receipt] = {}
         self._lookup: asyncio.Future[list[Found]] | None = None
 
-    def __contains__(self, key: bytes) -> bool:
-        return key in self._found or key in self._unconfirmed
-
-    def get(self, key: bytes) -> Found:
-        """Return what is known about a key, which must be `in` this object."""
-        return self._unconfirmed.get(key) or self._found[key]
-
-    def look_up(
-        self, client: JournalClient, head: Head, mailbox: Iterable[object], then: Callable[[], None]
-    ) -> None:
-        """Fetch the receipts for the next messages in the mailbox, and then call back."""
+    def prepare(self, message: object, mailbox: Iterable[object], then: Callable[[], None]) -> bool:
+        """Return whether `replay` can judge the message. If not, look up the keys of the next
+        messages in the mailbox, and then call back."""
+        key = _valid_key(message)
+        if key is None or key in self._found or key in self._unconfirmed:
+            return True
         if self._lookup is not None:
-            return
-        keys: dict[bytes, None] = {}
-        for item in islice(mailbox, LOOKAHEAD):
-            try:
-                key = key_of(item.message if isinstance(item, Delivery) else item)
-            except IdempotencyKeyError:
-                continue  # reported when the message is handled
-            if key is not None:
-                keys[key] = None
+            return False
+        items = islice(mailbox, LOOKAHEAD)
+        messages = (item.message if isinstance(item, Delivery) else item for item in items)
+        keys = dict.fromkeys(filter(None, map(_valid_key, messages)))
         # The journal may answer before it has stored these, and they may be confirmed by then.
         unconfirmed = dict(self._unconfirmed)
 
         def fetched(lookup: asyncio.Future[list[Found]]) -> None:
             if lookup is self._lookup:
-                self._found |= zip(keys, lookup.result(), strict=True)
-                self._found |= unconfirmed
+                self._found = dict(zip(keys, lookup.result(), strict=True)) | unconfirmed
                 self._lookup = None
                 then()
 
         self._found = {}
-        self._lookup = client.receipts.submit_all([(head, key) for key in keys])
+        self._lookup = self._client.receipts.submit_all([(self._head, key) for key in keys])
         self._lookup.add_done_callback(fetched)
+        return False
 
-    def wrote(self, key: bytes, receipt: Receipt) -> None:
-        """Record a receipt that is not confirmed yet."""
-        self._unconfirmed[key] = self._found[key] = receipt
+    def replay(self, transaction: Transaction, message: object) -> bool:
+        """Answer a message from its receipt, or return False if its handler must run."""
+        runtime, name = self._client.runtime, self._head.name
+        try:
+            key = key_of(message)
+            if key is None:
+                return False
+            found, digest = self._unconfirmed.get(key) or self._found[key], digest_of(message)
+            if found is None:
+                transaction.key = key, digest
+                return False
+            if isinstance(found, JournalDamagedError):
+                raise found
+            if found.digest != digest:
+                raise IdempotencyKeyError(
+                    f"the idempotency key {key.decode(errors='replace')!r} was already used for a "
+                    f"different message to {name}; use a new key for each request"
+                )
+            runtime.count("journal: repeated keys")
+            transaction.answer(records.decode_answer(type(message), found.answer))
+        except ActorFailedError as stored:
+            transaction.fail(stored)
+        except TenureError as error:
+            runtime.log("refused a message with an idempotency key", str(name), error=str(error))
+            transaction.fail(ActorFailedError(type(error).__name__, str(error)))
+        return True
 
-    def confirmed(self, keys: Iterable[bytes]) -> None:
-        """Record that the journal has these receipts now."""
-        for key in keys:
-            del self._unconfirmed[key]
+    def record(self, transaction: Transaction, cls: type) -> None:
+        """Add the receipt for a handled message of class `cls` to its transaction."""
+        assert transaction.key is not None
+        (key, digest), failure = transaction.key, transaction.failure
+        if transaction.has_reply and failure is None:
+            answer = records.encode_answer(cls, transaction.reply)
+        elif not transaction.size:
+            return  # nothing took effect here, so a repeat may run the handler
+        elif isinstance(failure, ActorFailedError):
+            answer = records.encode_failure(failure.type_name, failure.text)
+        else:
+            why = "this message took effect before, but this actor did not reply to it"
+            answer = records.encode_failure(IdempotencyKeyError.__name__, why)
+        transaction.reserve(len(key) + len(answer))
+        receipt = self._unconfirmed[key] = self._found[key] = Receipt(digest, answer)
+        transaction.receipts = {key: receipt}
+        transaction.later(functools.partial(self._unconfirmed.pop, key))
 
     def trim(self) -> None:
         """Free the looked-up receipts, because the mailbox is empty."""
@@ -144,3 +176,10 @@ class Receipts:
         lookup, self._lookup = self._lookup, None
         if lookup is not None:
             lookup.cancel()
+
+
+def _valid_key(message: object) -> bytes | None:
+    try:
+        return key_of(message)
+    except IdempotencyKeyError:
+        return None  # `replay` reports it

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+import zlib
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
@@ -45,29 +46,28 @@ def encode_key(key: str) -> bytes:
 class ReminderBook:
     """An actor's reminders. `fire` receives each one that becomes due.
 
-    The book outlives the actor's instances, so that a failing reminder keeps its backoff. `shard`
-    is stored with each reminder, for the member that polls for it.
+    The book outlives the actor's instances, so that a failing reminder keeps its backoff.
     """
 
-    __slots__ = ("_entries", "_failures", "_fire", "_loop", "_shard")
+    __slots__ = ("_entries", "_failures", "_fire", "_loop", "_name")
 
     def __init__(
-        self, loop: asyncio.AbstractEventLoop, shard: int, fire: Callable[[Entry], None]
+        self, loop: asyncio.AbstractEventLoop, name: Name, fire: Callable[[Entry], None]
     ) -> None:
         self._loop = loop
-        self._shard = shard
+        self._name = name
         self._fire = fire
         self._entries: dict[bytes, Entry] = {}
         self._failures: dict[bytes, tuple[int, float]] = {}  # count, and the earliest next run
 
-    def load(self, name: Name, stored: Mapping[bytes, Reminder], loaded_at: float) -> None:
+    def load(self, stored: Mapping[bytes, Reminder], loaded_at: float) -> None:
         """Take over the stored reminders. Raises `RecoveryError` if one cannot be read."""
         for key, reminder in stored.items():
             try:
                 _, interval_s = records.decode_reminder(reminder.kind, reminder.data)
             except MessageError as error:
                 why = f"its reminder {key.decode(errors='replace')!r}: {error}"
-                raise RecoveryError(name, None, why) from None
+                raise RecoveryError(self._name, None, why) from None
             due = loaded_at + reminder.delay_s
             self._entries[key] = Entry(key, reminder.kind, reminder.data, interval_s, due)
         for entry in sorted(self._entries.values(), key=lambda entry: (entry.due, entry.key)):
@@ -127,15 +127,17 @@ class ReminderBook:
 
     def consume(self, transaction: Transaction, entry: Entry) -> None:
         """Delete a reminder that is being delivered, or schedule its next run."""
-        following = None
+        transaction.reminder, following = entry, None
         if (interval_s := entry.interval_s) is not None:
             now = self._loop.time()
             due = entry.due + interval_s if entry.due + interval_s > now else now + interval_s
             following = Entry(entry.key, entry.kind, entry.data, interval_s, due)
         self._change(transaction, entry.key, following)
 
-    def put_back(self, transaction: Transaction, entry: Entry) -> None:
+    def put_back(self, transaction: Transaction) -> None:
         """Undo `consume`, so that the reminder is delivered again after a backoff."""
+        entry, transaction.reminder = transaction.reminder, None
+        assert entry is not None
         if transaction.reminded is not None:
             transaction.reminded.pop(entry.key, None)
         self.failed(entry)
@@ -164,6 +166,8 @@ class ReminderBook:
     def commit(self, transaction: Transaction) -> None:
         """Apply the changes of a handler that has returned, and put them into stored form."""
         now = self._loop.time()
+        # The entity's shard is the remainder of this hash, whatever the number of shards.
+        shard = zlib.crc32(self._name.entity_id)
         stored = transaction.reminders = {}
         for key, entry in (transaction.reminded or {}).items():
             self._failures.pop(key, None)
@@ -172,7 +176,7 @@ class ReminderBook:
             stored[key] = None
             if entry is not None:
                 delay_s = min(max(0.0, entry.due - now), DELAY_MAX_S)
-                stored[key] = Reminder(entry.kind, entry.data, delay_s, self._shard)
+                stored[key] = Reminder(entry.kind, entry.data, delay_s, shard)
                 self._entries[key] = entry
                 self._arm(entry)
 

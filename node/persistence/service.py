@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import zlib
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 
@@ -119,11 +118,6 @@ class Persistence:
         source.actors -= 1
         if not source.actors and source.start is None:
             del self._waker.sources[cell.name.type_name]
-
-    @staticmethod
-    def shard_hash(name: Name) -> int:
-        """Return the number whose remainder is the entity's shard, for any number of shards."""
-        return zlib.crc32(name.entity_id)
 
     def _run_background(self) -> None:
         if not self._is_running:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from node.errors import MessageError
 from node.journal.store import Snapshot
 from node.persistence import records
+from node.persistence.transaction import Transaction
 from node.serialization.schema import ValueSchema, value_schema
 
 if TYPE_CHECKING:
@@ -46,6 +47,22 @@ def snapshots_of(actor: PersistentActor[Any]) -> Snapshots | str:
     if not hasattr(actor, "state"):
         return "the actor has no `state` attribute"
     return _snapshots_of(type(actor), type(actor.state))  # type: ignore[arg-type]
+
+
+def add_snapshot(transaction: Transaction, actor: PersistentActor[Any], seq: int) -> None:
+    """Add a snapshot to the transaction, or log why that is not possible."""
+    runtime, snapshots = transaction.runtime, snapshots_of(actor)
+    try:
+        if isinstance(snapshots, str):
+            raise MessageError(snapshots)
+        transaction.snapshot = snapshots.take(actor.state, seq)
+    except MessageError as error:
+        runtime.count("journal: snapshots skipped")
+        text = "cannot take a snapshot, so recovery replays more events"
+        runtime.log(text, actor.context.path, error=str(error))
+    else:
+        runtime.count("journal: snapshots")
+        transaction.size += len(transaction.snapshot.data)
 
 
 @functools.lru_cache(maxsize=1024)

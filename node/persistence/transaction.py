@@ -39,11 +39,14 @@ class Transaction(Change):
     __slots__ = (
         "actions",
         "asker",
+        "coroutine",
         "error",
         "failure",
         "has_reply",
         "is_applying",
+        "key",
         "reminded",
+        "reminder",
         "reply",
         "runtime",
     )
@@ -56,6 +59,9 @@ class Transaction(Change):
         self.reply: object = None
         self.failure: TenureError | None = None
         self.error: BaseException | None = None
+        self.coroutine: Any = None  # of an async handler
+        self.key: tuple[bytes, bytes] | None = None  # the idempotency key, and the message's digest
+        self.reminder: Entry | None = None  # the reminder that is being delivered
         self.reminded: dict[bytes, Entry | None] | None = None  # `reminders`, before encoding
         self.actions: list[tuple[Callable[[], object], Callable[[], object] | None]] | None = None
 

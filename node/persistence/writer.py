@@ -1,0 +1,168 @@
+"""One actor's side of its stream: its claim, its unconfirmed commits, and its waits for them."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Sequence
+
+from node.errors import AuthorityLostError, MessageError
+from node.journal.store import Head
+from node.persistence.client import Claim, JournalClient
+from node.persistence.commits import Stream
+from node.persistence.transaction import Transaction
+
+RECLAIM_S, RECLAIM_MAX_S = 0.05, 2.0  # the backoff between claims of a contested stream
+CONTESTED_S = 10.0  # fencing events closer than this count as one contest
+_FENCED = "another writer has claimed or erased its stream"
+_STOPPED = "it stopped before the journal confirmed its commits"
+
+
+class StreamWriter:
+    """Submits an actor's transactions and releases their output. It outlives the instances.
+
+    `turn` is the actor's turn, which `resume` schedules after a `pause`.
+    """
+
+    __slots__ = (
+        "_client",
+        "_fences",
+        "_is_paused",
+        "_on_settled",
+        "_path",
+        "_progress_at",
+        "_timer",
+        "_turn",
+        "claim",
+    )
+
+    def __init__(self, client: JournalClient, path: str, turn: Callable[[], None]) -> None:
+        self.claim: Claim | None = None
+        self._client = client
+        self._path = path
+        self._turn = turn
+        self._is_paused = False
+        self._on_settled: Callable[[], None] | None = None
+        self._progress_at = 0.0  # the start of the current wait for the journal
+        self._timer: asyncio.TimerHandle | None = None
+        self._fences = (0, 0.0)  # their number in this contest, and the time of the last one
+
+    def open(self, head: Head) -> None:
+        """Start writing under a new claim."""
+        self.claim = Stream(head, self)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether no commit is unconfirmed."""
+        return self.claim is None or self.claim.is_settled
+
+    @property
+    def is_blocked(self) -> bool:
+        """Whether a commit or the next message is waiting for the journal."""
+        return self._is_paused or not self.is_settled
+
+    def submit(self, transaction: Transaction) -> None:
+        """Queue a transaction, or abandon it if the claim is known to be lost."""
+        claim = self.claim
+        if claim is None or claim.is_fenced:
+            transaction.abandon(self._unconfirmed(_FENCED))
+            return
+        if not (claim.waiting or claim.sent):
+            self._progress_at = self._client.runtime.looked_at
+        self._client.commit(claim, transaction)
+
+    def check_claim(self, held: Callable[[], None], lost: Callable[[], None]) -> None:
+        """Call `held` or `lost`, after the earlier commits and a check of the claim."""
+        check = Transaction(self._client.runtime)
+        check.later(held, lost)
+        self.submit(check)
+
+    def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
+        """Release the output of confirmed transactions, or discard that of fenced ones."""
+        if is_durable:
+            for transaction in changes:
+                try:
+                    transaction.release()
+                except MessageError as error:
+                    diagnostics = self._client.runtime.diagnostics
+                    diagnostics.actor_failed(self._path, error, "answer", "resume")
+        else:
+            self._discard(changes, _FENCED)
+        self._advance()
+
+    def give_up(self, why: str = _STOPPED) -> None:
+        """Treat the claim as lost, and fail the messages whose commits are not confirmed."""
+        if self.claim is not None:
+            self._discard(self._client.give_up(self.claim), why)
+            self._advance()
+
+    def _advance(self) -> None:
+        if self._is_paused:
+            self.resume()
+        claim = self.claim
+        if claim is not None and (claim.waiting or claim.sent):
+            self._progress_at = self._client.runtime.clock()
+        elif self._on_settled is not None:
+            settled, self._on_settled = self._on_settled, None
+            settled()
+
+    def _discard(self, changes: Sequence[Transaction], why: str) -> None:
+        if changes:
+            text = f"a persistent actor dropped unconfirmed messages: {why}"
+            self._client.runtime.log(text, self._path, messages=len(changes))
+        for transaction in changes:
+            transaction.abandon(self._unconfirmed(why))
+
+    def _unconfirmed(self, why: str) -> AuthorityLostError:
+        return AuthorityLostError(
+            f"{self._path}: {why}, so this message may or may not have taken effect; repeat it "
+            f"only if it has an idempotency key or is safe to repeat"
+        )
+
+    def pause(self) -> None:
+        """Record that the next message has to wait. A finished commit resumes the actor."""
+        if self.is_settled:
+            self._progress_at = self._client.runtime.clock()
+        self._is_paused = True
+
+    def resume(self) -> None:
+        """Give a paused actor another turn."""
+        if self._is_paused:
+            self._is_paused = False
+            self._client.runtime.ready(self._turn)
+
+    def when_settled(self, callback: Callable[[], None]) -> None:
+        """Call back once no commit is unconfirmed. This cancels a pause and any earlier
+        callback."""
+        self._is_paused, self._on_settled = False, callback
+        if self.is_settled:
+            self._advance()
+
+    def reclaim_delay_s(self) -> float:
+        """Return how long to wait before the next claim: longer while another writer competes."""
+        runtime, (count, last_at) = self._client.runtime, self._fences
+        count = count if runtime.clock() - last_at < CONTESTED_S else 0
+        self._fences = count + 1, runtime.clock()
+        delay_s = min(RECLAIM_S * 2.0 ** min(count - 1, 10), RECLAIM_MAX_S) if count else 0.0
+        return delay_s * runtime.rng.uniform(0.5, 1.0)
+
+    def limit_waits(self, timed_out: Callable[[], None]) -> None:
+        """Call `timed_out` and give up if a wait for the journal exceeds the stop timeout."""
+        runtime = self._client.runtime
+
+        def check() -> None:
+            left_s = runtime.stop_timeout_s
+            if self.is_blocked:
+                left_s += self._progress_at - runtime.clock()
+            if left_s > 0.001:
+                self._timer = runtime.loop.call_later(left_s, check)
+            else:
+                timed_out()
+                self.give_up()
+
+        if self._timer is None:
+            self._timer = runtime.loop.call_later(runtime.stop_timeout_s, check)
+
+    def close(self) -> None:
+        """Cancel the timer of `limit_waits`."""
+        if self._timer is not None:
+            self._timer.cancel()
