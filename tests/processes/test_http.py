@@ -135,7 +135,7 @@ def test_move_from_the_command_line(members: Members) -> None:
     assert again.stdout == f"counter runs on {host.address}\n"
     nothing = command("move", "nothing", "--http", str(asked.http))
     assert nothing.returncode == 1
-    assert "knows no singleton 'nothing'" in nothing.stderr
+    assert "unknown singleton 'nothing'" in nothing.stderr
 
 
 @pytest.mark.slow
@@ -143,7 +143,10 @@ def test_shards_from_the_command_line(members: Members) -> None:
     three = members.start_three(http=True, app="examples.carts:setup")
     members.wait_all_up(three)
     asked = serving(members, three[1])
-    members.wait("a coordinator", lambda: "nobody" not in status(asked))
+    members.wait("a coordinator", lambda: ask(asked, "GET", "/shards")[0]["coordinator"])
+    status = command("status", "--http", str(asked.http))
+    assert status.returncode == 0, status.stderr
+    assert "cart" in status.stdout
     shown = command("shards", "--http", str(asked.http))
     assert shown.returncode == 0, shown.stderr
     assert shown.stdout.startswith(f"cart: 60 shards, coordinator {three[0].address}\n")
@@ -154,11 +157,7 @@ def test_shards_from_the_command_line(members: Members) -> None:
     assert result.stdout.startswith("started rebalancing cart")
     nothing = command("rebalance", "boots", "--http", str(asked.http))
     assert nothing.returncode == 1
-    assert "knows no sharded type 'boots'" in nothing.stderr
-
-
-def status(member: Member) -> str:
-    return command("status", "--http", str(member.http)).stdout
+    assert "unknown sharded type 'boots'" in nothing.stderr
 
 
 @pytest.mark.slow

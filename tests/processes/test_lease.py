@@ -113,7 +113,7 @@ def test_store_outage_stops_the_singleton_until_the_store_returns(
         )
         members.wait(
             "all wait for the store",
-            lambda: any("nobody can tell" in explanation(one) for one in three),
+            lambda: any("holder is unknown" in explanation(one) for one in three),
         )
         assert not [each for each in events(three, down_s) if each[2] == "started"]
         lock.execute("ROLLBACK")

@@ -174,7 +174,7 @@ def test_downed_member_is_not_ready_and_reports_why() -> None:
             return not world["c"].running
 
         world.run_until(ended)
-        downed = f"ending: downed: told by {address}: an operator ordered it"
+        downed = f"ending: downed: decided by {address}: an operator ordered it"
         assert (False, downed) in seen
         assert seen <= {(True, "up"), (False, downed)}
 

@@ -226,7 +226,7 @@ def test_daemons_and_entities_of_one_name_are_told_apart() -> None:
         assert len(ids) == len(set(ids))
         sharding = world.system("a").cluster.sharding
         world["a"].call(sharding.stop, type_name=TYPE)
-        with pytest.raises(SettingsError, match="daemons=True, by which ids are taken"):
+        with pytest.raises(SettingsError, match="daemons=True"):
             world["a"].call(sharding.start_proxy, type_name=TYPE, shard_count=COUNT)
 
 

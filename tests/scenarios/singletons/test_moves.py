@@ -77,10 +77,10 @@ def test_move_to_an_ineligible_member_is_refused_with_the_alternatives() -> None
         host = world.ready()
         world.run_for(s=1.0)
         able = ", ".join(world[name].address for name in world.younger(host) if name != "e")
-        with pytest.raises(LookupError, match=f"is not moved; to .*: it can move to {able}"):
+        with pytest.raises(LookupError, match=f"not moved; to .*: it can move to {able}"):
             world.move(host, "e")
         singleton = world[host].system.cluster.singleton
-        with pytest.raises(LookupError, match="knows no singleton 'other'"):
+        with pytest.raises(LookupError, match="unknown singleton 'other'"):
             world.run(singleton.move(type_name="other"), node=host)
         to = world.younger(host)[1]
         assert world.move("e", to) == to, "a proxy-only member can request a move"
