@@ -70,7 +70,7 @@ MOVED = {
     "tcp_connections": "transport.zeromq.tcp_connections",
     "testkit.partition": "simulation.partition",
     "testkit.sabotage": "simulation.sabotage",
-    "testkit.sharded": "simulation.sharded",
+    "testkit.sharded": "simulation.sharded simulation.workloads",
     "testkit.simulate": "simulation.command",
     "timer_wheel": "actors.timer_wheel",
     "wire": "transport.wire",
@@ -105,6 +105,7 @@ RENAMED = {
     "remote.SENDS_TOGETHER": "actors.runtime.SENDS_TOGETHER",
     "silence.Silence": "cluster.ask_diagnostics.AskDiagnostics",
     "codec.name_to_travel": "serialization.payloads.require_wire_name",
+    "testkit.simulate.FOUND": "exit_codes.FAILED",
 }
 
 

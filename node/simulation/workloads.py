@@ -40,7 +40,7 @@ class Customer(Actor):
         self.context.timers.every("order", self._every_s, _Tick())
 
     @on(_Tick)
-    def tick(self, _tick: _Tick) -> None:
+    def order(self, _order: _Tick) -> None:
         """Send work without waiting for replies."""
         self._subject.tell(Work())
         if self._toils:

@@ -73,16 +73,16 @@ class Subject(Actor):
             self.context.spawn(_Child, self._life.step, self._tick_s)
 
     @on(Work)
-    def work(self, _command: Work) -> int:
+    def work(self, _order: Work) -> int:
         """Record one step."""
         self._life.step("work")
         return self._life.number
 
     @on(Toil)
-    async def toil(self, command: Toil) -> int:
+    async def toil(self, order: Toil) -> int:
         """Record a step at each resumption."""
         self._toils += 1
-        await work_in_tasks(self._life.step, command.resumes, command.pause_s, self._toils)
+        await work_in_tasks(self._life.step, order.resumes, order.pause_s, self._toils)
         return self._life.number
 
     @on(_Tick)
