@@ -1,8 +1,12 @@
-"""Read the documentation's pages, sections and marked code blocks."""
+"""Read the documentation's pages, and run and type-check their examples."""
 
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
+import types
+from pathlib import Path
 
 from tests.style.sources import ROOT
 
@@ -27,3 +31,42 @@ def block(path: str, marker: str) -> str:
 def markers(path: str, language: str) -> list[str]:
     """The marker of each block in `language`, or an empty string for a block without one."""
     return re.findall(rf"(?m)^(?:<!-- test: (\S+) -->\n)?```{language}$", page(path))
+
+
+def blocks(path: str, language: str) -> list[str]:
+    """Every fenced block in `language`, marked or not."""
+    return re.findall(rf"(?ms)^```{language}\n(.*?)^```$", page(path))
+
+
+def load(path: str, *names: str) -> types.ModuleType:
+    """Run the Python blocks with these markers, or all of them, as one module.
+
+    Tracebacks show the page's line numbers. The module stays in `sys.modules`, where message
+    classes resolve their annotations.
+    """
+    module = types.ModuleType(re.sub(r"\W", "_", "_".join((path, *names))))
+    sys.modules[module.__name__] = module
+    for source in [block(path, name) for name in names] or blocks(path, "python"):
+        padding = "\n" * page(path).partition(source)[0].count("\n")
+        exec(compile(padding + source, path, "exec"), vars(module))
+    return module
+
+
+def output_of(program: str, directory: Path = ROOT) -> str:
+    """Run `program` in a new interpreter, check that it succeeds, and return its output."""
+    return _python("-c", program, cwd=directory, env={"PYTHONPATH": str(ROOT)}, timeout=60)
+
+
+def type_check(directory: Path, *programs: str) -> None:
+    """Check that each program passes `mypy --strict` with the project's configuration."""
+    files = [directory / f"example_{number}.py" for number in range(len(programs))]
+    for file, program in zip(files, programs, strict=True):
+        file.write_text(program)
+    options = ("--strict", "--config-file", "pyproject.toml")
+    _python("-m", "mypy", *options, *files, cwd=ROOT, timeout=300)
+
+
+def _python(*arguments: str | Path, **options) -> str:
+    done = subprocess.run([sys.executable, *arguments], capture_output=True, text=True, **options)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout

@@ -3,85 +3,66 @@
 from __future__ import annotations
 
 import re
-import subprocess
-import sys
-import types
-from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from node import UnhandledMessageError
 from node.testkit import World
-from tests.style.sources import ROOT
+from tests.docs.pages import blocks, load, page, type_check
 
-PAGE = (ROOT / "docs" / "actors.md").read_text()
-BLOCKS = re.findall(r"^```python\n(.*?)^```$", PAGE, re.DOTALL | re.MULTILINE)
+PAGE = "docs/actors.md"
+BLOCKS = blocks(PAGE, "python")
 
 
 @pytest.fixture(scope="module")
-def page() -> Iterator[dict[str, Any]]:
-    """The names that the examples define."""
-    module = types.ModuleType("actors_page")
-    sys.modules[module.__name__] = module
-    for block in BLOCKS:
-        lines_before = PAGE[: PAGE.index(block)].count("\n")
-        exec(compile("\n" * lines_before + block, "docs/actors.md", "exec"), module.__dict__)
-    yield module.__dict__
-    del sys.modules[module.__name__]
+def examples():
+    return load(PAGE)
 
 
-def test_closed_shop_rejects_orders(page: dict[str, Any]) -> None:
+def test_closed_shop_rejects_orders(examples) -> None:
     with World(seed=1) as world:
-        shop = world.spawn(page["Shop"], 10)
-        assert world.run(shop.ask(page["Order"]("tea", 3))) == 7
-        shop.tell(page["Close"]())
+        shop = world.spawn(examples.Shop, 10)
+        assert world.run(shop.ask(examples.Order("tea", 3))) == 7
+        shop.tell(examples.Close())
         with pytest.raises(UnhandledMessageError):
-            world.run(shop.ask(page["Order"]("tea", 3)))
+            world.run(shop.ask(examples.Order("tea", 3)))
 
 
-def test_piped_price_arrives_as_a_message(page: dict[str, Any]) -> None:
+def test_piped_price_arrives_as_a_message(examples) -> None:
     with World(seed=1) as world:
         probe = world.probe()
-        prices = world.spawn(page["Prices"], probe.ref)
-        assert world.run(prices.ask(page["Order"]("tea", 1))) == 0
+        prices = world.spawn(examples.Prices, probe.ref)
+        assert world.run(prices.ask(examples.Order("tea", 1))) == 0
         world.run_for(s=1.0)
-        assert probe.messages == [page["Price"]("tea", 2.5)]
+        assert probe.messages == [examples.Price("tea", 2.5)]
 
 
-def test_biller_sends_each_item(page: dict[str, Any]) -> None:
+def test_biller_sends_each_item(examples) -> None:
     with World(seed=1) as world:
         probe = world.probe()
-        world.spawn(page["Biller"], probe.ref).tell(page["Bill"](["tea", "milk"]))
+        world.spawn(examples.Biller, probe.ref).tell(examples.Bill(["tea", "milk"]))
         world.run_for(s=1.0)
-        assert probe.messages == [page["Order"]("tea", 1), page["Order"]("milk", 1)]
+        assert probe.messages == [examples.Order("tea", 1), examples.Order("milk", 1)]
 
 
 @pytest.mark.parametrize("name", ["shops", "shops_by_item"])
-def test_routees_reply(page: dict[str, Any], name: str) -> None:
+def test_routees_reply(examples, name: str) -> None:
     with World(seed=1) as world:
         system = world.system()
-        ref = world[0].call(page[name], system)
-        answers = [world.run(ref.ask(page["Order"]("tea", 1))) for _ in range(4)]
+        ref = world[0].call(getattr(examples, name), system)
+        answers = [world.run(ref.ask(examples.Order("tea", 1))) for _ in range(4)]
         assert answers == ([9, 9, 9, 9] if name == "shops" else [9, 8, 7, 6])
 
 
-def test_named_classes_are_exported(page: dict[str, Any]) -> None:
+def test_named_classes_are_exported() -> None:
     """Names of errors, directives and events in the text are importable from `node`."""
     import node
 
-    words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", PAGE)) - {"Shop", "None"}
+    words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", page(PAGE))) - {"Shop", "None"}
     assert words >= {"AllForOne", "LoopBlocked", "RandomChoice"}
     assert words <= set(node.__all__)
 
 
 def test_examples_type_check(tmp_path: Path) -> None:
-    """mypy --strict, with the project's configuration."""
-    program = tmp_path / "actors_page.py"
-    program.write_text("\n".join(BLOCKS))
-    command = [sys.executable, "-m", "mypy", "--strict", "--config-file", "pyproject.toml"]
-    result = subprocess.run(
-        [*command, str(program)], cwd=ROOT, capture_output=True, text=True, timeout=300, check=False
-    )
-    assert result.returncode == 0, result.stdout
+    type_check(tmp_path, "\n".join(BLOCKS))
