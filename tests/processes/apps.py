@@ -95,12 +95,12 @@ async def flood(system: ActorSystem) -> None:
 
 
 async def _tell_forever(sink: ActorRef[Number]) -> None:
-    told = Journal("told")
+    sent = Journal("sent")
     number = 0
     while True:
         for _ in range(FLOOD_BACKLOG):
             number += 1
-            told.write(number)
+            sent.write(number)
             sink.tell(Number(number))
         await asyncio.sleep(FLOOD_BACKLOG / 1000)
 

@@ -18,7 +18,7 @@ def numbers(path: Path) -> list[int]:
 def test_queued_messages_are_handled_on_sigterm(members: Members) -> None:
     """I-143: every message is either handled, in order and without gaps, or a dead letter."""
     member = members.start("a", port=free_port(), app="tests.processes.apps:flood")
-    handled, sent, dead = (members.directory / f"a.{kind}" for kind in ("handled", "told", "dead"))
+    handled, sent, dead = (members.directory / f"a.{kind}" for kind in ("handled", "sent", "dead"))
     members.wait("a flood", lambda: len(numbers(handled)) > FLOOD_BACKLOG)
     sent_before = numbers(sent)[-1]
     members.end(member, signal.SIGTERM)

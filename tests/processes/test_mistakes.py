@@ -145,7 +145,9 @@ def test_unusable_state_dir_or_token_file_exits_with_2_at_startup(
 ) -> None:
     (tmp_path / "file").write_text("")
     state_dir, none = str(tmp_path / "file" / "x"), str(tmp_path / "none")
-    ends_with(members, 2, f"state_dir={state_dir!r} cannot", arguments=["--state-dir", state_dir])
+    ends_with(
+        members, 2, f"state_dir={state_dir!r} is not writable", arguments=["--state-dir", state_dir]
+    )
     address = f"127.0.0.1:{free_port()}"
     arguments = ["--http", address, "--http-token-file", none]
     ends_with(members, 2, f"http_token_file={none!r} cannot be read", arguments=arguments)

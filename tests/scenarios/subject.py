@@ -66,7 +66,7 @@ class Ledger(Actor):
             await asyncio.sleep(STEP_S)
 
 
-class Story(World):
+class LedgerWorld(World):
     """A world in which every node hosts the ledger."""
 
     def __init__(self, seed: int = 11, nodes: int | str = 5, *, watch: bool = True, **kw: Any):

@@ -45,7 +45,7 @@ def is_answered(world, name):
 def check_downed(world, name):
     world.until_gone(name, within_s=40)
     assert world.codes(name) == {10}
-    world.well(within_s=20)
+    world.check_recovers(within_s=20)
     assert world.living == " ".join(node.name for node in world.nodes if node.name != name)
     assert all(is_answered(world, each) for each in world.living.split())
 
@@ -101,7 +101,7 @@ def test_a_restarted_end_is_downed_again_and_never_its_peer(strategy):
         check_downed(world, "e")
         world.heal_all()
         world.start("e")
-        world.well()
+        world.check_recovers()
         assert world.living == FIVE
 
 
@@ -114,7 +114,7 @@ def test_a_flapping_link_downs_no_member():
             world.run_for(s=healed_s)
         world.run_for(s=25)
         assert world.living == FIVE
-        assert world.facts(DowningDecided) == []
+        assert world.events_of(DowningDecided) == []
         assert is_answered(world, "e")
 
 

@@ -22,7 +22,7 @@ from node.testkit.stage import Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 from tests.conftest import HowMany
-from tests.scenarios.subject import Story
+from tests.scenarios.subject import LedgerWorld
 from tests.support.marks import slow_after_first
 
 FIVE = "a b c d e"
@@ -31,7 +31,7 @@ LONE_HOST_S = 10.0  # until a new instance runs
 RESTART_S = 3.0
 
 
-class Downing(Story):
+class Downing(LedgerWorld):
     """A world with a downing strategy. `roles` names the nodes that have the role `core`."""
 
     def __init__(
@@ -44,7 +44,7 @@ class Downing(Story):
         settings: Settings | None = None,
         **kw: Any,
     ) -> None:
-        self.told: list[tuple[float, str, object]] = []
+        self.published: list[tuple[float, str, object]] = []
         self._core = roles.split()
         settings = settings or Settings()
         settings = dataclasses.replace(settings, downing=strategy, hand_over_timeout_s=10.0)
@@ -61,8 +61,8 @@ class Downing(Story):
         super().host_ledger(system)
         name = self.here().name
 
-        def note(fact: object) -> None:
-            self.told.append((self.now, name, fact))
+        def note(event: object) -> None:
+            self.published.append((self.now, name, event))
 
         for kind in (ContactChanged, DowningDecided, DowningUnsettled):
             system.events.subscribe(kind, note)
@@ -73,7 +73,7 @@ class Downing(Story):
         self.run_for(s=3.0)
         return host
 
-    def apart(self) -> str:
+    def ready_with_separate_leader(self) -> str:
         """Like `ready`, but restart the leader so that it is not the host."""
         self.ready()
         self.restart("a")
@@ -88,12 +88,12 @@ class Downing(Story):
         """The running nodes that are not shutting down, such as "c d e"."""
         return " ".join(node.name for node in self.nodes if node.running and node.ended is None)
 
-    def facts(self, kind: type, *, held: bool | None = None) -> list[tuple[float, str]]:
+    def events_of(self, kind: type, *, held: bool | None = None) -> list[tuple[float, str]]:
         """Return the time and node of each event of a kind. `held` filters contact events."""
         return [
             (at, name)
-            for at, name, fact in self.told
-            if isinstance(fact, kind) and (held is None or getattr(fact, "held", None) is held)
+            for at, name, event in self.published
+            if isinstance(event, kind) and (held is None or getattr(event, "held", None) is held)
         ]
 
     def codes(self, names: str) -> set[int | None]:
@@ -125,7 +125,7 @@ class Downing(Story):
         nodes = self._group(names)
         self.run_until(lambda: not any(node.running for node in nodes), within_s=within_s)
 
-    def well(self, *, within_s: float = 60.0) -> None:
+    def check_recovers(self, *, within_s: float = 60.0) -> None:
         """Run until there is one view and one active host, and check that no instances
         overlapped."""
         self.until_all_up(within_s=within_s)
@@ -168,7 +168,9 @@ def test_partition_leaves_the_side_that_the_strategy_selects(
     roles = " ".join(word[0] for word in layout.split() if "*" in word)
     with Downing(" ".join(sorted(names)), strategy, roles=roles) as world:
         world.ready()
-        assert world.told == [] or {type(fact) for *_, fact in world.told} == {ContactChanged}
+        assert world.published == [] or {type(event) for *_, event in world.published} == {
+            ContactChanged
+        }
         world.partition(layout.replace("*", ""))
         world.run_for(s=45)
         assert world.living == survivors
@@ -183,7 +185,7 @@ def test_partition_leaves_the_side_that_the_strategy_selects(
         world.heal_all()
         world.rejoin(losers)
         world.run_for(s=RESTART_S)
-        world.well()
+        world.check_recovers()
 
 
 def test_quorum_that_two_sides_could_reach_starts_nothing_and_downs_all() -> None:
@@ -208,7 +210,7 @@ def test_cluster_below_its_quorum_waits_until_it_is_reached() -> None:
         assert world.log.steps == []
         assert world.living == "a b"
         world.start("c")
-        world.well()
+        world.check_recovers()
 
 
 def test_lease_majority_without_a_store_suspends_the_singleton_and_downs_no_member() -> None:
@@ -223,7 +225,7 @@ def test_lease_majority_without_a_store_suspends_the_singleton_and_downs_no_memb
         assert world.last_step(host) < silent_since
         assert world.log.overlaps() == []
         world.heal_all()
-        world.well()
+        world.check_recovers()
         assert world.living == FIVE
         assert len(world.log.instances) == 1
 
@@ -246,7 +248,7 @@ def test_isolated_host_is_suspended_before_it_is_replaced(nodes: int) -> None:
             world.heal_all()
             world.rejoin(host)
             world.run_for(s=RESTART_S)
-            world.well()
+            world.check_recovers()
 
 
 def test_a_host_in_a_losing_side_of_two_is_replaced_within_15_s() -> None:
@@ -262,17 +264,17 @@ def test_a_host_in_a_losing_side_of_two_is_replaced_within_15_s() -> None:
 def test_failed_link_between_host_and_leader_does_not_suspend_the_host() -> None:
     """I-85: for the first 20 s, contact is relayed by members that reach both."""
     with Downing() as world:
-        host = world.apart()
-        contacts = len(world.facts(ContactChanged))
+        host = world.ready_with_separate_leader()
+        contacts = len(world.events_of(ContactChanged))
         steps = len(world.log.instances)
         world.cut(host, from_="a")
         world.run_for(s=20)
         assert world.living == FIVE
-        assert len(world.facts(ContactChanged)) == contacts
+        assert len(world.events_of(ContactChanged)) == contacts
         assert len(world.log.instances) == steps
         assert world.now - world.last_step(host) < 1
         world.heal_all()
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("nodes", [4, 7])
@@ -280,15 +282,15 @@ def test_host_that_reaches_only_one_member_keeps_running(nodes: int) -> None:
     """That member relays contact until the other links count as failed."""
     with Downing(nodes) as world:
         host = world.ready()
-        contacts = len(world.facts(ContactChanged))
+        contacts = len(world.events_of(ContactChanged))
         keeps = world.younger(host)[1]
         world.cut(host, from_=[name for name in world.younger(host) if name != keeps])
         world.run_for(s=20)
-        assert len(world.facts(ContactChanged)) == contacts
+        assert len(world.events_of(ContactChanged)) == contacts
         assert len(world.log.instances) == 1
         assert world.now - world.last_step(host) < 1
         world.heal_all()
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("seed", [1, 2, 7])
@@ -307,7 +309,7 @@ def test_leader_that_reaches_most_members_indirectly_still_decides(seed: int) ->
         assert world.until_taken_over() <= 15.0
         assert len(world.living.split()) == 5
         world.heal_all()
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("way", ["deaf", "mute"])
@@ -326,7 +328,7 @@ def test_one_way_partition_of_the_host_never_yields_two_instances(way: str) -> N
             if world[host].ended is not None:
                 world.rejoin(host)
                 world.run_for(s=RESTART_S)
-            world.well()
+            world.check_recovers()
 
 
 def test_member_that_receives_nothing_does_not_stop_the_others() -> None:
@@ -336,11 +338,11 @@ def test_member_that_receives_nothing_does_not_stop_the_others() -> None:
             host = world.ready()
             deaf = world.younger(host)[-1]
             others = [name for name in FIVE.split() if name != deaf]
-            lost = len(world.facts(ContactChanged, held=False))
+            lost = len(world.events_of(ContactChanged, held=False))
             world.cut(others, to=[deaf])
             world.run_for(s=45)
             assert set(others) <= set(world.living.split())
-            assert len(world.facts(ContactChanged, held=False)) - lost <= 1
+            assert len(world.events_of(ContactChanged, held=False)) - lost <= 1
             assert world.now - world.last_step(host) < 1
             assert world.log.overlaps() == []
 
@@ -407,7 +409,7 @@ def test_restarted_isolated_seed_does_not_bootstrap_a_second_cluster(into_cut: s
         assert view is None or view.members == ()
         assert host not in world.hosts
         world.heal_all()
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(6)))
@@ -483,7 +485,7 @@ def test_resumed_member_and_restarted_peers_are_not_a_majority() -> None:
         if world["b"].ended is not None:
             world.rejoin("b")
             world.run_for(s=RESTART_S)
-        world.well()
+        world.check_recovers()
 
 
 def test_seeds_that_cannot_reach_each_other_bootstrap_one_cluster_at_most() -> None:
@@ -499,7 +501,7 @@ def test_seeds_that_cannot_reach_each_other_bootstrap_one_cluster_at_most() -> N
         clusters = {node.view.cluster_id for node in world.running if node.view is not None}
         assert len(clusters) <= 1
         world.heal_all()
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("delay_s", [0.0, 0.05, 0.3, 1.0])
@@ -529,16 +531,16 @@ def test_joiner_that_receives_nothing_suspends_no_host_and_joins_after_the_heal(
         host = world.until_hosted()
         world.run_for(s=3)
         world.cut("a b c d", to="e")
-        lost = len(world.facts(ContactChanged, held=False))
+        lost = len(world.events_of(ContactChanged, held=False))
         world.start("e")
         world.run_for(s=45)
-        assert len(world.facts(ContactChanged, held=False)) == lost
+        assert len(world.events_of(ContactChanged, held=False)) == lost
         assert world.now - world.last_step(host) < 1
         world.heal_all()
         if world["e"].ended is not None:
             world.rejoin("e")
             world.run_for(s=RESTART_S)
-        world.well()
+        world.check_recovers()
 
 
 def test_last_member_keeps_running_after_the_leader_and_another_leave() -> None:
@@ -551,7 +553,7 @@ def test_last_member_keeps_running_after_the_leader_and_another_leave() -> None:
         world.run_until(lambda: world.living == "c", within_s=60)
         world.run_for(s=30)
         assert world.codes("a b") == {0}
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("nodes", slow_after_first([3, 4, 5, 7]))
@@ -563,7 +565,7 @@ def test_single_crash_never_downs_the_cluster(how_many: HowMany, nodes: int) -> 
             world.crash(victim, silent=index % 2 == 0)
             world.run_for(s=30)
             assert len(world.living.split()) == nodes - 1
-            world.well()
+            world.check_recovers()
 
 
 def test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster() -> None:
@@ -578,7 +580,7 @@ def test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster() -> None:
         clusters = {node.view.cluster_id for node in world.running if node.view is not None}
         assert len(clusters) == 1
         world.heal_all()
-        world.well()
+        world.check_recovers()
 
 
 def test_restarted_seed_is_found_by_non_seed_members() -> None:
@@ -591,7 +593,7 @@ def test_restarted_seed_is_found_by_non_seed_members() -> None:
         world.restart("a")
         world.run_for(s=1)
         world.restart("b")
-        world.well()
+        world.check_recovers()
 
 
 def test_crash_under_heavy_packet_loss_does_not_down_the_cluster() -> None:
@@ -607,14 +609,14 @@ def test_crash_under_heavy_packet_loss_does_not_down_the_cluster() -> None:
             for node in world.nodes:
                 if not node.running and node.name != host:
                     world.restart(node)
-            world.well()
+            world.check_recovers()
 
 
 def test_cluster_continues_after_the_referee_leaves() -> None:
     with Downing(strategy="keep-referee:referee=10.0.0.1:25520") as world:
         world.ready()
         world.leave("a")
-        world.well()
+        world.check_recovers()
         acting = len(world.log.steps)
         world.run_for(s=20)
         assert len(world.log.steps) > acting + 50
@@ -629,7 +631,7 @@ def test_three_crashes_seconds_apart_do_not_count_as_an_unstable_cluster() -> No
             world.run_for(s=5.0)
         world.run_for(s=30)
         assert world.living == "a b c d"
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("name", ["a", "b", "c"])
@@ -655,15 +657,15 @@ def test_several_that_crash_at_once_are_one_decision() -> None:
         world.crash("e f g", silent=True)
         world.run_for(s=20)
         assert world.living == "a b c d"
-        assert len({at for at, _ in world.facts(DowningDecided)}) == 1
-        world.well()
+        assert len({at for at, _ in world.events_of(DowningDecided)}) == 1
+        world.check_recovers()
     with Downing(7, one_host=True) as world:
         host = world.ready()
         began_at = world.now
         world.crash([host, *world.younger(host)[:2]])
         world.until_taken_over(within_s=2)
         assert world.now - began_at <= 0.6
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.slow
@@ -673,9 +675,9 @@ def test_ten_of_thirty_members_killed_at_once_are_one_decision() -> None:
         world.until_hosted()
         world.run_for(s=3)
         world.crash(world.nodes[20:], silent=True)
-        world.well(within_s=30)
+        world.check_recovers(within_s=30)
         assert len(world.living.split()) == 20
-        assert len(world.facts(DowningDecided)) == 1
+        assert len(world.events_of(DowningDecided)) == 1
 
 
 def staggered(world: Downing, minority: str, seed: int) -> None:
@@ -704,11 +706,11 @@ def test_minority_whose_links_fail_one_by_one_never_wins(how_many: HowMany, mino
                         and s.kind != "stop"], f"seed {seed}"  # fmt: skip
             rest = {name for name in FIVE.split() if name not in side}
             names = {world[name].address: name for name in FIVE.split()}
-            for _, name, fact in world.told:
+            for _, name, event in world.published:
                 # While the majority still reaches it, one minority member may down the other.
-                if isinstance(fact, DowningDecided) and name in side:
-                    downed = {names[node.address] for node in fact.downed}
-                    assert name in downed or not downed & rest, f"seed {seed}: {name} {fact}"
+                if isinstance(event, DowningDecided) and name in side:
+                    downed = {names[node.address] for node in event.downed}
+                    assert name in downed or not downed & rest, f"seed {seed}: {name} {event}"
             assert rest <= set(world.living.split()), f"seed {seed}"
 
 
@@ -736,7 +738,7 @@ def test_heal_at_the_moment_of_the_decision_never_yields_two_instances(seed: int
             assert world.codes(host) == {10}
             world.rejoin(host)
             world.run_for(s=RESTART_S)
-        world.well()
+        world.check_recovers()
 
 
 def test_repeated_partition_at_the_same_addresses_is_decided_again() -> None:
@@ -750,7 +752,7 @@ def test_repeated_partition_at_the_same_addresses_is_decided_again() -> None:
             world.heal_all()
             world.rejoin("d e")
             world.run_for(s=RESTART_S)
-            world.well()
+            world.check_recovers()
             world.run_for(s=3)
 
 
@@ -781,7 +783,7 @@ def test_downed_member_returns_only_as_a_new_process() -> None:
         world.heal_all()
         world.rejoin("e")
         world.run_for(s=RESTART_S)
-        world.well()
+        world.check_recovers()
         for node in world.nodes:
             assert node.view is not None
             assert old.self_id not in node.view.by_id
@@ -802,9 +804,9 @@ def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: st
         if trouble == "loss":
             world.shape(loss=0.01)
         world.run_for(s=60.0 * how_many(short=1, long=30))
-        assert world.facts(ContactChanged, held=True)
-        assert world.facts(ContactChanged, held=False) == []
-        assert world.facts(DowningDecided) == []
+        assert world.events_of(ContactChanged, held=True)
+        assert world.events_of(ContactChanged, held=False) == []
+        assert world.events_of(DowningDecided) == []
         assert len(world.living.split()) == nodes
         assert len(world.log.instances) == 1
 
@@ -822,7 +824,7 @@ def test_join_storm_does_not_suspend_the_host() -> None:
                 world.until_all_up()
                 for name in "defg":
                     world.leave(name)
-            assert world.facts(ContactChanged, held=False) == []
+            assert world.events_of(ContactChanged, held=False) == []
             assert world.living == "a b c"
 
 
@@ -839,7 +841,7 @@ def test_an_operator_downs_a_reachable_host() -> None:
         assert world.codes(host) == {11}
         world.rejoin(host)
         world.run_for(s=RESTART_S)
-        world.well()
+        world.check_recovers()
 
 
 @pytest.mark.parametrize("downing", ["none", "keep-majority"])
@@ -858,7 +860,7 @@ def test_member_downed_by_an_operator_while_paused_exits_with_11(downing: str) -
 def test_operator_downs_a_host_that_receives_nothing() -> None:
     """The successor waits until the host's last grant has expired."""
     with Downing() as world:
-        host = world.apart()
+        host = world.ready_with_separate_leader()
         by = world.younger(host)[1]
         world.cut(world.younger(host), to=[host])
         world.run_for(s=0.3)

@@ -11,7 +11,7 @@ from node import ActorSystem
 from node.settings.model import Settings
 from node.testkit.stores import SimStore
 from singleton.events import UniquenessNotProven
-from tests.scenarios.subject import SUBJECT, Entry, Ledger, Story
+from tests.scenarios.subject import SUBJECT, Entry, Ledger, LedgerWorld
 
 TTL_S = 6.0
 MARGIN_S = TTL_S / 6
@@ -19,7 +19,7 @@ RETRY_S = 2.0
 CONTACT_S, DECIDED_S = 2.5, 9.5
 
 
-class Leased(Story):
+class Leased(LedgerWorld):
     """Every node hosts the ledger, under one lease."""
 
     def __init__(

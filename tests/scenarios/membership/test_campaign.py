@@ -18,7 +18,7 @@ from node.errors import TenureError
 from node.testkit import WorldError, check_one_view
 from node.testkit.network import UNACKED_S
 from tests.conftest import HowMany
-from tests.scenarios.subject import Entry, Story
+from tests.scenarios.subject import Entry, LedgerWorld
 from tests.scenarios.witness import Witness
 
 NAMES = "abcde"
@@ -34,7 +34,7 @@ FAULTS = (
 )  # fmt: skip
 
 
-class Campaign(Story):
+class Campaign(LedgerWorld):
     """One seeded run. `did` counts the injected faults by kind."""
 
     def __init__(self, seed: int) -> None:

@@ -12,17 +12,17 @@ from gossip.messages import Gossip, Head, YouAreGone
 from node import Settings
 from node.testkit import check_one_view
 from node.testkit.stage import Where
-from tests.scenarios.subject import Story
+from tests.scenarios.subject import LedgerWorld
 
 
-class TwoFounders(Story):
+class TwoFounders(LedgerWorld):
     """Nodes a and d are each configured to bootstrap a cluster."""
 
     def settings_of(self, where: Where) -> Settings:
         return replace(super().settings_of(where), found=self[where].name in "ad")
 
 
-class OwnNameOnly(Story):
+class OwnNameOnly(LedgerWorld):
     """Each node's seeds are its own address and two names that do not resolve."""
 
     def settings_of(self, where: Where) -> Settings:
@@ -30,20 +30,20 @@ class OwnNameOnly(Story):
         return replace(super().settings_of(where), seeds=seeds)
 
 
-def clusters(world: Story) -> set[int]:
+def clusters(world: LedgerWorld) -> set[int]:
     """Return the cluster ids of the running nodes."""
     return {view.cluster_id for view in world.views().values() if view is not None}
 
 
 @pytest.mark.parametrize("seed", range(10))
 def test_symmetric_seeds_form_exactly_one_cluster(seed: int) -> None:
-    with Story(seed, nodes=5, seeds="a b c d e", start_spread_s=0.3) as world:
+    with LedgerWorld(seed, nodes=5, seeds="a b c d e", start_spread_s=0.3) as world:
         world.until_all_up(within_s=10)
         assert len(clusters(world)) == 1
 
 
 def test_views_merge_after_a_partition_heals() -> None:
-    with Story(nodes=5) as world:
+    with LedgerWorld(nodes=5) as world:
         world.ready()
         world.partition("a b | c d e")
         world.run_for(s=40)
@@ -57,7 +57,7 @@ def test_views_merge_after_a_partition_heals() -> None:
 
 def test_a_partition_of_any_length_heals() -> None:
     """I-74: unreachable members are redialled indefinitely."""
-    with Story(nodes=3, watch=False) as world:
+    with LedgerWorld(nodes=3, watch=False) as world:
         world.ready()
         world.cut("a")
         world.run_for(s=900)
@@ -66,7 +66,7 @@ def test_a_partition_of_any_length_heals() -> None:
 
 
 def test_restart_on_the_same_address_after_the_old_one_is_gone() -> None:
-    with Story(nodes=3, one_host=True) as world:
+    with LedgerWorld(nodes=3, one_host=True) as world:
         world.ready()
         world.crash("b")
         world.until_all_up(within_s=5)
@@ -76,7 +76,7 @@ def test_restart_on_the_same_address_after_the_old_one_is_gone() -> None:
 
 
 def test_restart_on_the_same_address_before_the_old_one_is_gone() -> None:
-    with Story(nodes=3) as world:
+    with LedgerWorld(nodes=3) as world:
         world.ready()
         world.restart("b")
         world.until_all_up(within_s=5)
@@ -84,7 +84,7 @@ def test_restart_on_the_same_address_before_the_old_one_is_gone() -> None:
 
 
 def test_restarted_seed_behind_a_partition_does_not_bootstrap() -> None:
-    with Story(nodes=3, seeds="a") as world:
+    with LedgerWorld(nodes=3, seeds="a") as world:
         world.ready()
         world.cut("a")
         world.restart("a", after_s=1)
@@ -97,7 +97,7 @@ def test_restarted_seed_behind_a_partition_does_not_bootstrap() -> None:
 
 def test_seeds_restarted_on_one_side_of_a_partition_do_not_bootstrap() -> None:
     """All seeds are looking for a cluster, but the remembered members do not reply."""
-    with Story(nodes=5, seeds="a b") as world:
+    with LedgerWorld(nodes=5, seeds="a b") as world:
         world.ready()
         world.partition("a b | c d e")
         world.restart(["a", "b"])
@@ -110,7 +110,7 @@ def test_seeds_restarted_on_one_side_of_a_partition_do_not_bootstrap() -> None:
 
 
 def test_restarted_first_seed_joins_the_running_cluster() -> None:
-    with Story(nodes=4, seeds="a") as world:
+    with LedgerWorld(nodes=4, seeds="a") as world:
         world.ready()
         before = clusters(world)
         world.restart("a", after_s=2)
@@ -129,7 +129,7 @@ def test_unresolvable_seed_name_blocks_the_bootstrap() -> None:
 
 def test_stale_join_after_a_heal_is_not_admitted() -> None:
     """The frames of a joiner that died during the partition arrive after the heal."""
-    with Story(nodes="a b c d", seeds="a", absent="d") as world:
+    with LedgerWorld(nodes="a b c d", seeds="a", absent="d") as world:
         world.until_all_up()
         world.cut("d")
         world.start("d")
@@ -143,7 +143,7 @@ def test_stale_join_after_a_heal_is_not_admitted() -> None:
 
 def test_a_one_way_joiner_never_enters_the_view() -> None:
     """Admission requires a round trip."""
-    with Story(nodes="a b c d", seeds="a", absent="d", into_cut="lost") as world:
+    with LedgerWorld(nodes="a b c d", seeds="a", absent="d", into_cut="lost") as world:
         world.until_all_up()
         world.cut(["a", "b", "c"], to="d")  # nothing reaches d
         world.start("d")
@@ -161,7 +161,7 @@ def test_joiner_isolated_during_its_admission_joins_later(step: int) -> None:
 
     A joiner that was already admitted is removed and returns with a new uid.
     """
-    with Story(nodes="a b c d", seeds="a", absent="d", into_cut="lost") as world:
+    with LedgerWorld(nodes="a b c d", seeds="a", absent="d", into_cut="lost") as world:
         world.until_all_up()
         world.start("d")
         first = world["d"]
@@ -190,13 +190,13 @@ def test_two_clusters_meet_and_do_not_merge() -> None:
             assert ended.exit_code == 12
 
 
-def id_of(world: Story, name: str) -> NodeId:
+def id_of(world: LedgerWorld, name: str) -> NodeId:
     view = world[name].view
     assert view is not None
     return view.self_id
 
 
-def inject(world: Story, sender: NodeId, to: str, *messages: object) -> None:
+def inject(world: LedgerWorld, sender: NodeId, to: str, *messages: object) -> None:
     """Feed node `to` a frame that appears to come from `sender`."""
     node, view = world[to], world[to].view
     assert view is not None
@@ -208,7 +208,7 @@ def inject(world: Story, sender: NodeId, to: str, *messages: object) -> None:
 @pytest.mark.parametrize("is_member", [False, True])
 def test_forged_frames_neither_evict_the_host_nor_move_the_singleton(is_member: bool) -> None:
     """I-65, I-66: a non-member or a non-leader repeatedly sends them to every member."""
-    with Story(nodes=5) as world:
+    with LedgerWorld(nodes=5) as world:
         host = world.ready()
         victim, view = id_of(world, host), world[host].view
         assert view is not None
@@ -233,7 +233,7 @@ def test_forged_frames_neither_evict_the_host_nor_move_the_singleton(is_member: 
 
 def test_member_unknown_to_the_other_survivor_stays_in_the_cluster() -> None:
     """d joins through b while a is isolated, and then b crashes."""
-    with Story(nodes="a b d", seeds="a b", absent="d", watch=False) as world:
+    with LedgerWorld(nodes="a b d", seeds="a b", absent="d", watch=False) as world:
         world.until_all_up()
         world.cut("a")
         world.run_for(s=10)
@@ -257,7 +257,9 @@ def test_two_joiners_meet_after_their_admitters_crash(seed: int) -> None:
 
     Each joiner comes up alone, so one of them has to exit and rejoin.
     """
-    with Story(seed, "a b c d", seeds="a b c", absent="c d", one_host=True, watch=False) as world:
+    with LedgerWorld(
+        seed, "a b c d", seeds="a b c", absent="c d", one_host=True, watch=False
+    ) as world:
         world.until_all_up()
         before = clusters(world)
         world.cut("a", from_="b d")
@@ -282,7 +284,7 @@ def test_resumed_member_continues_the_cluster_after_all_peers_restarted(
     seed: int, silent: bool
 ) -> None:
     """No known peer can confirm its membership, so it admits the restarted nodes."""
-    with Story(seed, nodes=4) as world:
+    with LedgerWorld(seed, nodes=4) as world:
         world.ready()
         before = clusters(world)
         world.pause("d", s=15)

@@ -19,7 +19,7 @@ from node import Settings
 from node.testkit import check_one_view
 from node.testkit.network import IntoCut
 from node.testkit.stage import Where
-from tests.scenarios.subject import Story
+from tests.scenarios.subject import LedgerWorld
 from tests.scenarios.witness import Witness
 from tests.support.marks import slow_after_first
 
@@ -30,7 +30,7 @@ HELD_S = 30.0
 HOUR_S = 3600.0
 
 
-class Scene(Story):
+class Scene(LedgerWorld):
     """A world with a `Witness`. `other_settings` overrides settings per node."""
 
     other_settings: dict[str, dict[str, Any]]

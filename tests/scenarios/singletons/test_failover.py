@@ -9,13 +9,13 @@ import pytest
 from gossip.membership import Cause
 from node.testkit import acting_max
 from singleton.events import UniquenessNotProven
-from tests.scenarios.subject import Entry, Grind, Story
+from tests.scenarios.subject import Entry, Grind, LedgerWorld
 
 HAND_OVER_TIMEOUT_S = 10.0
 
 
 def test_five_join_and_one_of_them_hosts() -> None:
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         world.run_for(s=5)
         assert world.hosts == [host]
@@ -25,7 +25,7 @@ def test_five_join_and_one_of_them_hosts() -> None:
 
 def test_killed_host_on_the_same_machine_is_replaced_at_once() -> None:
     """The kernel proves the crash."""
-    with Story(one_host=True) as world:
+    with LedgerWorld(one_host=True) as world:
         host = world.ready()
         killed_at = world.now
         world.crash(host)
@@ -36,7 +36,7 @@ def test_killed_host_on_the_same_machine_is_replaced_at_once() -> None:
 
 def test_killed_remote_host_is_replaced_after_the_timeout_with_a_warning() -> None:
     """I-37: nothing proves the crash, so the successor waits for the hand-over timeout."""
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         warnings: list[UniquenessNotProven] = []
         for node in world.running:
@@ -55,7 +55,7 @@ def test_killed_remote_host_is_replaced_after_the_timeout_with_a_warning() -> No
 
 
 def test_host_paused_for_three_seconds_keeps_the_singleton() -> None:
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         world.pause(host, s=3)
         world.run_for(s=20)
@@ -65,7 +65,7 @@ def test_host_paused_for_three_seconds_keeps_the_singleton() -> None:
 
 
 def test_partition_yields_two_hosts_and_the_younger_stops_after_the_heal() -> None:
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         others = world.younger(host)
         world.cut(host)
@@ -82,7 +82,7 @@ def test_partition_yields_two_hosts_and_the_younger_stops_after_the_heal() -> No
 
 def test_running_handler_does_not_prolong_a_split_brain() -> None:
     """The younger instance cancels its handler and returns its queued messages."""
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         world.cut(host)
         world.run_until(lambda: len(world.hosts) == 2, within_s=60)
@@ -104,7 +104,7 @@ def test_two_hosts_without_a_direct_link_both_keep_running() -> None:
 
     The younger stops within 3 s after their link is restored.
     """
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         world.cut(host)
         world.run_until(lambda: len(world.hosts) == 2, within_s=60)
@@ -126,7 +126,7 @@ def test_two_hosts_without_a_direct_link_both_keep_running() -> None:
 
 def test_messages_wait_while_there_is_no_host_and_keep_their_order() -> None:
     """I-53, I-56: they are buffered for the whole hand-over timeout."""
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         other = world.younger(host)[1]
         world.crash(host)
@@ -142,7 +142,7 @@ def test_messages_wait_while_there_is_no_host_and_keep_their_order() -> None:
 
 def test_several_oldest_leave_at_once() -> None:
     """The next instance starts only after the old one has stopped."""
-    with Story(nodes=5) as world:
+    with LedgerWorld(nodes=5) as world:
         host = world.ready()
         leavers = [host, *world.younger(host)[:2]]
         for name in leavers:
@@ -157,7 +157,7 @@ def test_several_oldest_leave_at_once() -> None:
 
 
 def test_graceful_leave_moves_the_singleton_in_milliseconds() -> None:
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         ended = world.leave(host)
         assert ended.exit_code == 0
@@ -170,7 +170,7 @@ def test_graceful_leave_moves_the_singleton_in_milliseconds() -> None:
 
 
 def test_asks_in_flight_during_a_planned_move_are_answered_in_order() -> None:
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         other = world.younger(host)[2]
         ref = world.refs[other]
@@ -190,13 +190,13 @@ def test_asks_in_flight_during_a_planned_move_are_answered_in_order() -> None:
         assert world.log.overlaps() == []
 
 
-def _leave_later(world: Story, name: str) -> None:
+def _leave_later(world: LedgerWorld, name: str) -> None:
     world[name].loop.create_task(world[name].system.leave())
 
 
 def test_host_restarts_before_its_failure_is_detected() -> None:
     """Its address comes back under a new uid while the old record is still up."""
-    with Story(one_host=True) as world:
+    with LedgerWorld(one_host=True) as world:
         host = world.ready()
         world.restart(host)
         world.until_hosted(within_s=2)
@@ -206,7 +206,7 @@ def test_host_restarts_before_its_failure_is_detected() -> None:
 
 def test_a_silent_restart_elsewhere_supersedes_without_proof() -> None:
     """The old process may still run on another machine, so the successor waits for the timeout."""
-    with Story() as world:
+    with LedgerWorld() as world:
         host = world.ready()
         old = world[host].view
         assert old is not None
@@ -223,7 +223,7 @@ def test_a_silent_restart_elsewhere_supersedes_without_proof() -> None:
 
 @pytest.mark.parametrize("seed", range(5))
 def test_killing_every_host_in_turn(seed: int) -> None:
-    with Story(seed, nodes=5, one_host=True) as world:
+    with LedgerWorld(seed, nodes=5, one_host=True) as world:
         world.ready()
         for _ in range(4):
             world.crash(world.until_hosted(within_s=15))
@@ -236,7 +236,7 @@ def test_killing_every_host_in_turn(seed: int) -> None:
 def test_split_brain_ends_soon_after_a_heal_even_during_quarantine(seed: int) -> None:
     """A flapping member is quarantined for up to 20 s, but its own hosting claim is still
     accepted."""
-    with Story(seed, 3, watch=False) as world:
+    with LedgerWorld(seed, 3, watch=False) as world:
         host = world.ready()
         world.run_for(s=3.0)
         for _ in range(4):

@@ -9,12 +9,12 @@ import pytest
 from node import ActorSystem
 from node.settings.model import Settings
 from node.testkit.stores import SimStore
-from tests.scenarios.subject import SUBJECT, Entry, Ledger, Story
+from tests.scenarios.subject import SUBJECT, Entry, Ledger, LedgerWorld
 
 LEVELS = ("none", "downing", "downing+lease")
 
 
-class Moving(Story):
+class Moving(LedgerWorld):
     """Five nodes at a protection level. The node named by `without` has only a proxy."""
 
     def __init__(self, level: str = "none", *, without: str = "") -> None:
