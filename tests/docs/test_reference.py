@@ -20,12 +20,12 @@ from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import test_public_api as api
 from tests.docs.pages import block, markers, page, section
-from tests.style.sources import ROOT
+from tests.style.sources import FOLDERS, ROOT
 
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
     "README.md": ["actor", "cluster"],
-    "docs/getting-started.md": ["application"],
+    "docs/getting-started.md": ["counter", "app"],
     "docs/configuration.md": ["embedding"],
     "docs/observability.md": ["events"],
 }
@@ -113,6 +113,14 @@ def test_links_lead_somewhere(document: Path) -> None:
             }, target
 
 
+@pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
+def test_named_files_exist(document: Path) -> None:
+    """Each path in backticks that starts with a top-level directory exists."""
+    pattern = rf"`((?:{'|'.join(FOLDERS)}|docs)/[\w/.-]*(?:/|\.py|\.md))`"
+    named = re.findall(pattern, document.read_text())
+    assert [path for path in named if not (ROOT / path).exists()] == []
+
+
 def test_every_python_block_has_a_test() -> None:
     assert {path: markers(path, "python") for path in PYTHON_BLOCKS} == PYTHON_BLOCKS
 
@@ -147,7 +155,7 @@ def test_the_embedding_example_configures_the_process() -> None:
 
 
 def load(path: str, marker: str, monkeypatch: pytest.MonkeyPatch) -> types.ModuleType:
-    module = types.ModuleType(f"example_{marker}")
+    module = types.ModuleType(marker)
     monkeypatch.setitem(sys.modules, module.__name__, module)
     exec(block(path, marker), vars(module))
     return module
@@ -161,12 +169,17 @@ def test_the_cluster_example_shares_its_actors(monkeypatch: pytest.MonkeyPatch) 
         assert world.run(example.shop(world.system("b")), node="b") == (2, 2)
 
 
-def test_the_tills_of_all_members_share_one_counter(monkeypatch: pytest.MonkeyPatch) -> None:
-    example = load("docs/getting-started.md", "application", monkeypatch)
-    with World(seed=1, nodes=3, setup=example.setup) as world:
+def test_the_tutorial_visitors_share_one_counter(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    load("docs/getting-started.md", "counter", monkeypatch)
+    app = load("docs/getting-started.md", "app", monkeypatch)
+    with World(seed=1, nodes=3, setup=app.setup) as world:
         world.until_all_up()
-        tills = [world.system(0).resolve(f"{node.address}/user/till") for node in world]
-        assert [world.run(till.ask(example.Sold(2))) for till in tills] == [2, 4, 6]
+        world.run_for(s=3)
+        totals = sorted(map(int, re.findall(r"total (\d+)", capsys.readouterr().out)))
+    assert len(totals) >= 6
+    assert totals == list(range(1, len(totals) + 1))
 
 
 @pytest.mark.slow
@@ -174,11 +187,11 @@ def test_the_programs_are_well_typed(tmp_path: Path) -> None:
     """Every Python block passes mypy --strict, with the project's configuration."""
     for path, names in PYTHON_BLOCKS.items():
         for name in names:
-            (tmp_path / f"example_{name}.py").write_text(block(path, name))
+            (tmp_path / f"{name}.py").write_text(block(path, name))
     result = subprocess.run(
         [
             *(sys.executable, "-m", "mypy", "--strict", "--config-file", ROOT / "pyproject.toml"),
-            *sorted(tmp_path.glob("example_*.py")),
+            *sorted(tmp_path.glob("*.py")),
         ],
         cwd=ROOT,
         capture_output=True,

@@ -11,60 +11,81 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
+import pytest
+
 from bench.harness.ports import free_ports, ports_in_a_row
-from bench.harness.processes import ROOT, Members, clean_environment
+from bench.harness.processes import ROOT, clean_environment
 from tests.docs.pages import block, markers
 
 GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/operations.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552")
+FILES = {"counter.py": "counter", "app.py": "app", "cluster.toml": "settings"}
+STEPS = ("first-actor", "start", "inspect", "kill", "stop")
 
 
 def test_every_command_is_covered() -> None:
-    """`test_demo.py` runs the demos, and the tests below run the other blocks."""
-    assert markers(GETTING_STARTED, "sh") == ["demo", "demo-sharding", "three-members"]
+    """`test_wheel.py` installs the package, `test_demo.py` runs the demos, and the tests below run
+    the other blocks."""
+    assert markers(GETTING_STARTED, "sh") == ["install", *STEPS, "demos"]
     assert markers(OPERATIONS, "sh") == ["supervisor"]
-    assert block(GETTING_STARTED, "demo") == "make demo\n"
-    assert block(GETTING_STARTED, "demo-sharding") == "make demo-sharding\n"
+    assert re.findall(r"make (\S+)", block(GETTING_STARTED, "demos")) == ["demo", "demo-sharding"]
 
 
-def test_three_members_by_hand(members: Members, tmp_path: Path) -> None:
-    """The block as it is pasted, on free ports: members join, are shown, one leaves, the rest end.
+def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:
+    """Save the tutorial's files, run `steps` in one shell on free ports, and return their outputs.
 
-    Nothing waits here: every line must work right after the one before.
+    The test adds no waits, and the first command that fails ends the script.
     """
-    commands = block(GETTING_STARTED, "three-members")
-    for shown, free in zip(PORTS, free_ports(len(PORTS)), strict=True):
-        commands = commands.replace(shown, str(free))
-    commands = commands.replace("--state-dir state", f"--state-dir {tmp_path}")
-    venv, *lines = commands.splitlines()
-    assert venv == ". .venv/bin/activate"
-    http = [re.findall(r"--http (\S+)", line)[0] for line in lines[:3]]
-    # What `activate` does, for the environment that runs this test.
-    script = [f'PATH="{Path(sys.executable).parent}:$PATH"', "set -m", *lines, "wait"]
-    process = subprocess.Popen(
-        ["bash", "-c", "\n".join(script)],
-        cwd=ROOT,
-        env=clean_environment(),
+    ports = dict(zip(PORTS, map(str, free_ports(len(PORTS))), strict=True))
+
+    def text(marker: str) -> str:
+        return re.sub("|".join(PORTS), lambda port: ports[port[0]], block(GETTING_STARTED, marker))
+
+    for name, marker in FILES.items():
+        (directory / name).write_text(text(marker))
+    script = "".join(f"{{\n{text(step)}}} >{step}.txt 2>&1\n" for step in steps)
+    environment = clean_environment() | {"PYTHONPATH": str(ROOT), "no_proxy": "127.0.0.1"}
+    environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
+    shell = subprocess.Popen(
+        ["bash", "-ec", script],
+        cwd=directory,
+        env=environment,
         stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
         start_new_session=True,
     )
     try:
-        output, errors = process.communicate(timeout=60)
+        shell.wait(timeout=150)
     finally:
-        end_jobs(http)
-    assert process.returncode == 0, errors
-    assert "tenure: " not in errors
-    assert '"ready":true' in output
-    assert '"members":[{' in output
-    assert "the member is leaving gracefully" in output
-    assert output.count(" up reachable ") >= 2
+        with suppress(ProcessLookupError):
+            os.killpg(shell.pid, signal.SIGKILL)  # members that a failed script left running
+        shell.wait()
+    outputs = {path.stem: path.read_text() for path in sorted(directory.glob("*.txt"))}
+    assert shell.returncode == 0, outputs
+    return outputs
+
+
+def test_the_first_actor_prints_42(tmp_path: Path) -> None:
+    assert run_tutorial(tmp_path, STEPS[:1]) == {"first-actor": "42\n"}
+
+
+@pytest.mark.slow
+def test_the_leased_singleton_fails_over(tmp_path: Path) -> None:
+    outputs = run_tutorial(tmp_path, STEPS)
+    started = r"counter started with token (\d+)"
+    assert outputs["start"].count('"ready":true') == 2
+    assert outputs["inspect"].count(" up reachable ") == 3
+    first = re.findall(started, (tmp_path / "a.out").read_text())[-1]
+    second = re.findall(started, outputs["kill"])[0]
+    assert int(second) > int(first)
+    assert outputs["kill"].count(second) >= 2  # `lease show` prints it too
+    assert outputs["kill"].count(" up reachable ") == 2
+    survivors = (tmp_path / "b.out").read_text() + (tmp_path / "c.out").read_text()
+    assert re.search(rf"(?ms)token {second}$.*^total \d+$", survivors)
+    assert "the member is leaving gracefully" in outputs["stop"]
 
 
 def test_members_under_a_supervisor(tmp_path: Path) -> None:
-    """On free ports; all are up, one command looks inside, one signal ends them in order."""
+    """On free ports, three members come up, and SIGTERM stops them gracefully."""
     shown = block(OPERATIONS, "supervisor")
     port, http = ports_in_a_row(3)[0], ports_in_a_row(3)[0]
     command = shown.replace("25520", str(port)).replace("8550", str(http)).split()
@@ -95,15 +116,3 @@ def test_members_under_a_supervisor(tmp_path: Path) -> None:
         process.terminate()
         _, errors = process.communicate(timeout=40)
     assert process.returncode == 0, errors
-
-
-def end_jobs(http: list[str]) -> None:
-    """End those of our members that the script left, known by their HTTP address."""
-    for process in Path("/proc").glob("[0-9]*"):
-        try:
-            words = (process / "cmdline").read_bytes().decode().split("\0")
-        except OSError:
-            continue  # it ended meanwhile
-        if "-m" in words and any(address in words for address in http):
-            with suppress(ProcessLookupError):
-                os.kill(int(process.name), signal.SIGKILL)

@@ -1,0 +1,44 @@
+"""docs/api.md lists exactly the exported names and the public members of the main classes."""
+
+from __future__ import annotations
+
+import importlib
+import inspect
+import re
+
+import pytest
+
+from node import Actor, ActorRef, ActorSystem, Context, Entities
+from node.cluster.api import Cluster
+from node.entities.api import Sharding
+from node.singletons.api import Singletons
+from tests.docs.pages import section
+
+# The members that have no leading underscore only because other packages of tenure use them.
+INTERNAL = {
+    Actor: set(),
+    ActorRef: {"dispatch", "link", "names", "route", "silence", "target"},
+    ActorSystem: {"daemon", "runtime"},
+    Cluster: {"view_changed"},
+    Context: set(),
+    Entities: set(),
+    Sharding: {"close"},
+    Singletons: {"coordinator", "follow", "store_names"},
+}
+
+
+def listed(heading: str) -> list[str]:
+    """The name in the first cell of each table row under `heading`."""
+    return sorted(re.findall(r"(?m)^\| `(?:await )?(\w+)", section("docs/api.md", heading)))
+
+
+@pytest.mark.parametrize("module", ["node", "node.testkit", "lease", "gossip"])
+def test_the_exported_names_are_listed(module: str) -> None:
+    assert listed(f"`{module}`") == sorted(importlib.import_module(module).__all__)
+
+
+@pytest.mark.parametrize("cls", INTERNAL, ids=lambda cls: cls.__name__)
+def test_the_public_members_are_listed(cls: type) -> None:
+    attributes = re.findall(r"self\.(\w+)(?:: [^=\n]+)? = ", inspect.getsource(cls))
+    public = {name for name in (*vars(cls), *attributes) if not name.startswith("_")}
+    assert listed(cls.__name__) == sorted(public - INTERNAL[cls])
