@@ -21,8 +21,8 @@ FAULTS = (
     "pause-short", "pause-mid", "store-outage", "store-cut-host", "blocked",
 )  # fmt: skip
 SPLITS = ("partition", "partition-store", "one-way")
-WARNING = "is not proven"
-"""Logged by a member that takes over from a silent one at level none."""
+WARNING = "silent_peers"
+"""A field of the warning about a takeover from a silent member at level none."""
 ACTED_S = 5.0
 """A partition lasts until the new instance has run this long."""
 PARTITION_MAX_S = 60.0
