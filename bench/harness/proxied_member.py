@@ -50,7 +50,7 @@ def go_by(
 
 def main(routes: str, *flags: str) -> int:
     by_port = {int(port): number for port, number in json.loads(routes).items()}
-    usual = cli.loop_factory
+    usual = vars(cli)["loop_factory"]
     vars(cli)["loop_factory"] = lambda name: partial(go_by, by_port, usual(name))
     # With --processes, the child processes make the connections.
     vars(processes)["MEMBER_COMMAND"] = (
