@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import io
 import sqlite3
 import subprocess
 import sys
-from contextlib import redirect_stdout
 from pathlib import Path
 from typing import Any
 
@@ -15,47 +13,29 @@ import pytest
 from examples.fenced_sqlite import SCHEMA, pay
 from lease import Lease, LeaseSettings, LeaseStore, SqliteStore, StaleTokenError
 from lease.conformance import LeaseStoreContract
-from tests.docs.pages import block, markers
+from tests.docs.pages import block, load, markers, output_of
 from tests.style.sources import ROOT
 
 LEASES, STORES = "docs/leases.md", "docs/lease-stores.md"
 
 
-def run_blocks(path: str, *names: str) -> tuple[dict[str, Any], str]:
-    """Run the marked blocks as one program. Return its globals and its output."""
-    defined: dict[str, Any] = {"__name__": "leases_page"}
-    with redirect_stdout(io.StringIO()) as out:
-        for name in names:
-            exec(compile(block(path, name), f"{path} ({name})", "exec"), defined)
-    return defined, out.getvalue()
-
-
-def test_the_first_block_is_a_whole_program(tmp_path: Path) -> None:
-    done = subprocess.run(
-        [sys.executable, "-c", block(LEASES, "first-lease")], cwd=tmp_path, capture_output=True,
-        text=True, timeout=60, env={"PYTHONPATH": str(ROOT), "PATH": "/usr/bin:/bin"},
-    )  # fmt: skip
-    assert done.returncode == 0, done.stderr
-    pages = done.stdout.splitlines()
+def test_first_example_is_a_complete_program(tmp_path: Path) -> None:
+    pages = output_of(block(LEASES, "first-lease"), tmp_path).splitlines()
     assert [line.split(" under ")[0] for line in pages] == ["page 0", "page 1", "page 2"]
 
 
-def test_the_other_blocks_do_what_they_say() -> None:
+def test_fence_and_backend_examples_run(capsys: pytest.CaptureFixture[str]) -> None:
     assert markers(LEASES, "python") == ["first-lease", "fence", "backend", "backend-contract"]
     assert markers(STORES, "python") == ["store", "store-contract"]
     # A separate process, because message names must be unique within one.
     program = block(LEASES, "backend") + "print(setup.__name__)"
-    done = subprocess.run(
-        [sys.executable, "-c", program], cwd=ROOT, text=True,
-        capture_output=True, timeout=60, check=True,
-    )  # fmt: skip
-    assert done.stdout == "setup\n"
-    defined, printed = run_blocks(LEASES, "fence", "backend-contract")
-    assert defined["TestTableLock"].test_concurrent_acquires_have_one_winner
-    assert "token 7 of 'printer' is refused" in printed
+    assert output_of(program) == "setup\n"
+    examples = load(LEASES, "fence", "backend-contract")
+    assert examples.TestTableLock.test_concurrent_acquires_have_one_winner
+    assert "token 7 of 'printer' is refused" in capsys.readouterr().out
 
 
-_CONTRACT: Any = run_blocks(STORES, "store", "store-contract")[0]["TestListStore"]
+_CONTRACT: Any = load(STORES, "store", "store-contract").TestListStore
 
 
 @pytest.mark.slow

@@ -4,42 +4,30 @@ from __future__ import annotations
 
 import asyncio
 import re
-import subprocess
-import sys
 import threading
-import types
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from node.testkit import World, WorldError
-from tests.style.sources import ROOT
+from tests.docs.pages import blocks, load, type_check
 
-PAGE = (ROOT / "docs" / "testing.md").read_text()
-BLOCKS = re.findall(r"^```python\n(.*?)^```$", PAGE, re.DOTALL | re.MULTILINE)
+PAGE = "docs/testing.md"
+BLOCKS = blocks(PAGE, "python")
 
 
 @pytest.fixture(scope="module")
-def page() -> Iterator[dict[str, Any]]:
-    """The names that all blocks together define."""
-    module = types.ModuleType("testing_page")
-    sys.modules[module.__name__] = module
-    for block in BLOCKS:
-        # gives tracebacks the page's line numbers
-        lines_before = PAGE[: PAGE.index(block)].count("\n")
-        exec(compile("\n" * lines_before + block, "docs/testing.md", "exec"), module.__dict__)
-    yield module.__dict__
-    del sys.modules[module.__name__]
+def examples():
+    return load(PAGE)
 
 
 TESTS = re.findall(r"^def (test_\w+)\(", "\n".join(BLOCKS), re.MULTILINE)
 
 
 @pytest.mark.parametrize("name", TESTS)
-def test_examples_pass(page: dict[str, Any], name: str) -> None:
-    test: Callable[[], None] = page[name]
+def test_examples_pass(examples, name: str) -> None:
+    test: Callable[[], None] = getattr(examples, name)
     test()
 
 
@@ -48,16 +36,16 @@ def test_every_block_after_the_actor_has_a_test() -> None:
     assert all("def test_" in block for block in BLOCKS[1:])
 
 
-def test_a_failed_expectation_reads_as_shown(page: dict[str, Any]) -> None:
+def test_a_failed_expectation_reads_as_shown(examples) -> None:
     with World(seed=1) as world:
         bank, customer = world.probe("bank"), world.probe("customer")
-        till = world.spawn(page["Till"], bank.ref, customer.ref, name="till")
+        till = world.spawn(examples.Till, bank.ref, customer.ref, name="till")
         world.stop(bank.ref)
         world.run_for(s=1.0)
-        till.tell(page["Pay"]("7"))
+        till.tell(examples.Pay("7"))
         with pytest.raises(WorldError) as caught:
-            customer.expect(page["Paid"], within_s=4.0)
-    shown = re.findall(r"^```text\n(.*?)^```$", PAGE, re.DOTALL | re.MULTILINE)[0].splitlines()
+            customer.expect(examples.Paid, within_s=4.0)
+    shown = blocks(PAGE, "text")[0].splitlines()
     lines = str(caught.value).splitlines()[: len(shown)]
     assert lines[0] == shown[0].replace("within 5 s", "within 4 s")
     for line, pattern in zip(lines[1:], shown[1:], strict=True):
@@ -65,20 +53,7 @@ def test_a_failed_expectation_reads_as_shown(page: dict[str, Any]) -> None:
 
 
 def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
-    program = tmp_path / "testing_page.py"
-    program.write_text("\n".join(BLOCKS))
-    result = subprocess.run(
-        [
-            *(sys.executable, "-m", "mypy", "--strict"),
-            *("--config-file", ROOT / "pyproject.toml", program),
-        ],
-        cwd=ROOT,
-        capture_output=True,
-        text=True,
-        timeout=300,
-        check=False,
-    )
-    assert result.returncode == 0, result.stdout
+    type_check(tmp_path, "\n".join(BLOCKS))
 
 
 def test_threads_are_refused_only_through_the_loop() -> None:
