@@ -131,8 +131,8 @@ UNSERIALIZABLE: list[tuple[Any, str]] = [
     (Note(anything=cyclic_list()), "nested deeper than 32 levels"),
     (Note(text="\ud800"), "tests.faults.note: cannot be encoded"),
     (Note(at=dt.datetime(2026, 1, 1)), "without time zone"),
-    (Note(data=b"x" * (9 * 1024 * 1024)), "at most .* ; send it in parts"),
-    (Note(text="x" * (9 * 1024 * 1024)), "at most .* ; send it in parts"),
+    (Note(data=b"x" * (9 * 1024 * 1024)), "the limit is 8384512; send it in parts"),
+    (Note(text="x" * (9 * 1024 * 1024)), "the limit is 8384512; send it in parts"),
     (Nameless("x"), "not a registered message and cannot leave the process"),
     (None, "cannot leave the process"),
 ]

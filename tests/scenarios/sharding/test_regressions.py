@@ -12,6 +12,7 @@ from gossip.membership import Member, MembershipView, NodeId, Status
 from node import Actor, ActorSystem, Ask, message, on
 from node.actors.supervision import StopReason
 from node.entities.api import Entities
+from node.remote.links import Links
 from node.settings.model import Settings
 from node.testkit import StepLog, World
 from node.testkit.checkers import overlaps
@@ -151,9 +152,8 @@ def test_unsendable_home_does_not_cause_a_busy_loop(
     with Shop() as shop:
         homes = shop.ready()
         cart = next(cart for cart in IDS if homes[cart] == "b")
-        remote = shop["a"].system.runtime.remote
         with monkeypatch.context() as patch:
-            patch.setattr(type(remote), "_link", lambda self, node: None)
+            patch.setattr(Links, "get", lambda self, node: None)
             for number in range(1, 4):
                 shop.tell("a", cart, number)
             shop.run_for(s=1.2)

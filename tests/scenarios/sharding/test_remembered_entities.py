@@ -424,7 +424,7 @@ def test_write_is_retried_after_any_exception(
         )
         world.run_for(s=0.6)
         reasons = [node.system.ready()[1] for node in world.running]
-        assert any(f"does not answer: {type(error).__name__}" in reason for reason in reasons)
+        assert any(f"is unavailable: {type(error).__name__}" in reason for reason in reasons)
         world.run_until(asked.done, within_s=10)
         assert asked.result() == 1
         assert [node.system.ready() for node in world.running] == [(True, "up")] * 2
@@ -505,7 +505,7 @@ def test_pending_rewrite_of_lost_data_is_reported() -> None:
         world.run_for(s=6)
         (row,) = world["a"].system.cluster.sharding.state()
         assert "lost its data" in row["explain"]
-        assert "does not answer" in row["explain"]
+        assert "is unavailable" in row["explain"]
         assert "the entity store" in world["a"].system.ready()[1]
         world.store.is_down = False
         world.run_for(s=6)
@@ -569,7 +569,7 @@ def test_store_error_is_no_longer_reported_after_the_type_stops() -> None:
         world.crash("b")
         world.run_for(s=8)
         system = world["a"].system
-        assert "does not answer" in system.ready()[1]
+        assert "is unavailable" in system.ready()[1]
         world["a"].call(system.cluster.sharding.stop, type_name=TYPE)
         world.run_for(s=10)
         assert system.ready() == (True, "up")

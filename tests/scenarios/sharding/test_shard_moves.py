@@ -299,6 +299,5 @@ def test_leave_fails_and_logs_if_the_entity_store_cannot_be_written(
         with pytest.raises(Exception, match="a shard did not stop, so the leave was not announced"):
             world.leave("b", within_s=60.0)
         assert world.now - begun < 20.0
-        assert "timed out stopping singletons and shards" in caplog.text
-        (record,) = [r for r in caplog.records if "did not stop in time" in r.message]
+        (record,) = [r for r in caplog.records if "timed out stopping singletons" in r.message]
         assert "1 shards are still here" in str(record.__dict__["shards"])
