@@ -184,7 +184,7 @@ class ActorRef(Extension, Generic[M_contra]):
         runtime = self._runtime
         if get_ident() != runtime._thread and (output := runtime.check_thread()):
             output.before_ask()
-        if kind in KEYED:
+        if kind in KEYED and getattr(message, KEYED[kind]) is not None:
             return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         timers = runtime.ask_timers

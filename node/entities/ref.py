@@ -94,7 +94,7 @@ class EntityRef(ActorRef[M_contra]):
         """Send a message and return the reply; see `ActorRef.ask`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))
-            if type(message) in KEYED:
+            if (key := KEYED.get(type(message))) and getattr(message, key) is not None:
                 return await super().ask(message, timeout_s)  # each attempt calls `dispatch`
         return await self._locate().ask(message, timeout_s)
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from node import ActorFailedError, Ask, MessageError, message, on
+from node import ActorFailedError, Ask, AuthorityLostError, MessageError, message, on
 from node.journal.store import Name
 from node.persistence.receipts import digest_of
 from tests.node.persistence.accounts import (
@@ -88,6 +88,14 @@ def test_a_fenced_ask_is_retried_by_itself(world):
     world.run_for(s=2.0)
     assert (paying.result(), len(stored(world))) == (5, 1)
     assert world.system().counters()["journal: repeated keys"] == 1
+
+
+def test_an_ask_whose_key_is_none_is_not_retried(world):
+    ref = account(world)
+    ask(world, ref, Balance())
+    world.run(world.journal.claim([NAME]))
+    with pytest.raises(AuthorityLostError):
+        ask(world, ref, Pay(None, 5))
 
 
 def test_a_key_with_other_content_an_invalid_key_and_a_damaged_receipt_are_errors(world):
