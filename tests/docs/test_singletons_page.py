@@ -8,15 +8,9 @@ import re
 from examples.counter import Add
 from node import Settings
 from node.testkit import World
-from tests.docs.pages import block, markers, section
+from tests.docs.pages import load, markers, section
 
 PAGE = "docs/singletons.md"
-
-
-def example(marker):
-    names = {"__name__": "singletons_page"}
-    exec(compile(block(PAGE, marker), PAGE, "exec"), names)
-    return names
 
 
 def test_every_example_is_covered():
@@ -24,14 +18,14 @@ def test_every_example_is_covered():
 
 
 def test_all_members_reach_the_same_counter():
-    count_visit = example("counter")["count_visit"]
+    count_visit = load(PAGE, "counter").count_visit
     with World(1, "a b") as world:
         world.until_all_up()
         assert [world.run(count_visit(world.system(n)), node=n) for n in "aba"] == [1, 2, 3]
 
 
 def test_tally_keeps_its_total_when_its_host_leaves():
-    tally, refs = example("tally")["Tally"], []
+    tally, refs = load(PAGE, "tally").Tally, []
 
     def setup(system):
         refs.append(system.cluster.singleton.start(type_name="tally", actor=tally))
@@ -47,7 +41,7 @@ def test_tally_keeps_its_total_when_its_host_leaves():
 
 def test_leased_counter_holds_the_documented_record():
     settings = Settings(lease="sqlite:leases.db")
-    with World(1, "a b", settings=settings, setup=example("leased")["setup"]) as world:
+    with World(1, "a b", settings=settings, setup=load(PAGE, "leased").setup) as world:
         world.until_all_up()
         world.run_for(s=1)
         rival = world.system("b").lease("tenure/singleton/counter")
