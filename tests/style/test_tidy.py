@@ -57,7 +57,9 @@ HEAVY_MODULES = {
     "lease.etcd_client": Path("lease/etcd_client.py"),
     "lease.http_pool": Path("lease/http_pool.py"),
     "lease.kubernetes": Path("lease/kubernetes.py"),
+    "node.cli.status": Path("node/cli/status.py"),
     "node.entity_stores.etcd": Path("node/entity_stores/etcd.py"),
+    "node.management.app": Path("node/management/app.py"),
 }
 """Modules that import a heavy package at load time, and so must be imported lazily themselves."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
