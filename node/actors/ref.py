@@ -123,15 +123,17 @@ class ActorRef(Extension, Generic[M_contra]):
             MailboxFullError: An actor would wait for its own mailbox. See also `tell`.
         """
         if get_ident() != self._runtime._thread and (output := self._runtime.check_thread()):
-            output.hold(self, message, sender)
-            return
+            output.before_await(self)
         if timeout_s is not None and not 0.0 < timeout_s < TIMEOUT_MAX_S:
             raise ValueError(f"invalid timeout_s={timeout_s}: expected positive seconds or None")
         cell = self._cell
         if cell is None:
             if self._node is not None:
                 await self._within(self._runtime.remote.room(self._node), timeout_s)
-            self.tell(message, sender)
+                self._runtime.remote.tell(self, message, sender)
+            else:
+                CHECKS[type(message)](message)
+                self.route(Delivery(message, sender, None, self.path, self.uid))
             if self._runtime.should_yield():
                 await asyncio.sleep(0)
             return
@@ -183,7 +185,7 @@ class ActorRef(Extension, Generic[M_contra]):
         kind = type(message)
         runtime = self._runtime
         if get_ident() != runtime._thread and (output := runtime.check_thread()):
-            output.before_ask()
+            output.before_await(self)
         if kind in KEYED and getattr(message, KEYED[kind]) is not None:
             return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)

@@ -1,7 +1,8 @@
 """Repeat an ask that has an idempotency key until it gets a reply or its timeout expires.
 
 It is repeated after an error that leaves its outcome open, and when the reply may never come: the
-recipient has moved to another member, or the connection that carried the ask has ended.
+recipient has moved to another member, or the connection that carried the ask has ended. A reply
+can also be lost without any sign, so a remote ask that stays unanswered is sent again as well.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ import asyncio
 from typing import TYPE_CHECKING, Any
 
 from node.actors.ask import LocalAsk
-from node.errors import AskTimeoutError, AuthorityLostError, DeadActorError
+from node.errors import AskTimeoutError, AuthorityLostError, DeadActorError, MessageError
 from node.serialization.schema import ANSWERS
 
 if TYPE_CHECKING:
@@ -18,21 +19,30 @@ if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
 CHECK_S = 0.25  # how often a pending ask checks its route
+SILENCE_S = 2.0  # the wait before the first copy; it doubles with each one
 RETRY_S, RETRY_MAX_S = 0.01, 0.5
 
 
 class _Attempt(LocalAsk):
-    """One transmission of the ask. Its timer checks the route until `deadline`."""
+    """One attempt, and the `copies` sent during its silence. Its timer checks the route."""
 
-    __slots__ = ("deadline", "link", "runtime")
+    __slots__ = ("copies", "copy_at", "deadline", "link", "message", "runtime")
 
     def __init__(
-        self, runtime: Runtime, ref: ActorRef[Any], kind: type, timeout_s: float, deadline: float
+        self,
+        runtime: Runtime,
+        ref: ActorRef[Any],
+        message: object,
+        timeout_s: float,
+        deadline: float,
     ) -> None:
-        super().__init__(runtime.loop.create_future(), ANSWERS[kind], ref, timeout_s)
+        super().__init__(runtime.loop.create_future(), ANSWERS[type(message)], ref, timeout_s)
         self.runtime = runtime
         self.deadline = deadline
+        self.message = message
         self.link: object = None
+        self.copies: list[LocalAsk] = []
+        self.copy_at = runtime.clock() + SILENCE_S
 
     def arm(self) -> None:
         if self.corr and self.node is not None:
@@ -46,7 +56,23 @@ class _Attempt(LocalAsk):
         elif self._is_stranded():
             self.fail(AuthorityLostError(f"the route to {self.node and self.node.address} changed"))
         else:
+            if self.corr and self.runtime.clock() >= self.copy_at:
+                self._send_copy()
             self.arm()
+
+    def _send_copy(self) -> None:
+        """Repeat the ask, but keep waiting for the first reply too: it may only be slow."""
+        copy = LocalAsk(self.runtime.loop.create_future(), self.schema)
+        copy.future.add_done_callback(
+            lambda _: self.complete(copy.value) if copy.error is None else self.fail(copy.error)
+        )
+        self.copies.append(copy)
+        self.copy_at = self.runtime.clock() + SILENCE_S * 2 ** len(self.copies)
+        assert self.asked is not None
+        try:
+            self.asked.dispatch(self.message, copy)
+        except MessageError as error:  # the caller has modified a field since
+            self.fail(error)
 
     def _is_stranded(self) -> bool:
         if not self.corr or self.node is None or self.asked is None:
@@ -63,15 +89,16 @@ async def ask_with_retries(
     """Ask `ref` until a reply, a final error or the timeout."""
     deadline, delay_s = runtime.clock() + timeout_s, RETRY_S
     while True:
-        attempt = _Attempt(runtime, ref, type(message), timeout_s, deadline)
+        attempt = _Attempt(runtime, ref, message, timeout_s, deadline)
         try:
             ref.dispatch(message, attempt)
             attempt.arm()
             await attempt.future
         finally:
             runtime.ask_timers.remove(attempt)
-            if attempt.corr:
-                runtime.remote.forget(attempt)
+            for each in (attempt, *attempt.copies):
+                if each.corr:
+                    runtime.remote.forget(each)
         error = attempt.error
         if error is None:
             return attempt.value

@@ -295,8 +295,12 @@ class Runtime:
         when_full: WhenFull | None,
         stash_max: int | None,
         persistence_id: str | None = None,
+        is_held: bool = False,
     ) -> Cell:
-        """Create a cell under `parent`, or under /user if that is None."""
+        """Create a cell under `parent`, or under /user if that is None.
+
+        If it `is_held`, the caller schedules its `begin`.
+        """
         self.check_thread()
         if name is None:
             self._names += 1
@@ -311,7 +315,16 @@ class Runtime:
             raise ValueError(f"{path} is deeper than {LEVELS_MAX} levels; nest fewer children")
         self._check_path(path)
         return self._new_cell(
-            path, cls, args, parent, supervision, mailbox_max, when_full, stash_max, persistence_id
+            path,
+            cls,
+            args,
+            parent,
+            supervision,
+            mailbox_max,
+            when_full,
+            stash_max,
+            persistence_id,
+            is_held,
         )
 
     def _check_path(self, path: str) -> None:
@@ -341,6 +354,7 @@ class Runtime:
         when_full: WhenFull | None,
         stash_max: int | None,
         persistence_id: str | None = None,
+        is_held: bool = False,
     ) -> Cell:
         cell_type = self._constructors.check(cls, args)
         if supervision is not None:
@@ -362,7 +376,8 @@ class Runtime:
         )
         if cell_type is not Cell or persistence_id is not None:
             cell.bind(persistence_id)
-        self.ready(cell.begin)
+        if not is_held:
+            self.ready(cell.begin)
         self._cells[path] = cell
         return cell
 

@@ -166,10 +166,10 @@ class ProxyRequested:
 
 @dataclass(frozen=True, slots=True)
 class LabelChanged:
-    """Event: show `label` among the types of the member record, or remove it if it is None."""
+    """Event: show `label` among the types of the member record, replacing that of `key`."""
 
     key: str  # contains a space, so that it is not a singleton's name
-    label: str | None
+    label: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -316,9 +316,7 @@ class NodeCore:
                 self._manage(event.type_name, event.settings, now)
                 return
             case LabelChanged():
-                self._types.pop(event.key, None)
-                if event.label is not None:
-                    self._types[event.key] = event.label
+                self._types[event.key] = event.label
                 self._host_types()
                 return
             case StartRequested():

@@ -236,7 +236,7 @@ class Sharding:
         """
         self._runtime.check_thread()
         if started := self._started.pop(type_name, None):
-            if is_persistent(started["actor"]):
+            if is_persistent(started["actor"]) and self._regions.by_type[type_name].settings.hosts:
                 self._runtime.persistence().withdraw(COORDINATOR_PREFIX + type_name)
             self._evacuate(type_name)
 
@@ -351,7 +351,8 @@ class Sharding:
         if not persistence.may_host and type_name not in self._core.regions:
             proxy = replace(region.settings, hosts=False, eager=False, agreement="")
             self._follow(type_name, proxy)
-        persistence.poll_shards(type_name, region.count, region.local_shards, region.wake)
+        if not region.settings.daemons:  # they always run
+            persistence.poll_shards(type_name, region.count, region.local_shards, region.wake)
         persistence.host(COORDINATOR_PREFIX + type_name, start, lambda: self._evacuate(type_name))
 
     def _follow(self, type_name: str, settings: ShardingSettings) -> None:

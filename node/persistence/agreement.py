@@ -3,8 +3,10 @@
 A member first *proposes* its journal's id in its member record. It *establishes* the id, and may
 host, once its record has converged and no reachable member shows another one. It yields to another
 id that is established or that an older member proposes, so a misconfigured newcomer cannot disturb
-a running cluster. A member that has yielded stays excluded until it restarts: otherwise it would
-take over with an empty journal when the others fail.
+a running cluster.
+
+A member that has yielded stays excluded until it restarts, and is a *witness* of the cluster's id
+meanwhile. Otherwise it or a newcomer would take over with an empty journal when the hosts fail.
 """
 
 from __future__ import annotations
@@ -13,7 +15,7 @@ import math
 
 from gossip.membership import Member, MembershipView, Status
 
-PROPOSED, ESTABLISHED = "journal?", "journal:"
+ESTABLISHED, WITNESSED, PROPOSED = _STAGES = ("journal:", "journal!", "journal?")  # by precedence
 ID_MAX = 64
 CONVERGE_S = 5.0  # the longest wait for convergence, which an unreachable member blocks
 
@@ -23,40 +25,57 @@ class JournalAgreement:
 
     def __init__(self, identity: str) -> None:
         self._identity = identity[:ID_MAX]
+        self._stage = PROPOSED
         self._proposed_at = math.inf
-        self.is_established = False
         self.conflict = ""
 
     @property
-    def label(self) -> str | None:
-        """The label for the member record, or None after a conflict."""
-        prefix = ESTABLISHED if self.is_established else PROPOSED
-        return None if self.conflict else prefix + self._identity
+    def label(self) -> str:
+        """The label for the member record."""
+        return self._stage + self._identity
+
+    @property
+    def is_established(self) -> bool:
+        """Whether this member may host."""
+        return self._stage == ESTABLISHED
+
+    def withdraw(self) -> None:
+        """Become a witness, because this member's journal has been replaced."""
+        self._stage = WITNESSED
 
     def update(self, view: MembershipView, now: float) -> None:
         """Consider the latest view. Call it periodically too, until the id is established."""
         me = view.by_id.get(view.self_id)
-        if self.conflict or me is None:
+        if me is None:
             return
-        is_contested = False
-        for member in view.members:
-            label = next((t for t in member.types if t.startswith((PROPOSED, ESTABLISHED))), "")
+        others = [
+            (_rank(member, label), label, member)
+            for member in view.members
+            for label in member.types
+            if member is not me and label.startswith(_STAGES)
+        ]
+        if others:
+            rank, label, member = min(others, key=lambda each: each[0])
             identity = label[len(PROPOSED) :]
-            if member is me or not label or identity == self._identity:
-                continue
-            is_established = label.startswith(ESTABLISHED)
-            if _rank(member, is_established) < _rank(me, self.is_established):
-                self.conflict = (
-                    f"{member.id.address} uses the journal with id {identity}, and this member's "
-                    f"has id {self._identity}"
+            if identity != self._identity and rank < _rank(me, self.label):
+                self.conflict = self.conflict or (
+                    f"the cluster uses the journal with id {identity} according to "
+                    f"{member.id.address}, and this member's has id {self._identity}"
                 )
-                self.is_established = False
-                return
-            is_contested |= member.status < Status.DOWN and member.id not in view.unreachable
-        if me.status is Status.UP and self.label in me.types and not is_contested:
+                self._stage, self._identity = WITNESSED, identity
+        is_contested = any(
+            not label.startswith(WITNESSED)
+            and label[len(PROPOSED) :] != self._identity
+            and member.status < Status.DOWN
+            and member.id not in view.unreachable
+            for _, label, member in others
+        )
+        is_shown = me.status is Status.UP and self.label in me.types
+        if self._stage == PROPOSED and is_shown and not is_contested:
             self._proposed_at = min(self._proposed_at, now)
-            self.is_established |= view.converged or now >= self._proposed_at + CONVERGE_S
+            if view.converged or now >= self._proposed_at + CONVERGE_S:
+                self._stage = ESTABLISHED
 
 
-def _rank(member: Member, is_established: bool) -> tuple[object, ...]:
-    return not is_established, not member.up_number, member.age_key
+def _rank(member: Member, label: str) -> tuple[object, ...]:
+    return _STAGES.index(label[: len(PROPOSED)]), not member.up_number, member.age_key

@@ -14,6 +14,7 @@ from types import CoroutineType
 from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.actor import Actor, find_handler
+from node.actors.ask import RemoteAsk
 from node.actors.cell import Cell, State
 from node.actors.driving import Failed, drive
 from node.actors.events import Why
@@ -39,8 +40,8 @@ from node.persistence.reminders import Entry, ReminderBook
 from node.persistence.snapshots import add_snapshot
 from node.persistence.transaction import AWAIT_AFTER_PERSIST, Transaction, frozen
 from node.persistence.writer import StreamWriter
-from node.serialization.messages import KEYED
-from node.serialization.schema import ANSWERS
+from node.serialization.messages import KEYED, wire_name
+from node.serialization.schema import ANSWERS, CHECKS
 
 if TYPE_CHECKING:
     from node.persistence.actor import PersistentActor
@@ -48,6 +49,7 @@ if TYPE_CHECKING:
 
 _URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
 _WAKE = Signal()  # makes a fenced actor claim its stream again without a message
+_CHILDREN = object()  # the target of the actions that start children
 _RUNNING = State.RUNNING
 
 AnyCoroutine = Coroutine[Any, Any, object]
@@ -59,6 +61,7 @@ class PersistentCell(Cell):
     __slots__ = (
         "_book",
         "_events",
+        "_is_unreliable",
         "_persistence",
         "_receipts",
         "_snapshot_seq",
@@ -73,10 +76,11 @@ class PersistentCell(Cell):
         """Attach the cell to its stream. Raises `ValueError` if it has none, or that is taken."""
         self._persistence: Persistence = self.runtime.persistence()
         self.name = self._persistence.register(self, persistence_id)
-        self.writer = StreamWriter(self._persistence.client, self.path, self.turn)
+        self.writer = StreamWriter(self._persistence.client, self.path, self.turn, self._wake_up)
         self.transaction: Transaction | None = None  # of the running handler or `pre_start`
         self.sequence_number = self._snapshot_seq = 0
         self._events = accepted_events(self.cls)  # type: ignore[arg-type]
+        self._is_unreliable = True  # the instance's state may differ from the journal's
         self._book: ReminderBook | None = None
         self._receipts: Receipts | None = None
 
@@ -100,7 +104,11 @@ class PersistentCell(Cell):
     def writable(self, what: str) -> Transaction:
         """Return the caller's transaction. Raises `PersistError` if it cannot do `what` in one."""
         transaction = self.transaction
-        if transaction is None or self.runtime.check_thread() is not transaction:
+        if (
+            not transaction
+            or transaction.is_ending
+            or transaction is not self.runtime.check_thread()
+        ):
             raise PersistError(
                 f"{self.path}: cannot {what} here; do it in a handler or in pre_start, and not in "
                 f"apply, another hook or another task"
@@ -111,19 +119,26 @@ class PersistentCell(Cell):
     def persist(self, actor: PersistentActor[Any], events: Sequence[object]) -> None:
         """Add events to the transaction and apply them."""
         transaction = self.transaction
-        if transaction is None or transaction is not self.runtime.output or transaction.is_applying:
+        if (
+            transaction is None
+            or transaction is not self.runtime.output
+            or transaction.is_applying
+            or transaction.is_ending
+        ):
             transaction = self.writable("persist events")
-        encoded, size = [], 0
+        encoded, copies, size = [], [], 0
         for event in events:
-            encoded.append(pair := encode_event(event))
-            size += len(pair[1])
+            stored, copy = encode_event(event)
+            encoded.append(stored)
+            copies.append(copy)
+            size += len(stored[1])
             if not isinstance(event, self._events):
                 raise PersistError(not_accepted(self.cls, type(event)))
         transaction.reserve(size)
         transaction.events += encoded
         transaction.is_applying = True
         try:
-            for event in events:
+            for event in copies:  # exactly what a replay applies, sharing nothing with the state
                 self.sequence_number += 1
                 actor.apply(event)
         except BaseException as error:
@@ -142,15 +157,16 @@ class PersistentCell(Cell):
     # Start
 
     def _pre_start(self, actor: Actor) -> None:
-        self.sequence_number = 0
+        self.sequence_number, self._is_unreliable = 0, True
         self._hook(functools.partial(self._recover, actor), self._recovered)
 
     async def _recover(self, actor: Any) -> None:
         async with self._persistence.recoveries:
-            found = await recover(self._persistence.client, self.name, actor)
+            found = await recover(self._persistence.client, self.name, actor, self)
         if found.reminders:
             self.book.load(found.reminders, found.loaded_at)
         self.writer.open(found.head)
+        self._is_unreliable = False
         self.sequence_number, self._snapshot_seq = found.head.seq, found.snapshot_seq
         self.runtime.count("journal: recoveries")
 
@@ -162,14 +178,17 @@ class PersistentCell(Cell):
         elif error is not None:
             self._fail(error, None)
         else:
-            self.transaction = transaction = Transaction(self.runtime)
-            self._hook(functools.partial(self._call_pre_start, transaction), self._pre_started)
+            assert self.actor is not None
+            self._hook(self._in_transaction(self.actor.pre_start), self._pre_started)
 
-    def _call_pre_start(self, transaction: Transaction) -> object:
-        assert self.actor is not None
+    def _in_transaction(self, hook: Callable[[], object]) -> Callable[[], object]:
+        self.transaction = Transaction(self.runtime)
+        return functools.partial(self._call_gated, self.transaction, hook)
+
+    def _call_gated(self, transaction: Transaction, hook: Callable[[], object]) -> object:
         thread = self.runtime.hold_output(transaction)
         try:
-            transaction.coroutine = self.actor.pre_start()
+            transaction.coroutine = hook()
         finally:
             self.runtime.release_output(thread)
         return transaction.coroutine
@@ -178,7 +197,7 @@ class PersistentCell(Cell):
         transaction = self.transaction
         if error is None and transaction is not None:
             if transaction.size:
-                transaction.later(_nothing, self._wake_up)  # a fenced start must be repeated
+                transaction.later(_nothing)  # so that a fenced start is repeated
             error = self._commit(transaction, None, None)
         self._started(error)
 
@@ -234,7 +253,8 @@ class PersistentCell(Cell):
             return False
         message = item.message if kind is Delivery or kind is TimerTick else item
         is_waiting = bool(claim.waiting or claim.sent) and (
-            claim.is_full or (claim.size > 0 and self._may_await(message))
+            claim.is_full
+            or ((claim.size > 0 or writer.holds_messages) and self._may_await(message))
         )
         if not is_waiting and client.queue.is_full:
             is_waiting = True
@@ -250,8 +270,9 @@ class PersistentCell(Cell):
         kind = type(message)
         if kind is Pipe or kind is Entry:
             return True
-        handler = self._behaviour or self._handlers.get(kind) or find_handler(self.cls, kind)
-        return _is_async(getattr(handler, "__func__", handler))
+        if self._behaviour is not None:
+            return inspect.iscoroutinefunction(self._behaviour)
+        return _is_async(self._handlers.get(kind) or find_handler(self.cls, kind))
 
     def _wake_urgently(self) -> None:
         self.writer.resume()
@@ -289,7 +310,8 @@ class PersistentCell(Cell):
         if type(result) is CoroutineType:
             transaction.coroutine = result
             claim = self.writer.claim
-            return self._after_commits(result) if claim and claim.size else result
+            is_early = self.writer.holds_messages or (claim is not None and claim.size > 0)
+            return self._after_commits(result) if is_early else result
         if (failure := self._commit(transaction, message, result)) is not None:
             self._fail(failure, message)
         return None
@@ -326,13 +348,13 @@ class PersistentCell(Cell):
         def end() -> None:
             runtime.release_output(thread)
             end_step()
-            if transaction.events and transaction.coroutine.cr_frame and not transaction.error:
+            if transaction.coroutine.cr_frame is None:
+                return
+            if transaction.events and transaction.error is None:
                 transaction.error = PersistError(AWAIT_AFTER_PERSIST)
-                runtime.loop.call_soon(cancel)
-
-        def cancel() -> None:
-            if self.transaction is transaction:
                 runner.cancel_now()
+            elif transaction.actions and not transaction.events:
+                transaction.run_now(_CHILDREN)  # the handler may be waiting for one
 
         result = await drive(runner, coroutine, begin, end)
         if transaction.error is not None:
@@ -363,6 +385,9 @@ class PersistentCell(Cell):
                 schema = ANSWERS[type(message)]
                 if not schema.takes_any:
                     schema.check(transaction.reply)
+                elif type(transaction.asker) is RemoteAsk:
+                    kind = type(transaction.reply)
+                    (schema.check if wire_name(kind) is None else CHECKS[kind])(transaction.reply)
         except (TenureError, RecursionError) as error:
             return error
         if transaction.reminded is not None:
@@ -415,6 +440,7 @@ class PersistentCell(Cell):
     def _roll_back(self, transaction: Transaction) -> bool:
         """Discard a transaction, and return whether it had changed the state."""
         is_dirty, self.transaction = bool(transaction.events), None
+        self._is_unreliable |= is_dirty
         if transaction.reminder is not None:
             self.book.put_back(transaction)
         transaction.roll_back()
@@ -451,6 +477,26 @@ class PersistentCell(Cell):
         else:
             super().stash_current()
 
+    def _unhandled(self, item: object, message: object) -> None:
+        transaction = self.transaction
+        if transaction is not None and transaction.reminder is not None:
+            self.book.put_back(transaction)
+        elif transaction is not None and isinstance(item, Delivery):
+            item = Delivery(message, item.sender, self._asker, item.path, item.uid, item.hops)
+        super()._unhandled(item, message)
+
+    def spawn_child(self, cls: type[Actor], args: tuple[object, ...], **options: Any) -> Cell:
+        """Create a child, which starts once the state that it may have been given is durable."""
+        transaction = self.transaction
+        if transaction is None or transaction is not self.runtime.output:
+            return super().spawn_child(cls, args, **options)
+        transaction.check_not_applying("spawn actors")
+        child = super().spawn_child(cls, args, is_held=True, **options)
+        reason = StopReason(StopCause.STOPPED, "the message that spawned it was not committed")
+        begin = functools.partial(self.runtime.ready, child.begin)
+        transaction.later(begin, functools.partial(child.end_now, reason), _CHILDREN)
+        return child
+
     def pipe(
         self,
         awaitable: Awaitable[Any],
@@ -478,13 +524,13 @@ class PersistentCell(Cell):
 
     def _reminder_due(self, entry: Entry) -> None:
         """Deliver a reminder behind the commit that set it, and only if the claim still holds."""
-        self.writer.check_claim(functools.partial(self.push, entry), self._wake_up)
+        self.writer.check_claim(functools.partial(self.push, entry))
 
     def wake(self) -> None:
         """React to the journal listing a due reminder, which another writer may have set."""
         claim, is_known = self.writer.claim, self._book and self._book.has_due(within_s=1.0)
         if self.state is _RUNNING and claim is not None and (claim.is_fenced or not is_known):
-            self.writer.check_claim(_nothing, self._wake_up)
+            self.writer.check_claim(_nothing)
 
     def _wake_up(self) -> None:
         self.push(_WAKE)
@@ -512,7 +558,8 @@ class PersistentCell(Cell):
         """End an instance, after its commits, so that its output precedes that of `post_stop`."""
 
         def settled() -> None:
-            self.writer.claim = None
+            claim, self.writer.claim = self.writer.claim, None
+            self._is_unreliable |= claim is not None and claim.is_fenced
             Cell._end_dependents(self, reason, then)
 
         if self.transaction is not None:
@@ -525,6 +572,34 @@ class PersistentCell(Cell):
         if self.closed and not self.writer.is_settled:
             self.writer.limit_waits(_nothing)
         self.writer.when_settled(settled)
+
+    def _hook(
+        self,
+        call: Callable[[], object],
+        then: Callable[[BaseException | None], None],
+        *,
+        is_exempt: bool = False,
+    ) -> None:
+        """Gate the tells of `pre_restart` and `post_stop` if they could show unconfirmed state."""
+        is_confirmed = self.writer.claim is None and not self._is_unreliable
+        if self.state is State.STARTING or is_confirmed:
+            super()._hook(call, then, is_exempt=is_exempt)
+            return
+        gated, transaction = self._in_transaction(call), self.transaction
+        assert transaction is not None
+        transaction.is_ending = True
+
+        def done(error: BaseException | None) -> None:
+            self.transaction = None
+            if transaction.actions and self._is_unreliable:
+                text = "dropped the messages of a hook, whose instance's state is not durable"
+                self.runtime.log(text, self.path, messages=len(transaction.actions))
+                transaction.roll_back()
+            elif transaction.actions:
+                self.writer.submit(transaction)
+            then(error)
+
+        super()._hook(gated, done, is_exempt=is_exempt)
 
     def _terminated(self, error: BaseException | None) -> None:
         self.writer.close()

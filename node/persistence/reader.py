@@ -10,7 +10,7 @@ from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalUnavailableError
 from node.journal.store import PAGE_EVENTS, Journal, Kind, Name, Outcome
 from node.persistence import records
-from node.persistence.errors import RecoveryError
+from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.service import Persistence, split_id
 
 ERASE_ATTEMPTS = 50
@@ -90,6 +90,12 @@ class JournalReader:
         if entity_id != "":
             split_id(f"{type_name}/{entity_id}" if isinstance(entity_id, str) else entity_id)
         name = Name(self._persistence.cluster, type_name, entity_id.encode())
+        cell = self._persistence.cells.get(name)
+        if cell and cell.transaction is not None and cell.transaction is cell.runtime.output:
+            raise PersistError(
+                f"an actor cannot erase its own stream {name} in a handler, because that fences "
+                f"the handler's commit; erase it from the caller or from another actor"
+            )
         existed = await erase_stream(self._journal, name)
         if existed and (cell := self._persistence.cells.get(name)):
             cell.writer.give_up("its stream was erased")

@@ -31,17 +31,16 @@ _unpack = functools.partial(msgpack.unpackb, strict_map_key=False)
 _UNREADABLE = (ValueError, TypeError, RecursionError, msgpack.UnpackException)
 
 
-class _Writers(dict[type, tuple[Kind, Callable[[Any], None], Callable[[Any], Any]]]):
-    def __missing__(self, cls: type) -> tuple[Kind, Callable[[Any], None], Callable[[Any], Any]]:
+class _Writers(dict[type, tuple[Kind, Schema[Any]]]):
+    def __missing__(self, cls: type) -> tuple[Kind, Schema[Any]]:
         name = wire_name(cls)
         if name is None:
             raise MessageError(
                 f"{cls.__qualname__} is not a registered message and cannot be stored; decorate "
                 f'the class with @message("some.name")'
             )
-        schema: Schema[Any] = schema_of(cls)
-        writer = self[cls] = Kind(name, SHAPES[cls]), schema.check, schema.pack
-        return writer
+        self[cls] = Kind(name, SHAPES[cls]), schema_of(cls)
+        return self[cls]
 
 
 _WRITERS = _Writers()
@@ -56,18 +55,22 @@ def _encode(what: str, packed: object) -> bytes:
     return data
 
 
-def encode_event(event: object) -> Event:
-    """Serialize an event. Raises `MessageError`."""
-    kind, check, pack = _WRITERS[type(event)]
-    check(event)
-    return kind, _encode(kind.name, pack(event))
+def encode_event(event: object) -> tuple[Event, object]:
+    """Serialize an event, and return it with the copy that a replay would read.
+
+    Raises `MessageError`.
+    """
+    kind, schema = _WRITERS[type(event)]
+    schema.check(event)
+    data = _encode(kind.name, schema.pack(event))
+    return (kind, data), schema.unpack(unpack(data))
 
 
 def encode_reminder(message: object, interval_s: float | None) -> Event:
     """Serialize a reminder's message and interval. Raises `MessageError`."""
-    kind, check, pack = _WRITERS[type(message)]
-    check(message)
-    return kind, _encode(kind.name, [pack(message), interval_s])
+    kind, schema = _WRITERS[type(message)]
+    schema.check(message)
+    return kind, _encode(kind.name, [schema.pack(message), interval_s])
 
 
 def reader_of(kind: Kind) -> tuple[type, Callable[[Any], object]]:
@@ -123,9 +126,9 @@ def encode_answer(cls: type, value: object) -> bytes:
     """Serialize the reply to a message of class `cls`. Raises `MessageError`."""
     schema = ANSWERS[cls]
     if schema.takes_any and wire_name(type(value)) is not None:
-        kind, check, pack = _WRITERS[type(value)]
-        check(value)
-        return _encode("the reply", [_MESSAGE, kind.shape, pack(value), kind.name])
+        kind, fields = _WRITERS[type(value)]
+        fields.check(value)
+        return _encode("the reply", [_MESSAGE, kind.shape, fields.pack(value), kind.name])
     schema.check(value)
     return _encode("the reply", [_VALUE, SHAPES[schema], schema.pack(value)])
 

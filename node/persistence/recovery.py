@@ -6,7 +6,7 @@ import functools
 import types
 import typing
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from node.actors.supervision import describe
 from node.errors import MessageError
@@ -24,6 +24,12 @@ if TYPE_CHECKING:
 
 class StreamErasedError(Exception):
     """The stream was erased during the replay, which has to start again with a new instance."""
+
+
+class Cursor(Protocol):
+    """Shows `apply` the sequence number of its event, as during `persist`."""
+
+    sequence_number: int
 
 
 class Recovered(NamedTuple):
@@ -58,7 +64,9 @@ def not_accepted(cls: type, event: type) -> str:
     return f"{cls.__qualname__}.apply does not accept {event.__name__}; handle it and annotate it"
 
 
-async def recover(client: JournalClient, name: Name, actor: PersistentActor[Any]) -> Recovered:
+async def recover(
+    client: JournalClient, name: Name, actor: PersistentActor[Any], cursor: Cursor
+) -> Recovered:
     """Claim the stream and replay it into `actor`. Raises `RecoveryError` or
     `StreamErasedError`."""
     head = await client.claim(name)
@@ -78,7 +86,7 @@ async def recover(client: JournalClient, name: Name, actor: PersistentActor[Any]
     if unusable is not None:
         client.runtime.count("journal: snapshots ignored")
         client.runtime.log("ignoring an unreadable snapshot", str(name), error=str(unusable))
-    replay = _Replay(name, actor, Transaction(client.runtime))
+    replay = _Replay(name, actor, cursor, Transaction(client.runtime))
     replay.apply(page)
     while page.seq < head.seq:
         page = _checked(name, await client.loads.submit(Span(head, page.seq, reminders=False)))
@@ -98,9 +106,12 @@ def _checked(name: Name, page: Loaded | JournalDamagedError | None) -> Loaded:
 class _Replay:
     """Decodes pages of events and applies them. `gate` refuses any output of `apply`."""
 
-    def __init__(self, name: Name, actor: PersistentActor[Any], gate: Transaction) -> None:
+    def __init__(
+        self, name: Name, actor: PersistentActor[Any], cursor: Cursor, gate: Transaction
+    ) -> None:
         self._name = name
         self._actor = actor
+        self._cursor = cursor
         self._gate = gate
         self._readers: dict[Kind, Callable[[Any], object]] = {}
         gate.is_applying = True
@@ -108,13 +119,13 @@ class _Replay:
     def apply(self, page: Loaded) -> None:
         """Apply one page."""
         apply, unpack, runtime = self._actor.apply, records.unpack, self._gate.runtime
-        seq = page.seq - len(page.events)
+        seq, cursor = page.seq - len(page.events), self._cursor
         last: Kind | None = None
         read: Callable[[Any], object] = unpack
         thread = runtime.hold_output(self._gate)
         try:
             for kind, data in page.events:
-                seq += 1
+                cursor.sequence_number = seq = seq + 1
                 if kind is not last:
                     last, read = kind, self._readers.get(kind) or self._reader(kind)
                 apply(read(unpack(data)))

@@ -37,7 +37,7 @@ class Membership(Protocol):
     def view(self) -> MembershipView | None:
         """Return the current view."""
 
-    def advertise(self, label: str | None) -> None:
+    def advertise(self, label: str) -> None:
         """Show this label in the member record, in place of the previous one."""
 
 
@@ -61,7 +61,7 @@ class Persistence:
         self._membership = membership
         self._waker = Waker(self.client, cluster, self.cells)
         self._agreement: JournalAgreement | None = None
-        self._label: str | None = None
+        self._label = ""
         self._types: dict[str, tuple[Callable[[], None], Callable[[], None]]] = {}
         self._is_running = self._is_agreeing = False
 
@@ -177,7 +177,7 @@ class Persistence:
 
     def _update(self) -> None:
         agreement, membership, could_host = self._agreement, self._membership, self.may_host
-        if agreement is None or membership is None or self.excluded:
+        if agreement is None or membership is None:
             return
         if (view := membership.view()) is not None:
             agreement.update(view, self._runtime.clock())
@@ -186,7 +186,6 @@ class Persistence:
                 f"{agreement.conflict} ({self.client.journal.location}); start all members with "
                 f"the same --journal, which must be PostgreSQL if they are on several hosts"
             )
-            return
         if agreement.label != self._label:
             self._label = agreement.label
             membership.advertise(self._label)
@@ -201,8 +200,9 @@ class Persistence:
         logger.error("this member cannot use its journal", extra={"why": self.excluded})
         for _, stop in list(self._types.values()):
             stop()
-        if self._membership is not None and self._label is not None:
-            self._membership.advertise(None)
+        if self._agreement is not None:
+            self._agreement.withdraw()
+            self._runtime.loop.call_soon(self._update)
 
     async def close(self) -> None:
         """Stop all background work. The owner of the journal closes it afterwards."""

@@ -33,7 +33,11 @@ class Snapshots:
         _check_restorable(state)
         if len(data) > SNAPSHOT_BYTES_MAX:
             raise MessageError(f"it has {len(data)} bytes, and the limit is {SNAPSHOT_BYTES_MAX}")
-        return Snapshot(seq, self.shape, data)
+        snapshot = Snapshot(seq, self.shape, data)
+        restored = self.restore(snapshot)
+        if restored != state and records.encode_state(self._schema, restored) != data:
+            raise MessageError("it changes when it is restored; does __post_init__ modify it?")
+        return snapshot
 
     def restore(self, snapshot: Snapshot) -> object:
         """Deserialize a state. Raises `MessageError`."""
@@ -94,7 +98,10 @@ def _check_restorable(state: object) -> None:
         elif isinstance(value, list | set | tuple | frozenset):
             parts = list(value)
         elif dataclasses.is_dataclass(value):
-            parts = [getattr(value, field.name) for field in dataclasses.fields(value)]
+            names = [field.name for field in dataclasses.fields(value)]
+            parts = [getattr(value, name) for name in names]
+            if others := sorted(getattr(value, "__dict__", {}).keys() - names):
+                raise MessageError(f"{kind.__name__}.{others[0]} is not a field: annotate it")
         else:
             continue
         is_container = isinstance(value, dict | list | set)

@@ -26,11 +26,12 @@ AWAIT_AFTER_PERSIST = (
     "a handler awaited after persist(), so nothing of this message was written; await first and "
     "persist last, or run the effect after the commit with reminders.once(key, 0, message)"
 )
+Action = Callable[[], object]
 _IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes})
 
 
 class Transaction(Change):
-    """The changes and output of one message, or of `pre_start`.
+    """The changes and output of one message, or of a hook.
 
     While the handler runs, it is the runtime's `OutputGate` and stands in for the real `asker`.
     `error` is set by a violation that fails the message even if the handler catches it.
@@ -44,6 +45,7 @@ class Transaction(Change):
         "failure",
         "has_reply",
         "is_applying",
+        "is_ending",
         "key",
         "reminded",
         "reminder",
@@ -56,6 +58,7 @@ class Transaction(Change):
         self.runtime = runtime
         self.asker = asker
         self.has_reply = self.is_applying = False
+        self.is_ending = False  # of `pre_restart` or `post_stop`, which can only send
         self.reply: object = None
         self.failure: TenureError | None = None
         self.error: BaseException | None = None
@@ -63,7 +66,7 @@ class Transaction(Change):
         self.key: tuple[bytes, bytes] | None = None  # the idempotency key, and the message's digest
         self.reminder: Entry | None = None  # the reminder that is being delivered
         self.reminded: dict[bytes, Entry | None] | None = None  # `reminders`, before encoding
-        self.actions: list[tuple[Callable[[], object], Callable[[], object] | None]] | None = None
+        self.actions: list[tuple[Action, Action | None, object]] | None = None
 
     def reserve(self, size: int) -> None:
         """Count bytes towards the commit. Raises `PersistError` beyond the limit."""
@@ -74,11 +77,22 @@ class Transaction(Change):
             )
         self.size += size
 
-    def later(self, action: Callable[[], object], undo: Callable[[], object] | None = None) -> None:
-        """Run `action` once the commit is durable, or `undo` if it is abandoned."""
+    def later(self, action: Action, undo: Action | None = None, target: object = None) -> None:
+        """Run `action` once the commit is durable, or `undo` if it is abandoned.
+
+        `run_now(target)` runs it sooner.
+        """
         if self.actions is None:
             self.actions = []
-        self.actions.append((action, undo))
+        self.actions.append((action, undo, target))
+
+    def run_now(self, target: object) -> None:
+        """Run the held actions for `target`. The state must be durable, and the gate released."""
+        held = self.actions or []
+        self.actions = [each for each in held if each[2] != target] or None
+        for action, _, its_target in held:
+            if its_target == target:
+                self.runtime.isolate(action)
 
     # In place of the asker
 
@@ -97,14 +111,19 @@ class Transaction(Change):
         """Hold a tell, but raise its errors now."""
         self.check_not_applying("send messages")
         self.check_sendable(ref, message, sender)
-        self.later(functools.partial(self._tell, ref, frozen(message), sender))
+        self.later(functools.partial(self._tell, ref, frozen(message), sender), target=ref)
 
-    def before_ask(self) -> None:
-        """Refuse an ask that could reveal events before they are durable."""
+    def before_await(self, ref: ActorRef[Any]) -> None:
+        """Prepare for an ask or `send`, which leaves now. It must not reveal events that are not
+        durable, nor overtake the tells to its recipient."""
         self.check_not_applying("send messages")
         if self.events:
             self.error = PersistError(AWAIT_AFTER_PERSIST)
             raise self.error
+        if self.actions and not self.is_ending:
+            self.runtime.release_output(0)
+            self.run_now(ref)
+            self.runtime.hold_output(self)
 
     def check_not_applying(self, what: str) -> None:
         """Raise `PersistError` inside `apply`, whose effects every replay would repeat."""
@@ -133,7 +152,7 @@ class Transaction(Change):
     def release(self) -> None:
         """Send the output. Raises `MessageError` if the reply cannot be serialized."""
         if self.actions is not None:
-            for action, _ in self.actions:
+            for action, _, _ in self.actions:
                 self.runtime.isolate(action)
         if self.has_reply and self.asker is not None:
             if self.failure is None:
@@ -152,7 +171,7 @@ class Transaction(Change):
         actions, self.actions = self.actions, None
         self.events, self.size = [], 0
         self.receipts = self.reminders = self.reminded = self.snapshot = None
-        for _, undo in actions or ():
+        for _, undo, _ in actions or ():
             if undo is not None:
                 self.runtime.isolate(undo)
 

@@ -20,7 +20,8 @@ _STOPPED = "it stopped before the journal confirmed its commits"
 class StreamWriter:
     """Submits an actor's transactions and releases their output. It outlives the instances.
 
-    `turn` is the actor's turn, which `resume` schedules after a `pause`.
+    `turn` is the actor's turn, which `resume` schedules after a `pause`. `stalled` is called when
+    held messages are dropped, because the actor may have relied on them to continue its work.
     """
 
     __slots__ = (
@@ -30,16 +31,26 @@ class StreamWriter:
         "_on_settled",
         "_path",
         "_progress_at",
+        "_stalled",
         "_timer",
         "_turn",
         "claim",
+        "holds_messages",
     )
 
-    def __init__(self, client: JournalClient, path: str, turn: Callable[[], None]) -> None:
+    def __init__(
+        self,
+        client: JournalClient,
+        path: str,
+        turn: Callable[[], None],
+        stalled: Callable[[], None],
+    ) -> None:
         self.claim: Claim | None = None
         self._client = client
         self._path = path
         self._turn = turn
+        self._stalled = stalled
+        self.holds_messages = False  # until the claim is settled
         self._is_paused = False
         self._on_settled: Callable[[], None] | None = None
         self._progress_at = 0.0  # the start of the current wait for the journal
@@ -64,16 +75,18 @@ class StreamWriter:
         """Queue a transaction, or abandon it if the claim is known to be lost."""
         claim = self.claim
         if claim is None or claim.is_fenced:
-            transaction.abandon(self._unconfirmed(_FENCED))
+            self._abandon(transaction, _FENCED)
             return
+        if transaction.actions:
+            self.holds_messages = True
         if not (claim.waiting or claim.sent):
             self._progress_at = self._client.runtime.looked_at
         self._client.commit(claim, transaction)
 
-    def check_claim(self, held: Callable[[], None], lost: Callable[[], None]) -> None:
-        """Call `held` or `lost`, after the earlier commits and a check of the claim."""
+    def check_claim(self, then: Callable[[], None]) -> None:
+        """Call back after the earlier commits and a check of the claim, if that succeeds."""
         check = Transaction(self._client.runtime)
-        check.later(held, lost)
+        check.later(then)
         self.submit(check)
 
     def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
@@ -101,7 +114,9 @@ class StreamWriter:
         claim = self.claim
         if claim is not None and (claim.waiting or claim.sent):
             self._progress_at = self._client.runtime.clock()
-        elif self._on_settled is not None:
+            return
+        self.holds_messages = False
+        if self._on_settled is not None:
             settled, self._on_settled = self._on_settled, None
             settled()
 
@@ -110,13 +125,16 @@ class StreamWriter:
             text = f"a persistent actor dropped unconfirmed messages: {why}"
             self._client.runtime.log(text, self._path, messages=len(changes))
         for transaction in changes:
-            transaction.abandon(self._unconfirmed(why))
+            self._abandon(transaction, why)
 
-    def _unconfirmed(self, why: str) -> AuthorityLostError:
-        return AuthorityLostError(
+    def _abandon(self, transaction: Transaction, why: str) -> None:
+        if transaction.actions:
+            self._stalled()
+        text = (
             f"{self._path}: {why}, so this message may or may not have taken effect; repeat it "
             f"only if it has an idempotency key or is safe to repeat"
         )
+        transaction.abandon(AuthorityLostError(text))
 
     def pause(self) -> None:
         """Record that the next message has to wait. A finished commit resumes the actor."""

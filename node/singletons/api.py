@@ -148,13 +148,16 @@ class Singletons:
     def _offer(self, type_name: str, kind: SingletonKind, settings: SingletonSettings) -> None:
         """Become a candidate. For a persistent actor that waits until the journal is agreed."""
         start = functools.partial(self._feed, StartRequested(type_name, settings))
-        if not is_persistent(kind.actor):
+        if not self._needs_journal(kind):
             start()
             return
         persistence = self._runtime.persistence()
         if not persistence.may_host:
             self.follow(type_name, kind.role)
         persistence.host(type_name, start, lambda: self._feed(StopRequested(type_name)))
+
+    def _needs_journal(self, kind: SingletonKind) -> bool:
+        return is_persistent(kind.actor) and kind.role in (None, *self._settings.roles)
 
     def _chosen_lease(self, lease: object) -> object:
         """Return the lease to use, or None. A backend counts even if it is falsy."""
@@ -333,7 +336,7 @@ class Singletons:
         self._runtime.check_thread()
         self.store_names.restarts.pop(type_name, None)
         if kind := self._host.kinds.pop(type_name, None):
-            if is_persistent(kind.actor):
+            if self._needs_journal(kind):
                 self._runtime.persistence().withdraw(type_name)
             self._feed(StopRequested(type_name))
 

@@ -261,7 +261,7 @@ class ClusterNode:
         """Return the current view of the membership."""
         return self.cluster.view
 
-    def advertise(self, label: str | None) -> None:
+    def advertise(self, label: str) -> None:
         """Show the journal's label in this member's record."""
         self.feed(LabelChanged("the journal", label))
 

@@ -22,6 +22,7 @@ from tests.node.persistence.accounts import (
     stored,
 )
 from tests.node.remote.releases import releases
+from tests.support.runtimes import Intercept, Pair
 
 DIGEST = "53a52cc0f9ecd34bb08daf37a8759af3"  # part of the stored format
 NAME = Name("tenure", "account", b"1")
@@ -140,3 +141,22 @@ def test_the_digest_is_fixed_and_ignores_what_the_wire_may_change():
         same = [{"q": 2, "p": 1}, {"y", "x"}, local, decimal.Decimal(1)]
         assert digest_of(new.X(same, 5.0)) == first
         assert digest_of(new.X(same, 5.0, 1)) != first
+
+
+@pytest.mark.parametrize("first_reply", ["lost", "slow"])
+def test_a_silent_remote_ask_is_repeated_and_takes_the_first_reply(first_reply):
+    askers = []
+
+    def received(_node, delivery):
+        askers.append(delivery.asker)
+        if first_reply == "lost" and len(askers) == 2:
+            delivery.asker.answer(7)
+
+    pair = Pair()
+    Intercept(pair.far, received)
+    paying = pair.loop.create_task(pair.to_far("/singleton/bank").ask(Pay("a", 1)))
+    pair.run_for(4.0)
+    if first_reply == "slow":
+        askers[0].answer(7)
+    pair.run_for(0.1)
+    assert (paying.result(), len(askers), pair.runtime.remote._asks) == (7, 2, {})

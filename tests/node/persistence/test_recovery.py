@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from node import ActorFailedError, DeadActorError, RecoveryError
+from node import ActorFailedError, DeadActorError, PersistentActor, RecoveryError, message
 from node.journal.store import Name
 from tests.node.persistence.accounts import (
     Account,
@@ -13,9 +13,11 @@ from tests.node.persistence.accounts import (
     Deposit,
     Deposited,
     GetState,
+    Ledger,
     Pay,
     Remind,
     Run,
+    RunAsync,
     account,
     ask,
     restart,
@@ -71,7 +73,7 @@ def test_an_unusable_snapshot_is_ignored(world, change):
     class Changed(Frequent):
         state_version = 1 + (change == "version")
 
-    class Reshaped(Account.__bases__[0][Other]):
+    class Reshaped(PersistentActor[Other]):
         apply, balance = Account.apply, Account.balance
 
         def __init__(self, *_):
@@ -93,7 +95,7 @@ def test_a_state_that_would_not_be_restored_as_it_is_gets_no_snapshot(world, val
         balance: int = 0
         amounts: list[int] = field(default_factory=list)
 
-    class Odd(Account.__bases__[0]):
+    class Odd(PersistentActor):
         snapshot_every = 2
         apply, balance, deposit = Account.apply, Account.balance, Account.deposit
 
@@ -102,6 +104,54 @@ def test_a_state_that_would_not_be_restored_as_it_is_gets_no_snapshot(world, val
 
     assert replayed(world, fill(world, 5, cls=Odd), cls=Odd) == (5, 5)
     assert "cannot take a snapshot" in caplog.text
+
+
+@message("bank.closed")
+class Closed:
+    amounts: list[int]
+
+
+def test_apply_sees_the_same_event_and_number_live_and_in_a_replay(world):
+    class Closing(Account):
+        def apply(self, event):
+            if isinstance(event, Closed):
+                self.state.amounts.clear()
+            else:
+                super().apply(event)
+            self.log.append((self.sequence_number, repr(event)))
+
+    live, replay = [], []
+    ref = fill(world, 2, cls=Closing, log=live)
+    ask(world, ref, Run(lambda actor: actor.persist(Closed(actor.state.amounts))))
+    ask(world, restart(world, ref, replay, cls=Closing), Balance())
+    assert live[1:] == replay[:-1]
+    assert live[-1] == (3, "Closed(amounts=[1, 1])")
+
+
+@pytest.mark.parametrize("flaw", ["attribute", "post_init"])
+def test_a_state_class_that_a_snapshot_would_change_gets_none(world, flaw):
+    @dataclass
+    class Flawed(Ledger):
+        def __post_init__(self):
+            if flaw == "attribute":
+                self.seen = set()
+            else:
+                self.amounts.append(0)
+
+    class Odd(PersistentActor[Flawed]):
+        snapshot_every = 2
+        apply, balance, deposit = Account.apply, Account.balance, Account.deposit
+
+        def __init__(self, *_):
+            self.state = Flawed()
+
+    assert replayed(world, fill(world, 5, cls=Odd), cls=Odd) == (5, 5)
+
+
+def test_an_actor_cannot_erase_itself(world):
+    journal = world.system().journal
+    with pytest.raises(ActorFailedError, match="cannot erase its own stream"):
+        ask(world, fill(world, 1), RunAsync(lambda _actor: journal.erase("account", "1")))
 
 
 WRITER = '@message("bank.paid")\nclass Paid:\n    cents: int\n    fee: int\n'

@@ -1,18 +1,23 @@
 """Persistent singletons and entities through crashes, moves, partitions and wrong journals."""
 
 import dataclasses
+import zlib
 
 import pytest
 
-from node import AskTimeoutError, AuthorityLostError, Settings
+from node import ActorFailedError, Ask, AskTimeoutError, AuthorityLostError, Settings, message, on
+from node.journal.store import Commit, Name, Reminder
+from node.persistence.records import encode_reminder
 from node.testkit import World
 from tests.node.persistence.accounts import (
     Account,
     Balance,
     Deposit,
+    Deposited,
     GetState,
     Pay,
     Remind,
+    Ring,
     ask,
     start,
     stored,
@@ -199,3 +204,69 @@ def test_a_replaced_journal_is_never_continued():
         world.run_for(s=10.0)
         assert not any(node.system.ready()[0] for node in world.running)
         assert not any(node.system.runtime.actor_count for node in world.running)
+
+
+def test_excluded_members_keep_a_restarted_one_from_taking_over():
+    with Bank("none", own="bc").until_all_up() as world:
+        world.ask("a", "singleton", Deposit(5))
+        world.leave("a"), world.leave("b")
+        world.start("b")
+        world.until_all_up()
+        with pytest.raises(AskTimeoutError, match="hosts no persistent actors"):
+            world.ask("b", "singleton", Balance())
+        world.start("a")
+        assert world.ask("b", "singleton", Balance(), timeout_s=30) == 5
+
+
+def test_a_member_without_the_role_needs_no_journal():
+    class WithRoles(Bank):
+        def settings_of(self, where):
+            settings = super().settings_of(where)
+            return dataclasses.replace(settings, roles=() if settings.name == "a" else ("back",))
+
+        def set_up(self, system):
+            one = system.cluster.singleton.start(type_name="bank", actor=Account, role="back")
+            many = system.cluster.sharding.start(type_name="account", actor=Account, role="back")
+            self.refs[system.settings.name] = {"singleton": one, "entity": many["1"]}
+
+    with WithRoles(own="a").until_all_up() as world:
+        assert [world.ask("a", kind, Deposit(1)) for kind in ("singleton", "entity")] == [1, 1]
+        assert world.system("a").journal_state() is None
+
+
+@message("bank.untyped")
+class Untyped(Ask[object]):
+    pass
+
+
+def test_a_reply_that_cannot_be_sent_fails_before_its_commit():
+    class Careless(Account):
+        @on(Untyped)
+        def untyped(self, _command):
+            self.persist(Deposited(1))
+            return self.state
+
+    with World(1, 2).until_all_up() as world:
+        world.spawn(Careless, name="x", persistence_id="account/1", node="b")
+        remote = world.system("a").resolve(f"{world['b'].address}/user/x")
+        with pytest.raises(ActorFailedError, match="Ledger"):
+            ask(world, remote, Untyped(), "a")
+        assert ask(world, remote, Balance(), "a") == 0
+
+
+def test_daemons_run_the_reminders_that_another_writer_set():
+    log = []
+
+    def set_up(system):
+        sharding = system.cluster.sharding
+        sharding.start_daemons(type_name="account", actor=Account, args=(log,), count=6)
+
+    with World(1, 3, setup=set_up).until_all_up() as world:
+        world.run_for(s=20.0)
+        for key in "012345":
+            (head,) = world.run(world.journal.claim([Name("tenure", "account", key.encode())]))
+            due = {b"k": Reminder(*encode_reminder(Ring(key), None), 1.0, zlib.crc32(key.encode()))}
+            commit = Commit(head.id, head.epoch, head.version, head.seq, reminders=due)
+            world.run(world.journal.append([commit]))
+        world.run_for(s=5.0)
+        assert sorted(key for what, key in log if what == "ring") == list("012345")
