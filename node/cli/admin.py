@@ -174,24 +174,24 @@ class Connection:
 def _status(arguments: argparse.Namespace, member: Connection) -> int:
     cluster = member.cluster()
     singletons = member.ask("GET", "/singletons")
-    shards, leases = _optional_rows(member, "/shards"), _optional_rows(member, "/leases")
+    shards, leases = _optional(member, "/shards") or [], _optional(member, "/leases") or []
+    journal = _optional(member, "/journal")
     if arguments.json:
-        more = {"singletons": singletons, "shards": shards, "leases": leases}
+        more = {"singletons": singletons, "shards": shards, "leases": leases, "journal": journal}
         print(json.dumps({**cluster, **more}, indent=2))
     else:
         from node.cli.status import print_status  # rich is slow to import
 
-        print_status(cluster, singletons, shards, leases)
+        print_status(cluster, singletons, shards, leases, journal)
     return 0
 
 
-def _optional_rows(member: Connection, path: str) -> list[dict[str, Any]]:
-    """Fetch a route that an older member may lack; it then yields no rows."""
+def _optional(member: Connection, path: str) -> Any:
+    """Fetch a route, or return None from an older member that lacks it."""
     try:
-        rows: list[dict[str, Any]] = member.ask("GET", path)
+        return member.ask("GET", path)
     except RefusedError:
-        return []
-    return rows
+        return None
 
 
 def _shards(arguments: argparse.Namespace, member: Connection) -> int:
@@ -291,7 +291,7 @@ DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
 POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE)  # these accept --token-file
 
 COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]] = {
-    "status": (_status, "show members, singletons, sharded types and leases"),
+    "status": (_status, "show members, singletons, sharded types, leases and the journal"),
     "members": (_members, "list address, status, reachability, name, roles and uid per member"),
     "leave": (_leave, "make a member leave gracefully and exit"),
     "bootstrap": (_bootstrap, "make a waiting member bootstrap a cluster; only if none is running"),

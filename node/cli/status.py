@@ -16,6 +16,7 @@ def print_status(
     singletons: list[dict[str, Any]],
     shards: list[dict[str, Any]],
     leases: list[dict[str, Any]],
+    journal: dict[str, Any] | None = None,
 ) -> None:
     """Print the output of `status`, in colour on a terminal."""
     members = [
@@ -40,8 +41,19 @@ def print_status(
     for table in _tables(singletons, shards, leases):
         if table.row_count:
             console.print(table)
+    if journal is not None:
+        console.print(_journal_line(journal), soft_wrap=True)
     if not cluster["converged"]:
         console.print(Text(cluster["explain"], "yellow"))
+
+
+def _journal_line(journal: dict[str, Any]) -> Text:
+    problem = journal["problem"]
+    return Text(
+        f"journal {journal['location']}: {journal['actors']} persistent actors here, "
+        f"{journal['pending_bytes']} bytes unconfirmed, {problem or 'available'}",
+        "bold red" if problem else "",
+    )
 
 
 def _reachable(row: dict[str, Any]) -> tuple[str, str]:

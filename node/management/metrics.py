@@ -97,6 +97,11 @@ def _gauges(system: ActorSystem) -> Iterable[Metric]:
     yield unproven
     yield from _sharding(system)
     yield from _leases(system)
+    if (journal := system.journal_state()) is not None:
+        yield gauge("journal_available", "1 while the journal works here", not journal["problem"])
+        yield gauge("journal_excluded", "1 if the journal cannot be used", journal["excluded"])
+        yield gauge("journal_actors", "persistent actors on this member", journal["actors"])
+        yield gauge("journal_pending_bytes", "unconfirmed commits", journal["pending_bytes"])
 
 
 def _sharding(system: ActorSystem) -> Iterable[Metric]:

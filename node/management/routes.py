@@ -71,6 +71,9 @@ class Routes:
     def _leases(self, request: Request) -> Answer:
         return json_answer(self._system.leases.state())
 
+    def _journal(self, request: Request) -> Answer:
+        return json_answer(self._system.journal_state())
+
     def _leave(self, request: Request) -> Answer:
         logger.info("asked to leave over http", extra={"by": request.remote})
         task = asyncio.create_task(self._system.leave())
@@ -137,6 +140,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/singletons": ("GET", Routes._singletons),
     "/shards": ("GET", Routes._shards),
     "/leases": ("GET", Routes._leases),
+    "/journal": ("GET", Routes._journal),
     "/cluster/leave": ("POST", Routes._leave),
     "/cluster/bootstrap": ("POST", Routes._bootstrap),
     "/cluster/down": ("POST", Routes._down),

@@ -297,7 +297,7 @@ class Shape:
             return schema_of(cls).unpack(packed)
         name = wire_name(cls) or cls.__name__
         try:
-            root = self._parsed()
+            root = self.root()
             if root.form != "class" or type(packed) is not list:
                 _corrupt(cls.__name__)
             result: T = _read_class(packed, root, cls, 0)
@@ -310,7 +310,7 @@ class Shape:
         if self.data == SHAPES[schema]:
             return schema.unpack(packed)
         try:
-            return _read(packed, self._parsed(), schema.kind, schema.where, 0)
+            return _read(packed, self.root(), schema.kind, schema.where, 0)
         except MessageError as error:
             raise MessageError(f"cannot read the {schema.where}: {error}") from error
 
@@ -320,11 +320,12 @@ class Shape:
         For example, 0 for `int`, 1 for `list[int]`, and infinity for `Any`.
         """
         try:
-            return _collection_levels(self._parsed(), {})
+            return _collection_levels(self.root(), {})
         except (MessageError, RecursionError):
             return math.inf
 
-    def _parsed(self) -> _Type:
+    def root(self) -> _Type:
+        """Return the parsed type of the whole value. Raises `MessageError`."""
         if self._root is None:
             self._root = _parse(self.data, self._is_strict)
         return self._root
@@ -343,8 +344,8 @@ def _collection_levels(written: _Type, known: dict[_Type, float]) -> float:
     return known[written]
 
 
-def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:
-    """Convert a value of the writer's type `written` to the local type `kind`."""
+def concrete(value: Any, written: _Type, where: str) -> tuple[Any, Any, bool]:
+    """Resolve unions and literals: return the untagged value, its type, and if it had a tag."""
     is_tagged = False
     while written.form in ("union", "tagged", "literal", "any"):
         key: object = _wire(value)
@@ -358,6 +359,12 @@ def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -
         written = written.choices.get(key) or _corrupt(where)
     if _wire(value) not in written.wires:
         _corrupt(where)
+    return value, written, is_tagged
+
+
+def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:
+    """Convert a value of the writer's type `written` to the local type `kind`."""
+    value, written, is_tagged = concrete(value, written, where)
     form = written.form
     if form in _SCALARS:
         if type(value) is msgpack.ExtType and value.code not in kind.wires:

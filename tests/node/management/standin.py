@@ -183,6 +183,9 @@ class StandInSystem:
     def ready(self) -> tuple[bool, str]:
         return self.is_ready
 
+    def journal_state(self) -> None:
+        return None
+
     def counters(self) -> dict[str, float]:
         """Include a name that is not valid in Prometheus."""
         return {"dead_letters": 3, "frames refused: bad-head": 2}

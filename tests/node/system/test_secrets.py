@@ -8,12 +8,14 @@ import pytest
 
 from lease import cli as lease_cli
 from lease import from_url
-from node import Settings, SettingsError
+from node import ActorSystem, AskTimeoutError, JournalUnavailableError, Settings, SettingsError
 from node.actors.supervision import failure_text
 from node.cli import entry as cli
 from node.entity_stores.urls import entity_store_of
+from node.journal.urls import journal_from_url
 from node.logs import JsonFormatter, TextFormatter
 from tests.lease.test_redaction import WITH_SECRETS
+from tests.node.persistence.accounts import Account, Balance
 
 VALID = ["etcd://app:SECRET@127.0.0.1:1", "postgresql://app@127.0.0.1:1/db?password=SECRET"]
 
@@ -32,8 +34,22 @@ def test_settings_and_join_values_hide_the_password(url):
         assert_clean(f"{shown} {shown!r}")
 
 
+async def test_a_failing_journal_hides_the_password(caplog):
+    async with ActorSystem(journal=VALID[1]) as system:
+        with pytest.raises(AskTimeoutError, match=r"127\.0\.0\.1:1") as timed_out:
+            await system.spawn(Account, persistence_id="a").ask(Balance(), 0.1)
+        with pytest.raises(JournalUnavailableError) as unavailable:
+            await system.journal.read("a")
+        shown = [system, system.settings, system.journal_state(), system.ready(), timed_out.value]
+        shown += [journal_from_url(VALID[1]), unavailable.value, unavailable.value.__cause__]
+        assert_clean(f"{shown} {[vars(record) for record in caplog.records]}")
+
+
 @pytest.mark.parametrize("url", [*WITH_SECRETS, "etcd://app:SECRET\0@127.0.0.1:1"])
-@pytest.mark.parametrize("use", [from_url, entity_store_of, lambda url: Settings(lease=url)])
+@pytest.mark.parametrize(
+    "use",
+    [from_url, entity_store_of, lambda url: Settings(lease=url), lambda url: Settings(journal=url)],
+)
 def test_errors_and_their_causes_hide_the_password(use, url):
     try:
         text = repr(use(url))

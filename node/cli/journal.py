@@ -1,0 +1,222 @@
+"""`python -m node journal`: inspect a journal or erase a stream, without a member.
+
+Every output line is one JSON object in ASCII, so stored text cannot control the terminal.
+"""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import functools
+import json
+import os
+import sys
+from collections.abc import Mapping, Sequence
+
+from node import exit_codes
+from node.cli.parser import JOURNAL, JOURNAL_TEXT
+from node.cli.usage import Parser, fail
+from node.errors import MessageError, SettingsError
+from node.journal.errors import (
+    JournalDamagedError,
+    JournalError,
+    JournalNotFoundError,
+    JournalUnavailableError,
+)
+from node.journal.store import FORMAT, Head, Journal, Kind, Name, Span
+from node.journal.urls import journal_from_url
+from node.persistence import records
+from node.persistence.reader import erase_stream
+from node.persistence.service import split_id
+from node.serialization.json_form import json_form
+from node.serialization.shapes import Shape
+from node.settings.loader import load_settings
+from node.settings.model import Settings
+
+EXIT_CODES = (
+    "exit codes: 0 success, 1 other failure, 2 invalid usage, 65 damaged data, 66 no such journal, "
+    "type or stream, 69 journal unavailable, 141 output closed"
+)
+_CODES = (
+    (JournalDamagedError, exit_codes.DAMAGED),
+    (JournalNotFoundError, exit_codes.NOT_FOUND),
+    (JournalUnavailableError, exit_codes.NOT_REACHABLE),
+    (JournalError, exit_codes.FAILED),
+    ((SettingsError, ValueError), exit_codes.USAGE),
+)
+_shape = functools.lru_cache(maxsize=1024)(Shape)
+
+
+def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
+    """Run a subcommand and return its exit code. argparse may raise `SystemExit`."""
+    arguments = _parser().parse_args(argv)
+    flags = {"journal": arguments.journal, "cluster_name": arguments.cluster_name}
+    config = arguments.config or environ.get("TENURE_CONFIG") or None
+    try:
+        try:
+            asyncio.run(_run(arguments, load_settings(flags, environ, config)))
+        finally:
+            sys.stdout.flush()
+    except (JournalError, SettingsError, ValueError) as error:
+        text = "".join(c if c.isprintable() else ascii(c)[1:-1] for c in str(error))
+        return fail(text, next(code for kind, code in _CODES if isinstance(error, kind)))
+    except OSError as error:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
+        if isinstance(error, BrokenPipeError):
+            return exit_codes.OUTPUT_CLOSED  # normal with `| head`, so nothing is printed
+        return fail(f"cannot write the output: {error}", exit_codes.FAILED)
+    except KeyboardInterrupt:
+        return exit_codes.INTERRUPTED
+    return exit_codes.OK
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = Parser(
+        prog=f"python -m node {JOURNAL}",
+        description=f"{JOURNAL_TEXT.capitalize()}. The output is JSON lines.",
+        epilog=EXIT_CODES,
+        allow_abbrev=False,
+    )
+    parser.set_defaults(journal=None, cluster_name=None, config=None)
+    _add_settings(parser)
+    commands = parser.add_subparsers(required=True, metavar="COMMAND")
+
+    def add(name: str, run: object, text: str) -> argparse.ArgumentParser:
+        command = commands.add_parser(
+            name, help=text, description=text, epilog=EXIT_CODES, allow_abbrev=False
+        )
+        command.set_defaults(run=run)
+        _add_settings(command)
+        return command
+
+    stream = "TYPE/ID of an entity, or TYPE of a singleton"
+    add("info", _info, "print the journal's location, id and format")
+    command = add("streams", _streams, "list the streams")
+    command.add_argument("type", metavar="TYPE", nargs="?", help="only those of this type")
+    command.add_argument("--all-clusters", action="store_true", help="ignore --cluster-name")
+    command = add("events", _events, "print the events of one stream")
+    command.add_argument("stream", metavar="STREAM", help=stream)
+    command.add_argument("--after", metavar="SEQ", type=_number, default=0, help="start after it")
+    command = add("read", _read, "print the events of all streams of a type")
+    command.add_argument("type", metavar="TYPE", help="the singleton or sharded type")
+    command.add_argument(
+        "--after", metavar="POSITION", type=_number, default=0, help="start after it"
+    )
+    command = add("erase", _erase, "delete a stream's events, snapshot, receipts and reminders")
+    command.add_argument("stream", metavar="STREAM", help=stream)
+    command.add_argument("--yes", action="store_true", help="confirm; this cannot be undone")
+    return parser
+
+
+def _add_settings(parser: argparse.ArgumentParser) -> None:
+    """Add the flags that are accepted both before and after the subcommand."""
+    for flag, metavar, text in (
+        ("--journal", "URL", "the journal; also TENURE_JOURNAL (sqlite:journal.db)"),
+        ("--cluster-name", "NAME", "the streams' cluster; also TENURE_CLUSTER_NAME (tenure)"),
+        ("--config", "FILE", "a member's TOML file with these settings; also TENURE_CONFIG"),
+    ):
+        parser.add_argument(flag, metavar=metavar, help=text, default=argparse.SUPPRESS)
+
+
+def _number(text: str) -> int:
+    if not (text.isdecimal() and len(text) < 20 and int(text) < 2**63):
+        raise argparse.ArgumentTypeError(f"invalid number {text!r:.40}: expected 0 to 2**63 - 1")
+    return int(text)
+
+
+async def _run(arguments: argparse.Namespace, settings: Settings) -> None:
+    journal = journal_from_url(settings.journal, read_only=True)
+    try:
+        await arguments.run(journal, settings, arguments)
+    finally:
+        await journal.close()
+
+
+async def _info(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
+    # Every request refuses a journal of another format.
+    _print(location=journal.location, id=await journal.identity(), format=FORMAT)
+
+
+async def _streams(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
+    cluster, after = None if arguments.all_clusters else settings.cluster_name, None
+    while heads := await journal.streams(cluster, arguments.type, after=after):
+        for head in heads:
+            _print(**_names(head.name), events=head.seq - head.erased, seq=head.seq)
+        after = heads[-1].name
+
+
+async def _events(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
+    head = await _head(journal, settings, arguments.stream)
+    seq, span = max(arguments.after, head.erased), Span(head, reminders=False)
+    while seq < head.seq:
+        (page,) = await journal.load([span._replace(after=seq)])
+        if page is None:
+            raise JournalError(f"the stream {head.name} was erased while it was being printed")
+        if isinstance(page, JournalDamagedError):
+            if page.seq is None or not 0 < page.seq - seq - 1 < span.limit:
+                raise page
+            span = span._replace(limit=page.seq - seq - 1)  # first print the intact events
+            continue
+        for kind, data in page.events:
+            seq += 1
+            _print(**_event(head.name, seq, kind, data))
+
+
+async def _read(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
+    cluster, type_name, after = settings.cluster_name, arguments.type, arguments.after
+    if not await journal.streams(cluster, type_name, limit=1):
+        raise _missing(journal, f"type {type_name!r}", cluster)
+    while (page := await journal.read(cluster, type_name, after)).entries:
+        for entry in page.entries:
+            name = Name(cluster, type_name, entry.entity_id)
+            _print(position=entry.position, **_event(name, entry.seq, entry.kind, entry.data))
+        after = page.position
+
+
+async def _erase(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
+    head = await _head(journal, settings, arguments.stream)  # read-only, so it creates no journal
+    if not arguments.yes:
+        raise SettingsError(
+            f"erasing {head.name} deletes its {head.seq - head.erased} events, and its snapshot, "
+            f"receipts and reminders, permanently: pass --yes to confirm"
+        )
+    writable = journal_from_url(settings.journal)
+    try:
+        _print(**_names(head.name), erased=await erase_stream(writable, head.name))
+    finally:
+        await writable.close()
+
+
+async def _head(journal: Journal, settings: Settings, stream: str) -> Head:
+    try:
+        type_name, entity_id = split_id(stream)
+    except ValueError:
+        raise ValueError(f"invalid stream {stream!r:.80}: expected TYPE or TYPE/ID") from None
+    head = await journal.head(Name(settings.cluster_name, type_name, entity_id.encode()))
+    if head is None:
+        raise _missing(journal, f"stream {stream!r}", settings.cluster_name)
+    return head
+
+
+def _missing(journal: Journal, what: str, cluster: str) -> JournalNotFoundError:
+    return JournalNotFoundError(
+        f"the journal {journal.location} has no {what} in the cluster {cluster!r}: see "
+        f"`python -m node {JOURNAL} streams --all-clusters`"
+    )
+
+
+def _names(name: Name) -> dict[str, object]:
+    entity_id = name.entity_id.decode(errors="backslashreplace")
+    return {"cluster": name.cluster, "type": name.type_name, "entity_id": entity_id}
+
+
+def _event(name: Name, seq: int, kind: Kind, data: bytes) -> dict[str, object]:
+    try:
+        fields = json_form(_shape(kind.shape), records.unpack(data))
+    except MessageError as error:
+        raise JournalDamagedError(f"cannot read event {seq} of {name}: {error}") from None
+    return {"entity_id": _names(name)["entity_id"], "seq": seq, "event": kind.name, "data": fields}
+
+
+def _print(**fields: object) -> None:
+    print(json.dumps(fields, allow_nan=False))

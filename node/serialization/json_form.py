@@ -1,0 +1,69 @@
+"""Convert a packed value to JSON data with its field names, from its shape alone.
+
+No class of the application is needed. docs/cli.md lists the JSON form of each type.
+"""
+
+from __future__ import annotations
+
+import base64
+import math
+from collections.abc import Callable
+from typing import Any
+
+from node.errors import MessageError
+from node.serialization import scalars
+from node.serialization.shapes import Shape, concrete
+
+TYPE_KEY = "$type"  # not an identifier, so no field has this name
+
+_WHERE = "the stored value"
+_EXTENSIONS: dict[str, tuple[Callable[[Any, int], Any], Callable[[Any], object]]] = {
+    "datetime": (scalars.datetime_kind(_WHERE).unpack, lambda value: value.isoformat()),
+    "date": (scalars.date_kind(_WHERE).unpack, str),
+    "timedelta": (scalars.timedelta_kind(_WHERE).unpack, lambda value: value.total_seconds()),
+    "uuid": (scalars.uuid_kind(_WHERE).unpack, str),
+    "decimal": (scalars.decimal_kind(_WHERE).unpack, str),
+}
+_NOT_FINITE = {"nan": "NaN", "inf": "Infinity", "-inf": "-Infinity"}
+
+
+def json_form(shape: Shape, packed: object) -> object:
+    """Return data that strict JSON can hold. Raises `MessageError` if `packed` does not fit."""
+    try:
+        return _convert(packed, shape.root())
+    except (ValueError, TypeError, KeyError, RecursionError):
+        raise MessageError(f"{_WHERE}: the value does not match the writer's shape") from None
+
+
+def _convert(value: Any, declared: Any) -> object:
+    value, written, is_tagged = concrete(value, declared, _WHERE)
+    match written.form:
+        case "none" | "bool" | "int" | "str":
+            return value
+        case "float":
+            return value if math.isfinite(value) else _NOT_FINITE[repr(value)]
+        case "bytes":
+            return base64.b64encode(value).decode()
+        case "enum":
+            return written.choices[value][0]
+        case "class":
+            fields = zip(written.field_names, value, written.parts, strict=True)
+            tag = {TYPE_KEY: written.tag} if is_tagged else {}
+            return tag | {name: _convert(item, part) for name, item, part in fields}
+        case "fixed":
+            return [_convert(*pair) for pair in zip(value, written.parts, strict=True)]
+        case "list" | "tuple" | "set" | "frozenset":
+            return [_convert(item, written.parts[0]) for item in value]
+        case "map" | "pairs":
+            return _convert_dict(value, written)
+    unpack, show = _EXTENSIONS[written.form]
+    return show(unpack(value, 0))
+
+
+def _convert_dict(value: Any, written: Any) -> object:
+    key_type, item_type = written.parts
+    stored = value.items() if written.form == "map" else value
+    pairs = [[_convert(key, key_type), _convert(item, item_type)] for key, item in stored]
+    if key_type.form in ("str", "any") and all(type(key) is str for key, _ in stored):
+        return {key: item for key, item in pairs}  # noqa: C416 - dict() expects tuples
+    return pairs
