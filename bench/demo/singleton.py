@@ -1,4 +1,4 @@
-"""`make demo`: kill a singleton's host, let the next host leave, then compare protection levels.
+"""`make demo`: a singleton fails over, the protection levels meet a partition, and state survives.
 
 All times come from the members' history files. The exit code is 0 after both handovers, 1 on
 failure and 130 on Ctrl-C. No process is left behind.
@@ -17,6 +17,7 @@ from rich.live import Live
 from rich.text import Text
 
 from bench.demo import levels as demo_levels
+from bench.demo import persistence
 from bench.harness.processes import Line, Member, Members, NotSeenError
 from node.system.history import boottime_s
 
@@ -167,23 +168,23 @@ def main() -> int:
             f"\nAfter the crash: [bold]{gaps[0]:.3f} s[/] of downtime. "
             f"After the graceful leave: [bold]{gaps[1] * 1000:.1f} ms[/].\n"
         )
-        return compare_levels(console, Path(directory))
+        try:
+            compare_levels(console, Path(directory))
+            persistence.play(console, Path(directory) / "persistence")
+        except NotSeenError as error:
+            console.print(Text(str(error), "red"))
+            return 1
+        except KeyboardInterrupt:
+            console.print("Interrupted. Stopping all members.")
+            return 130
+    return 0
 
 
-def compare_levels(console: Console, directory: Path) -> int:
-    try:
-        found = demo_levels.play(console, directory)
-    except NotSeenError as error:
-        console.print(Text(str(error), "red"))
-        return 1
-    except KeyboardInterrupt:
-        console.print("Interrupted. Stopping all members.")
-        return 130
-    for name, gap_s, overlap_s in found:
+def compare_levels(console: Console, directory: Path) -> None:
+    for name, gap_s, overlap_s in demo_levels.play(console, directory):
         overlap = f"[bold red]two instances ran at once for {overlap_s:.1f} s[/]"
         verdict = overlap if overlap_s > 0 else "never more than one instance"
         console.print(f"{name}: unavailable for {gap_s:.1f} s, {verdict}", highlight=False)
-    return 0
 
 
 def _hosting(member: Member, end_at_s: float) -> list[tuple[float, float]]:

@@ -47,6 +47,11 @@ def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
         assert 1.0 < float(shown[1]) < 10.0
     if can_make_networks():
         assert re.search(r"^none: .* two instances ran at once for [\d.]+ s$", text, re.MULTILINE)
+    recoveries = re.findall(r"recovered (\d) charged and (\d) pending jobs", text)
+    assert recoveries[0] == ("0", "0")
+    assert int(recoveries[-1][0]) >= 1
+    assert sum(map(int, recoveries[-1])) == 5
+    assert "The gateway made 5 payments for 5 invoices." in text
     assert left_over(files) == []
     assert list(files.iterdir()) == []
 

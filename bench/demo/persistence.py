@@ -1,0 +1,57 @@
+"""The last part of `make demo`: the jobs of `examples.scheduler` survive `kill -9`."""
+
+from __future__ import annotations
+
+import signal
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+from rich.console import Console
+from rich.text import Text
+
+from bench.harness.processes import Members, NotSeenError, Tail
+from examples.scheduler import INVOICES, Billing, Gateway, start
+from node import ActorSystem
+
+PREFIX = "scheduler: "
+KILL_AFTER = 2  # charges
+
+
+def setup(system: ActorSystem) -> None:
+    """Run the example with its gateway beside the member's history file."""
+    gateway = Path(system.settings.history or "").with_name("gateway.db")
+    system.spawn(Billing, start(system, Gateway(str(gateway))))
+
+
+def play(console: Console, directory: Path) -> None:
+    """Kill the scheduler's host between two charges. Raises `NotSeenError` on any failure."""
+    console.print(Text(f"\nPart 3: a persistent scheduler charges {INVOICES} invoices.", "bold"))
+    directory.mkdir()
+    flags = ["--journal", f"sqlite:{directory}/journal.db", "--lease-ttl-s", "3"]
+    flags += ["--lease", f"sqlite:{directory}/leases.db", "--acquire-retry-interval-s", "0.2"]
+    charged: set[str] = set()
+    with Members(directory) as members:
+        three = members.start_three(app=f"{__name__}:setup", arguments=flags)
+        tails = {member.name: Tail(member.log_path) for member in three}
+
+        def show() -> int:
+            for name, tail in tails.items():
+                for line in tail.read():
+                    if line.startswith(PREFIX):
+                        console.print(Text(f"  {name}  {line.removeprefix(PREFIX)}"))
+                    if line.startswith(f"{PREFIX}charged"):
+                        charged.add(line)
+            return len(charged)
+
+        members.wait("the first charges", lambda: show() >= KILL_AFTER, 60)
+        host = members.host_of("scheduler")
+        console.print(Text(f"Killing {host.name} (kill -9 {host.process.pid}).", "bold red"))
+        host.signal(signal.SIGKILL)
+        members.wait("all charges", lambda: show() == INVOICES, 60)
+    with closing(sqlite3.connect(directory / "gateway.db")) as gateway:
+        (payments,) = gateway.execute("SELECT count(*) FROM payments").fetchone()
+    summary = f"The gateway made {payments} payments for {INVOICES} invoices."
+    if payments != INVOICES:
+        raise NotSeenError(summary)
+    console.print(Text(f"The jobs survived the crash. {summary}", "bold green"))
