@@ -5,9 +5,7 @@ from __future__ import annotations
 import dataclasses
 import json
 import re
-import subprocess
 import sys
-import types
 from pathlib import Path
 
 import pytest
@@ -19,7 +17,7 @@ from node.settings.loader import flag_name
 from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import test_public_api as api
-from tests.docs.pages import block, markers, page, section
+from tests.docs.pages import block, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
@@ -125,20 +123,6 @@ def test_every_python_block_has_a_test() -> None:
     assert {path: markers(path, "python") for path in PYTHON_BLOCKS} == PYTHON_BLOCKS
 
 
-def output_of(program: str) -> str:
-    result = subprocess.run(
-        [sys.executable, "-c", program],
-        cwd=ROOT,
-        env={"PYTHONPATH": str(ROOT)},
-        capture_output=True,
-        text=True,
-        timeout=60,
-        check=False,
-    )
-    assert result.returncode == 0, result.stderr
-    return result.stdout
-
-
 def test_the_program_prints_what_is_shown() -> None:
     program = block("README.md", "actor")
     assert output_of(program).splitlines() == re.findall(r"# prints (.+)", program)
@@ -154,15 +138,8 @@ def test_the_embedding_example_configures_the_process() -> None:
     assert output_of(block("docs/configuration.md", "embedding") + report) == "20 True\n"
 
 
-def load(path: str, marker: str, monkeypatch: pytest.MonkeyPatch) -> types.ModuleType:
-    module = types.ModuleType(marker)
-    monkeypatch.setitem(sys.modules, module.__name__, module)
-    exec(block(path, marker), vars(module))
-    return module
-
-
-def test_the_cluster_example_shares_its_actors(monkeypatch: pytest.MonkeyPatch) -> None:
-    example = load("README.md", "cluster", monkeypatch)
+def test_the_cluster_example_shares_its_actors() -> None:
+    example = load("README.md", "cluster")
     with World(seed=1, nodes="a b") as world:
         world.until_all_up()
         assert world.run(example.shop(world.system("a")), node="a") == (1, 1)
@@ -172,8 +149,8 @@ def test_the_cluster_example_shares_its_actors(monkeypatch: pytest.MonkeyPatch) 
 def test_the_tutorial_visitors_share_one_counter(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    load("docs/getting-started.md", "counter", monkeypatch)
-    app = load("docs/getting-started.md", "app", monkeypatch)
+    monkeypatch.setitem(sys.modules, "counter", load("docs/getting-started.md", "counter"))
+    app = load("docs/getting-started.md", "app")
     with World(seed=1, nodes=3, setup=app.setup) as world:
         world.until_all_up()
         world.run_for(s=3)
@@ -185,18 +162,6 @@ def test_the_tutorial_visitors_share_one_counter(
 @pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path: Path) -> None:
     """Every Python block passes mypy --strict, with the project's configuration."""
-    for path, names in PYTHON_BLOCKS.items():
-        for name in names:
-            (tmp_path / f"{name}.py").write_text(block(path, name))
-    result = subprocess.run(
-        [
-            *(sys.executable, "-m", "mypy", "--strict", "--config-file", ROOT / "pyproject.toml"),
-            *sorted(tmp_path.glob("*.py")),
-        ],
-        cwd=ROOT,
-        capture_output=True,
-        text=True,
-        timeout=300,
-        check=False,
-    )
-    assert result.returncode == 0, result.stdout
+    (tmp_path / "counter.py").write_text(block("docs/getting-started.md", "counter"))
+    programs = [block(path, name) for path, names in PYTHON_BLOCKS.items() for name in names]
+    type_check(tmp_path, *programs)
