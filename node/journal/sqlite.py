@@ -238,14 +238,17 @@ class SqliteJournal(Journal):
         """Store the batch and return the fenced streams."""
         db = self._db
         fenced = {stream for (stream,) in db.for_rows(sql.FAILED_CHECKS, batch.checks)}
-        is_repeat = dict(db.for_rows(sql.MISMATCHES, batch.heads))
+        heads = batch.heads
+        if len(heads) == 1 and db.execute(sql.ADVANCE_ONE, *heads[0]).rowcount:
+            heads = []
+        is_repeat = dict(db.for_rows(sql.MISMATCHES, heads))
         fenced.update(stream for stream in is_repeat if not is_repeat[stream])
         if len(is_repeat) == len(batch.heads):
             return fenced
         now = (_now_us(),)
         db.for_rows(sql.ADD_KINDS, batch.kind_rows())
         changes: list[tuple[str, Sequence[rows.Row], tuple[int, ...]]] = [
-            (sql.ADVANCE, batch.heads, ()),
+            (sql.ADVANCE, heads, ()),
             (sql.ADD_EVENTS, batch.events, ()),
             (sql.SET_RECEIPTS, batch.receipts, now),
             (sql.CANCEL_REMINDERS, batch.cancelled, ()),

@@ -96,6 +96,9 @@ MISMATCHES = """SELECT column1, (epoch, version, seq) = (column2, column3 + 1, c
     WHERE column1 AND (epoch, version, seq) IS NOT (column2, column3, column4)"""
 ADVANCE = """UPDATE OR FAIL tenure_journal_streams SET version = version + 1, seq = column5
     FROM ({values}) WHERE id = column1"""
+# A shortcut for a lone commit that is neither fenced nor a repeat.
+ADVANCE_ONE = """UPDATE OR FAIL tenure_journal_streams SET version = version + 1, seq = ?5
+    WHERE id = ?1 AND epoch = ?2 AND version = ?3 AND seq = ?4"""
 ADD_KINDS = """INSERT OR IGNORE INTO tenure_journal_kinds
     SELECT * FROM ({values}) WHERE column1"""
 ADD_EVENTS = """INSERT OR FAIL INTO tenure_journal_events (type, stream, seq, kind, checksum, data)

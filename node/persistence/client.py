@@ -17,6 +17,7 @@ from node.persistence.transaction import Transaction
 
 RETRY_S, RETRY_MAX_S = 0.05, 1.0
 BUSY_S, BUSY_MAX_S = 0.002, 0.1
+GROW_S, GROW_STREAMS = 0.005, 128
 READS_MAX = 1024  # items per batch of claims, loads or receipts
 
 Item = TypeVar("Item")
@@ -140,6 +141,7 @@ class JournalClient:
         failures, busy_s = 0, BUSY_S
         try:
             while self.queue:
+                await self._let_batch_grow()
                 outcomes = await self._write_batch()
                 if outcomes is None:
                     await self.pause(failures)
@@ -153,9 +155,20 @@ class JournalClient:
         finally:
             self._is_writing = False
 
+    async def _let_batch_grow(self) -> None:
+        """Wait briefly while runnable actors keep adding to the batch. A busy loop would otherwise
+        send one small batch per time slice, and spend most of its time on their fixed cost."""
+        count, until = 0, self.runtime.clock() + GROW_S
+        while self.runtime.turns and count < len(self.queue) < GROW_STREAMS:
+            count = len(self.queue)
+            await asyncio.sleep(0)
+            if self.runtime.clock() >= until:
+                return
+
     async def _write_batch(self) -> list[Outcome] | None:
         queue, runtime = self.queue, self.runtime
-        batch = queue.take()
+        if not (batch := queue.take()):
+            return [Outcome.DONE]  # its claims were given up meanwhile
         commits = [commit for _, commit in batch]
         outcomes = await self.attempt("append", lambda: self.journal.append(commits))
         writes = events = 0
@@ -211,6 +224,13 @@ class _Batcher(Generic[Item, Result]):
         if not self._is_running:
             self._is_running = True
             self._client.start(self._run)
+        return future
+
+    async def prefetch(self, item: Item) -> asyncio.Future[list[Result]]:
+        """Request an item, and return once the request has had time to reach the socket."""
+        future = self.submit_all([item])
+        for _ in range(3):  # start the task, run it, flush the transport
+            await asyncio.sleep(0)
         return future
 
     async def _run(self) -> None:

@@ -75,14 +75,17 @@ class Stream(Generic[C, Owner]):
 
 
 class CommitQueue(Generic[C, Owner]):
-    """The unconfirmed changes of all streams of one member. `size` is their number of bytes."""
+    """The unconfirmed changes of all streams of one member.
+
+    `size` is their number of bytes, and the length is the number of streams ready for a batch.
+    """
 
     def __init__(self) -> None:
         self.size = 0
         self._ready: dict[Stream[C, Owner], None] = {}  # oldest first
 
-    def __bool__(self) -> bool:
-        return bool(self._ready)
+    def __len__(self) -> int:
+        return len(self._ready)
 
     @property
     def is_full(self) -> bool:

@@ -13,7 +13,7 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import msgpack
@@ -101,6 +101,14 @@ def unpack(data: bytes) -> Any:
         return _unpack(data)
     except _UNREADABLE as error:
         raise MessageError(f"the stored data is not valid msgpack ({error!r})") from None
+
+
+def unpack_all(parts: list[bytes]) -> Iterator[Any]:
+    """Parse many values in one step. The iterator raises `MessageError` at an invalid one."""
+    try:
+        return iter(_unpack(b"".join([b"\xdd", len(parts).to_bytes(4, "big"), *parts])))
+    except _UNREADABLE:
+        return map(unpack, parts)
 
 
 def decode_reminder(kind: Kind, data: bytes) -> tuple[object, float | None]:

@@ -87,10 +87,11 @@ async def recover(
         client.runtime.count("journal: snapshots ignored")
         client.runtime.log("ignoring an unreadable snapshot", str(name), error=str(unusable))
     replay = _Replay(name, actor, cursor, Transaction(client.runtime))
-    replay.apply(page)
     while page.seq < head.seq:
-        page = _checked(name, await client.loads.submit(Span(head, page.seq, reminders=False)))
+        following = await client.loads.prefetch(Span(head, page.seq, reminders=False))
         replay.apply(page)
+        page = _checked(name, (await following)[0])
+    replay.apply(page)
     client.runtime.count("journal: events replayed", head.seq - snapshot_seq)
     return Recovered(head, snapshot_seq, reminders, loaded_at)
 
@@ -118,17 +119,18 @@ class _Replay:
 
     def apply(self, page: Loaded) -> None:
         """Apply one page."""
-        apply, unpack, runtime = self._actor.apply, records.unpack, self._gate.runtime
+        apply, runtime = self._actor.apply, self._gate.runtime
         seq, cursor = page.seq - len(page.events), self._cursor
         last: Kind | None = None
-        read: Callable[[Any], object] = unpack
+        read: Callable[[Any], object] = records.unpack
+        values = records.unpack_all([data for _, data in page.events])
         thread = runtime.hold_output(self._gate)
         try:
-            for kind, data in page.events:
+            for kind, _ in page.events:
                 cursor.sequence_number = seq = seq + 1
                 if kind is not last:
                     last, read = kind, self._readers.get(kind) or self._reader(kind)
-                apply(read(unpack(data)))
+                apply(read(next(values)))
         except MessageError as error:
             raise RecoveryError(self._name, seq, str(error)) from None
         except Exception as error:
