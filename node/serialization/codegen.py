@@ -55,11 +55,14 @@ class Schema(Generic[T]):
 
 
 def is_named_tuple(cls: type) -> bool:
+    """Return whether `cls` is a named tuple."""
     return issubclass(cls, tuple) and hasattr(cls, "_field_defaults")
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
+    """One field of a dataclass or named tuple."""
+
     name: str
     has_default: bool
     default: Callable[[], object]
@@ -67,6 +70,7 @@ class Field:
 
 
 def fields_of(cls: type) -> list[Field]:
+    """Return the fields of a dataclass or named tuple, in order."""
     if is_named_tuple(cls):
         shape: Any = cls
         defaults: dict[str, object] = shape._field_defaults

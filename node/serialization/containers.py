@@ -68,6 +68,7 @@ def _pack_all(pack_item: Convert | None) -> Callable[[Iterable[Any], int], list[
 
 
 def list_kind(item: FieldKind, where: str) -> FieldKind:
+    """Return the kind of `list[item]`."""
     result = _items_kind(list, f"list[{item.name}]", item, where)
     return result if item.pack is not None else replace(result, pack=None)
 

@@ -93,6 +93,7 @@ def wrong(where: str, expected: str, value: object) -> NoReturn:
 
 
 def too_deep(where: str) -> NoReturn:
+    """Raise the error for a value that exceeds `DEPTH_MAX`."""
     raise MessageError(f"{where}: nested deeper than {DEPTH_MAX} levels")
 
 
@@ -143,6 +144,8 @@ def float_kind(where: str) -> FieldKind:
 
 
 def none_kind(where: str) -> FieldKind:
+    """Return the kind of `None`."""
+
     def check(value: object, _depth: int) -> None:
         if value is not None:
             wrong(where, "None", value)

@@ -40,6 +40,7 @@ _TIMEDELTA = struct.Struct("!iII")
 
 
 def enum_kind(cls: type[enum.Enum], where: str) -> FieldKind:
+    """Return the kind of an enum, which is packed as its value."""
     name = cls.__name__
     if issubclass(cls, enum.Flag):
         raise MessageError(
@@ -231,6 +232,7 @@ def _no_check(_value: object) -> None:
 
 
 def uuid_kind(where: str) -> FieldKind:
+    """Return the kind of `UUID`."""
     from uuid import UUID
 
     def write(value: UUID) -> bytes:
