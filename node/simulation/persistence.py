@@ -1,0 +1,233 @@
+"""A seeded simulation of a persistent singleton and persistent entities, with a faulty journal.
+
+It plays the scenarios of `ShardedWorld` and applies `persistence_checker` at every protection
+level. After the heal, every stream must accept a write from every node, every reminder must commit
+and the reader must catch up.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import random
+from collections.abc import Sequence
+from typing import Any
+
+from node.actors.ref import ActorRef
+from node.entities.api import Entities
+from node.errors import TenureError
+from node.journal.memory import Faults
+from node.journal.store import Name
+from node.settings.model import Settings
+from node.simulation import persistence_checker as checker
+from node.simulation.partition import Run
+from node.simulation.persistence_workload import (
+    RESUME,
+    SINGLETON,
+    Caller,
+    Follower,
+    History,
+    Ledger,
+    Pace,
+    Write,
+    stored_events,
+)
+from node.simulation.sharded import ShardedWorld
+from node.simulation.workloads import COORDINATOR, IDS, TYPE
+from node.system.actor_system import ActorSystem
+from sharding.events import ShardsMoved
+
+ENTITIES = IDS[:6]
+CALLERS = 2  # per node
+READ_EVERY_S = 2.0
+PROGRESS_WITHIN_S = 30.0
+DRAINED_WITHIN_S = 90.0  # a reminder backs off for up to 60 s
+JOURNAL_FAULTS = (
+    "journal outage", "journal full", "journal busy", "journal slow", "lost requests",
+    "lost replies",
+)  # fmt: skip
+_COUNTED = {
+    "journal: fenced": "fenced",
+    "journal: repeated keys": "repeated key",
+    "journal: snapshots": "snapshot",
+    "journal: events replayed": "replay",
+}
+COVERED = (
+    *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "passivation",
+    "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
+)  # fmt: skip
+
+
+class PersistentWorld(ShardedWorld):
+    """One seeded run, with the arguments of `ShardedWorld`. `verdict` is set at its end."""
+
+    def __init__(
+        self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
+    ) -> None:
+        super().__init__(seed, settings, nodes, leased=leased)
+        self.history = History(lambda: self.now)
+        self.verdict = checker.Verdict()
+        self._journal_dice = dice = random.Random(f"journal {seed}")
+        self._pace = Pace(dice.choice([0.4, 1.5]), dice.choice([2.0, 8.0]), failing_share=0.03)
+        self._latency_s = dice.choice([0.0, 0.002, 0.03])
+        self._refs: dict[str, dict[str, ActorRef[Any]]] = {}  # by node and stream
+        self._is_drained = False
+        self._heal_journal(self.core + self.spare)
+        self.every(1.0, self._disturb_journal)
+
+    @property
+    def is_graceful(self) -> bool:
+        """False, because every run has journal faults."""
+        return False
+
+    def _set_up(self, system: ActorSystem) -> None:
+        node, lease = self.here(), None
+        if self.store is not None:
+            lease = system.lease(SINGLETON, store=self.store.door(node.name))
+        entities = self.start_entities(system)
+        refs = self._refs[node.name] = {f"{TYPE}/{each}": entities[each] for each in ENTITIES}
+        refs[f"{SINGLETON}/"] = system.cluster.singleton.start(
+            type_name=SINGLETON, actor=Ledger, lease=lease, supervision=RESUME
+        )
+        system.events.subscribe(ShardsMoved, self._on_moved)
+        for number in range(CALLERS):
+            name = f"{node.name}{node.starts}-{number}-{self.seed}"
+            system.spawn(Caller, name, refs, self.history, self._pace)
+        for type_name in (TYPE, SINGLETON):
+            system.spawn(Follower, system.journal, type_name, self.history, READ_EVERY_S)
+
+    def start_entities(self, system: ActorSystem) -> Entities[Any]:
+        """Start hosting the persistent entities."""
+        return system.cluster.sharding.start(
+            type_name=TYPE,
+            actor=Ledger,
+            shard_count=self.shard_count,
+            allocation=self.allocation,
+            idle_s=self.idle_s,
+            lease=self._lease(system, COORDINATOR),
+            supervision=RESUME,
+        )
+
+    # journal faults
+
+    def _disturb_journal(self) -> None:
+        """Sample the counters, and sometimes start a fault on one node or on all."""
+        self._sample_counters()
+        dice = self._journal_dice
+        if self.healed or not self._first_fault_at or dice.random() > 0.25:
+            return
+        fault = dice.choice(JOURNAL_FAULTS)
+        self.told.covered.add(fault)
+        names = self.core + self.spare if dice.random() < 0.4 else [dice.choice(self.core)]
+        for name in names:
+            self._inject(fault, self.journal_faults(name))
+        self.after(dice.choice([0.2, 1.0, 3.0, 12.0]), self._heal_journal, names)
+
+    def _inject(self, fault: str, faults: Faults) -> None:
+        dice = self._journal_dice
+        match fault:
+            case "journal outage":
+                faults.unavailable = True
+            case "journal full":
+                faults.full = True
+            case "journal busy":
+                cluster = self.settings.cluster_name
+                names = [Name(cluster, TYPE, each.encode()) for each in ENTITIES]
+                faults.busy = set(dice.sample([*names, Name(cluster, SINGLETON, b"")], 3))
+            case "journal slow":
+                faults.delay_s, faults.reply_delay_s = dice.choices([0.0, 0.3, 2.0], k=2)
+            case "lost requests":
+                faults.lost_requests = dice.randint(1, 5)
+                faults.only = dice.choice([None, "append", "claim"])
+            case _:
+                faults.lost_replies = dice.randint(1, 5)
+                faults.only = dice.choice([None, "append", "claim"])
+
+    def _heal_journal(self, names: Sequence[str]) -> None:
+        for name in names:
+            healthy = Faults(delay_s=self._latency_s, reply_delay_s=self._latency_s)
+            for each in dataclasses.fields(Faults):
+                setattr(self.journal_faults(name), each.name, getattr(healthy, each.name))
+
+    def _watch_gates(self) -> None:
+        """`_sample_counters` records the coverage instead."""
+
+    def _sample_counters(self) -> None:
+        for node in self.running:
+            if node.opened:
+                counters = node.system.counters()
+                self.told.covered.update(_COUNTED[name] for name in _COUNTED if counters.get(name))
+                if any("passivated" in name and count for name, count in counters.items()):
+                    self.told.covered.add("passivation")
+
+    # checks
+
+    def acting(self) -> list[str]:
+        """Return the running nodes once a call has had a reply."""
+        has_reply = any(call.reply for call in reversed(self.history.calls))
+        return [node.name for node in self.running] if has_reply else []
+
+    def _recover(self) -> None:
+        self._heal_journal(self.core + self.spare)
+        super()._recover()
+        self.history.is_closed = True
+        if not self.told.is_empty:
+            self._drain()
+
+    def _ask_everything(self) -> None:
+        """Demand a keyed write to every stream from every node. Its ask retries by itself."""
+        within_s, tasks = PROGRESS_WITHIN_S + self.store_delay_s, []
+        for node in self.running:
+            for stream, ref in self._refs.get(node.name, {}).items():
+                command = f"{node.name}-last-{self.now}"
+                ask = self.history.ask(stream, ref, Write(command, command), within_s)
+                tasks.append(node.call(node.loop.create_task, ask))
+        self.timeline.run(self.now + within_s + 1.0, lambda: all(task.done() for task in tasks))
+        calls = [task.result() for task in tasks if task.done() and not task.cancelled()]
+        failed = [call for call in calls if call.reply is None]
+        if missing := len(tasks) - len(calls) + len(failed):
+            self.told.violations.append(f"{missing} final writes got no reply: {failed[:2]}")
+
+    def _drain(self) -> None:
+        """Wait until the last calls have ended, and reminders and the reader have caught up."""
+        self._is_drained = True
+        until, before = self.now + DRAINED_WITHIN_S + self.store_delay_s, -1
+        while self.now < until:
+            stored = self._stored()
+            is_read = before == len(stored) <= len(self.history.seen)
+            if is_read and not checker.pending_reminders(stored):
+                return
+            before = len(stored)
+            self.run_for(s=READ_EVERY_S)
+
+    def _stored(self) -> list[checker.Event]:
+        """Read the journal outside virtual time: without faults, its calls never wait."""
+        reading = stored_events(self.journal)
+        try:
+            while True:
+                reading.send(None)
+        except StopIteration as done:
+            return list(done.value)
+
+    def _check_log(self) -> None:
+        run, history = self.told, self.history
+        try:
+            stored = self._stored()
+        except TenureError as error:
+            run.violations.append(f"the journal cannot be read: {error}")
+            return
+        self.verdict = checker.check(
+            history.calls, stored, [history.seen], is_drained=self._is_drained
+        )
+        run.violations += self.verdict.describe()
+        if self.verdict.reminders:
+            run.covered.add("reminder")
+        if self.verdict.errors["ActorFailedError"]:
+            run.covered.add("failed handler")
+
+
+def run_persistent(
+    seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
+) -> Run:
+    """Run the persistence simulation for one seed."""
+    with PersistentWorld(seed, settings, nodes, leased=leased) as world:
+        return world.run_scenario()

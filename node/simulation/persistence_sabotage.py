@@ -1,0 +1,63 @@
+"""Injected bugs of persistence. They work on every journal, so real processes can use them too."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from node.journal.memory import MemoryJournal
+from node.journal.postgresql import PostgresJournal
+from node.journal.sqlite import SqliteJournal
+from node.journal.store import Commit, Journal, Outcome
+from node.persistence.client import Claim, JournalClient
+from node.persistence.transaction import Transaction
+
+Patches = list[tuple[object, str, Any]]
+
+
+def _ignore_fence(*, for_writes: bool) -> Patches:
+    def patch(append: Any) -> Any:
+        async def unfenced(self: Journal, commits: Sequence[Commit]) -> list[Outcome]:
+            outcomes: list[Outcome] = list(await append(self, commits))
+            for index, commit in enumerate(commits):
+                if commit.version is None:
+                    outcomes[index] = Outcome.DONE
+                elif for_writes and outcomes[index] is Outcome.FENCED:
+                    (head,) = [each for each in await self.streams() if each.id == commit.stream]
+                    changes = commit.events, commit.receipts, commit.reminders
+                    at_end = Commit(head.id, head.epoch, head.version, head.seq, *changes)
+                    (outcomes[index],) = await append(self, [at_end])
+            return outcomes
+
+        return unfenced
+
+    journals = (MemoryJournal, SqliteJournal, PostgresJournal)
+    return [(journal, "append", patch(journal.append)) for journal in journals]
+
+
+def _reply_before_commit() -> Patches:
+    commit = JournalClient.commit
+
+    def and_reply(self: JournalClient, claim: Claim, change: Transaction) -> None:
+        commit(self, claim, change)
+        if change.size and change.has_reply and change.failure is None and change.asker:
+            asker, change.asker = change.asker, None
+            asker.answer(change.reply)
+
+    return [(JournalClient, "commit", and_reply)]
+
+
+SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
+    "no-fence": (
+        "with persistence: the journal appends the commits of a stale writer",
+        lambda: _ignore_fence(for_writes=True),
+    ),
+    "reply-before-commit": (
+        "with persistence: a reply is sent before its commit is durable",
+        _reply_before_commit,
+    ),
+    "unchecked-reads": (
+        "with persistence: a read is answered without checking the stream's epoch",
+        lambda: _ignore_fence(for_writes=False),
+    ),
+}

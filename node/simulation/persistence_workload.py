@@ -1,0 +1,263 @@
+"""Persistent actors, their callers and a journal reader, for simulated and real fault runs."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from node.actors.actor import Actor, on
+from node.actors.ref import ActorRef
+from node.actors.supervision import Resume, Supervision
+from node.errors import TenureError
+from node.journal.store import Journal, Loaded, Span
+from node.persistence import records
+from node.persistence.actor import PersistentActor
+from node.persistence.reader import JournalReader
+from node.serialization.messages import Ask, message
+from node.simulation.persistence_checker import Call, Event, checksum_after
+
+SINGLETON = "ledger"
+RESUME = Supervision(Resume())
+READ_SHARE, KEYED_SHARE, ASYNC_SHARE, REMINDER_SHARE, REPEAT_SHARE = 0.3, 0.5, 0.1, 0.1, 0.05
+REMINDER_DELAYS_S = (0.0, 0.3, 3.0, 8.0)
+
+
+@message("tenure.testkit.ledger.position")
+class Position:
+    """A ledger's state and its reply: the number of its events, and their checksum."""
+
+    seq: int
+    checksum: int
+
+
+@message("tenure.testkit.ledger.recorded")
+class Recorded:
+    """The only event. See `Event` for the fields."""
+
+    command: str
+    reminder: str
+
+
+@message("tenure.testkit.ledger.write", idempotency_key="key")
+class Write(Ask[Position]):
+    """Persist one event, set a reminder unless `remind_s` is None, and raise if `fails` is set."""
+
+    command: str
+    key: str | None
+    remind_s: float | None = None
+    fails: bool = False
+
+
+@message("tenure.testkit.ledger.slow-write", idempotency_key="key")
+class SlowWrite(Ask[Position]):
+    """Like `Write`, in an async handler."""
+
+    command: str
+    key: str | None
+    remind_s: float | None = None
+    fails: bool = False
+
+
+@message("tenure.testkit.ledger.read")
+class Read(Ask[Position]):
+    """Return the state."""
+
+
+@message("tenure.testkit.ledger.due")
+class Due:
+    """A reminder that persists `command`."""
+
+    command: str
+
+
+@dataclass(frozen=True, slots=True)
+class _Next:
+    pass
+
+
+@dataclass(slots=True)
+class Totals:
+    """The state of a `Ledger`."""
+
+    seq: int = 0
+    checksum: int = 0
+
+
+class Ledger(PersistentActor[Totals]):
+    """A singleton or entity whose every reply identifies its whole history."""
+
+    snapshot_every = 7
+
+    def __init__(self, _entity_id: str = "") -> None:
+        self.state = Totals()
+
+    def apply(self, event: Recorded) -> None:
+        """Extend the history."""
+        self.state.seq += 1
+        self.state.checksum = checksum_after(self.state.checksum, event.command)
+
+    @on(Write)
+    def write(self, write: Write | SlowWrite) -> Position:
+        """Persist the command."""
+        reminder = "" if write.remind_s is None else f"{write.command}-due"
+        self.persist(Recorded(write.command, reminder))
+        if write.remind_s is not None:
+            self.reminders.once(reminder, write.remind_s, Due(reminder))
+        if write.fails:
+            raise RuntimeError("an injected failure after persist()")
+        return Position(self.state.seq, self.state.checksum)
+
+    @on(SlowWrite)
+    async def slow_write(self, write: SlowWrite) -> Position:
+        """Suspend, and then persist the command."""
+        await asyncio.sleep(0.002)
+        return self.write(write)
+
+    @on(Read)
+    def read(self, _read: Read) -> Position:
+        """Reply with the state."""
+        return Position(self.state.seq, self.state.checksum)
+
+    @on(Due)
+    def due(self, due: Due) -> None:
+        """Persist the reminder."""
+        self.persist(Recorded(due.command, ""))
+
+
+class History:
+    """What the callers and one reader have seen. Callers stop once `is_closed` is set."""
+
+    def __init__(self, clock: Callable[[], float]) -> None:
+        self.calls: list[Call] = []
+        self.seen: list[Event] = []
+        self.positions: dict[str, int] = {}  # the reader's, by type
+        self.last_keyed: tuple[str, Write | SlowWrite] | None = None
+        self.is_closed = False
+        self._clock = clock
+
+    async def ask(
+        self, stream: str, ref: ActorRef[Any], request: Write | SlowWrite | Read, timeout_s: float
+    ) -> Call:
+        """Make one call and record it."""
+        call = Call(stream, "", self._clock())
+        if not isinstance(request, Read):
+            call.command, call.must_fail = request.command, request.fails
+        self.calls.append(call)
+        try:
+            reply = await ref.ask(request, timeout_s)
+            call.reply = reply.seq, reply.checksum
+        except (TimeoutError, TenureError) as error:
+            call.error = type(error).__name__
+        call.ended_s = self._clock()
+        return call
+
+    def add_page(self, type_name: str, position: int, events: list[Event]) -> None:
+        """Record a page together with its position, as a projection does."""
+        self.positions[type_name] = position
+        self.seen += events
+
+
+@dataclass(frozen=True, slots=True)
+class Pace:
+    """A caller's longest pause between asks, its timeout, and its share of failing commands."""
+
+    pause_s: float
+    timeout_s: float
+    failing_share: float
+
+
+class Caller(Actor):
+    """Makes one random call after another to `refs`, which are by stream. `name` is unique."""
+
+    def __init__(
+        self, name: str, refs: Mapping[str, ActorRef[Any]], history: History, pace: Pace
+    ) -> None:
+        self._name = name
+        self._refs = refs
+        self._streams = list(refs)
+        self._history = history
+        self._pace = pace
+        self._dice = random.Random(f"caller {name}")
+        self._count = 0
+
+    def pre_start(self) -> None:
+        """Schedule the next call."""
+        self.context.timers.once("next", self._pace.pause_s * self._dice.random(), _Next())
+
+    @on(_Next)
+    async def call(self, _next: _Next) -> None:
+        """Make one call."""
+        if not self._history.is_closed:
+            stream, request = self._draw()
+            await self._history.ask(stream, self._refs[stream], request, self._pace.timeout_s)
+            self.pre_start()
+
+    def _draw(self) -> tuple[str, Write | SlowWrite | Read]:
+        dice, history = self._dice, self._history
+        if history.last_keyed is not None and dice.random() < REPEAT_SHARE:
+            return history.last_keyed  # usually another caller's, and possibly still in flight
+        stream = dice.choice(self._streams)
+        if dice.random() < READ_SHARE:
+            return stream, Read()
+        self._count += 1
+        command = f"{self._name}.{self._count}"
+        write = (SlowWrite if dice.random() < ASYNC_SHARE else Write)(
+            command,
+            command if dice.random() < KEYED_SHARE else None,
+            dice.choice(REMINDER_DELAYS_S) if dice.random() < REMINDER_SHARE else None,
+            dice.random() < self._pace.failing_share,
+        )
+        if write.key is not None:
+            history.last_keyed = stream, write
+        return stream, write
+
+
+class Follower(Actor):
+    """Reads a type's events as they are written. Several may share one `history`."""
+
+    def __init__(
+        self, journal: JournalReader, type_name: str, history: History, every_s: float
+    ) -> None:
+        self._journal = journal
+        self._type_name = type_name
+        self._history = history
+        self._every_s = every_s
+
+    def pre_start(self) -> None:
+        """Start the timer."""
+        self.context.timers.every("read", self._every_s, _Next())
+
+    @on(_Next)
+    async def read(self, _next: _Next) -> None:
+        """Read one page, and record it unless another follower was faster."""
+        history, type_name = self._history, self._type_name
+        after = history.positions.get(type_name, 0)
+        try:
+            page = await self._journal.read(type_name, after)
+        except TenureError:
+            return  # a reader that never recovers is reported as skipping events
+        if history.positions.get(type_name, 0) == after != page.position:
+            events = [
+                Event(f"{type_name}/{entity_id}", seq, event.command, event.reminder)
+                for entity_id, seq, event in page.entries
+            ]
+            history.add_page(type_name, page.position, events)
+
+
+async def stored_events(journal: Journal) -> list[Event]:
+    """Load every stream as recovery does, independently of the positions that readers use."""
+    events = []
+    for head in await journal.streams():
+        stream, seq = f"{head.name.type_name}/{head.name.entity_id.decode()}", 0
+        while seq < head.seq:
+            (page,) = await journal.load([Span(head, seq, reminders=False)])
+            if not isinstance(page, Loaded):
+                raise page or TenureError(f"the stream {head.name} was erased during the run")
+            for kind, data in page.events:
+                seq += 1
+                event: Any = records.reader_of(kind)[1](records.unpack(data))
+                events.append(Event(stream, seq, event.command, event.reminder))
+    return events
