@@ -50,10 +50,11 @@ _COUNTED = {
     "journal: repeated keys": "repeated key",
     "journal: snapshots": "snapshot",
     "journal: events replayed": "replay",
+    "sharding: passivations": "passivation",
 }
 COVERED = (
-    *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "passivation",
-    "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
+    *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "moved by leave",
+    "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
 )  # fmt: skip
 
 
@@ -86,7 +87,7 @@ class PersistentWorld(ShardedWorld):
         entities = self.start_entities(system)
         refs = self._refs[node.name] = {f"{TYPE}/{each}": entities[each] for each in ENTITIES}
         refs[f"{SINGLETON}/"] = system.cluster.singleton.start(
-            type_name=SINGLETON, actor=Ledger, lease=lease, supervision=RESUME
+            type_name=SINGLETON, actor=Ledger, lease=lease
         )
         system.events.subscribe(ShardsMoved, self._on_moved)
         for number in range(CALLERS):
@@ -156,8 +157,6 @@ class PersistentWorld(ShardedWorld):
             if node.opened:
                 counters = node.system.counters()
                 self.told.covered.update(_COUNTED[name] for name in _COUNTED if counters.get(name))
-                if any("passivated" in name and count for name, count in counters.items()):
-                    self.told.covered.add("passivation")
 
     # checks
 

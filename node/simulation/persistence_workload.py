@@ -10,7 +10,7 @@ from typing import Any
 
 from node.actors.actor import Actor, on
 from node.actors.ref import ActorRef
-from node.actors.supervision import Resume, Supervision
+from node.actors.supervision import Resume
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
 from node.persistence import records
@@ -20,7 +20,7 @@ from node.serialization.messages import Ask, message
 from node.simulation.persistence_checker import Call, Event, checksum_after
 
 SINGLETON = "ledger"
-RESUME = Supervision(Resume())
+RESUME = Resume()
 READ_SHARE, KEYED_SHARE, ASYNC_SHARE, REMINDER_SHARE, REPEAT_SHARE = 0.3, 0.5, 0.1, 0.1, 0.05
 REMINDER_DELAYS_S = (0.0, 0.3, 3.0, 8.0)
 

@@ -1,0 +1,126 @@
+"""`python -m bench persistence faults|speed`: check persistent actors under faults, or time them.
+
+`faults` exits with 1 for an anomaly or an incomplete run, and with `--sabotage` if it finds none.
+"""
+
+from __future__ import annotations
+
+import argparse
+import sys
+import tempfile
+from dataclasses import asdict, replace
+from pathlib import Path
+
+from bench.harness import flags
+from bench.harness.environments import CACHE
+from bench.persistence import faults, speed
+from bench.persistence.stores import KINDS, Store, open_store
+from bench.reporting import report
+from bench.reporting.pages import Page
+from bench.reporting.report import Metric, Row
+from node.simulation.persistence_checker import ANOMALIES
+from node.simulation.persistence_sabotage import SABOTAGES
+
+PAGE = Page(
+    "persistence.md",
+    "Persistence",
+    "Written by `python -m bench persistence`. "
+    "[Benchmarks](../../docs/benchmarks.md#persistence) describes the method.",
+)
+# Flag: the default, the default with --quick, and the help.
+SIZES: dict[str, dict[str, tuple[float, float, str]]] = {
+    "faults": {
+        "commands": (100_000, 1000, "acknowledged commands per store, at least"),
+        "cycles": (3, 1, "faults of each kind per store, at least"),
+        "within-s": (210.0, 210.0, "seconds per store after which the run counts as incomplete"),
+    },
+    "speed": {
+        "rounds": (5, 1, "interleaved rounds"),
+        "for-s": (1.0, 0.2, "seconds per timed loop"),
+        "replay-events": (20_000, 2000, "events of the replayed stream"),
+        "long-events": (1_000_000, 10_000, "events of the stream that recovers from a snapshot"),
+        "idle-entities": (20_000, 2000, "entities whose memory is measured"),
+    },
+}
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    parts = parser.add_subparsers(dest="part", required=True)
+    of_faults = parts.add_parser("faults", help="kills, pauses, partitions and database crashes")
+    of_faults.add_argument("--seed", type=int, default=0, help="chooses the faults' victims (0)")
+    of_faults.add_argument("--sabotage", choices=SABOTAGES, help="a bug that must be detected")
+    of_speed = parts.add_parser("speed", help="writes, replay, recovery and memory")
+    add = of_speed.add_argument
+    add("--peers", type=flags.names(speed.PEERS, allow_all=True), default=(), metavar="NAME,…",
+        help=f"also measure these libraries: {', '.join(speed.PEERS)}, or all")  # fmt: skip
+    add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
+    for name, part in (("faults", of_faults), ("speed", of_speed)):
+        add = part.add_argument
+        add("--stores", type=flags.names(KINDS), default=KINDS, metavar="NAME,…",
+            help=f"the journals ({','.join(KINDS)})")  # fmt: skip
+        for flag, (default, _, text) in SIZES[name].items():
+            add(f"--{flag}", type=flags.above(0, type(default)), help=f"{text} ({default})")
+        flags.add_quick(part)
+        flags.add_outputs(part, results=True)
+
+
+def _plan_of(arguments: argparse.Namespace) -> tuple[faults.Plan | speed.Plan, str]:
+    """Return the plan, and the flags that reproduce it."""
+    sizes, words = {}, " --quick" * arguments.quick
+    for flag, (default, quick, _) in SIZES[arguments.part].items():
+        given = getattr(arguments, key := flag.replace("-", "_"))
+        sizes[key] = given or (quick if arguments.quick else default)
+        words += f" --{flag} {given}" if given else ""
+    if arguments.part == "speed":
+        words += f" --peers {','.join(arguments.peers)}" if arguments.peers else ""
+        return speed.Plan(**sizes, peers=arguments.peers, environments=arguments.envs), words
+    words += f" --seed {arguments.seed}" if arguments.seed else ""
+    words += f" --sabotage {arguments.sabotage}" if arguments.sabotage else ""
+    return faults.Plan(**sizes, seed=arguments.seed, sabotage=arguments.sabotage), words
+
+
+def run(arguments: argparse.Namespace) -> int:
+    plan, words = _plan_of(arguments)
+    everything: list[Row] = []
+    for kind in arguments.stores:
+        with (
+            tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory,
+            open_store(kind, Path(directory)) as store,
+        ):
+            rows = speed.run(store, plan) if isinstance(plan, speed.Plan) else _faults(store, plan)
+        sabotage = getattr(arguments, "sabotage", None)
+        title = f"{arguments.part.title()} on {kind}" + (f" with {sabotage}" if sabotage else "")
+        report.draw(title, rows, with_p95=False)
+        if arguments.results is not None:
+            command = f"python -m bench persistence {arguments.part} --stores {kind}{words}"
+            PAGE.write(arguments.results, title, command, rows)
+        everything += [replace(row, metric=f"{kind}_{row.metric}") for row in rows]
+    settings = {key: value for key, value in asdict(plan).items() if key != "environments"}
+    return report.publish(arguments.json, f"persistence {arguments.part}", settings, everything)
+
+
+def _faults(store: Store, plan: faults.Plan) -> list[Row]:
+    outcome = faults.run(store, plan)
+    verdict, problems = outcome.verdict, outcome.problem.splitlines()[:1]
+    if outcome.problem:
+        print(outcome.problem, file=sys.stderr)
+    errors = ", ".join(f"{count} {name}" for name, count in verdict.errors.most_common())
+    counts = {
+        "reads": (verdict.reads, "reads with a reply"),
+        "events": (verdict.events, "stored events"),
+        "reminders": (verdict.reminders, "stored reminders"),
+        "failed_asks": (verdict.errors.total(), errors),
+        **{name: (count, "injected faults") for name, count in outcome.faults.items()},
+    }
+    acknowledged = Metric("acknowledged", "", "distinct commands", plan.commands, at_least=True)
+    rows = [acknowledged.row([verdict.acknowledged], 1, () if plan.sabotage else problems)]
+    rows += [Metric(name, note=note).row([count], 1) for name, (count, note) in counts.items()]
+    for name, text in ANOMALIES.items():
+        row = Metric(name, "", text, None if plan.sabotage else 0).row([verdict.anomalies[name]], 1)
+        example = None if plan.sabotage else verdict.examples.get(name)
+        rows.append(replace(row, error=example and f"such as {example}"))
+    if plan.sabotage:
+        total = verdict.anomalies.total()
+        row = Metric("anomalies", "", "caused by the injected bug", 1, at_least=True).row([total], 1)
+        rows.append(replace(row, error=None if total else "the injected bug was not detected"))
+    return rows

@@ -1,0 +1,210 @@
+"""Run three members at level none through faults, and judge what their callers saw."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import random
+import signal
+from collections import Counter
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+
+from bench.harness.cluster import Life, Network, links_between
+from bench.harness.facts import boottime_s
+from bench.harness.processes import Member, NotSeenError, ProcessGroup, Tail
+from bench.harness.proxies import open_network
+from bench.persistence import member
+from bench.persistence.stores import Store
+from node.journal.urls import journal_from_url
+from node.simulation import persistence_checker as checker
+from node.simulation.persistence_workload import stored_events
+
+HOSTS = range(3)
+READERS = ("h0.pages", "h1.pages")  # by host
+PROGRESS_WITHIN_S = 60.0
+DRAINED_WITHIN_S = 60.0
+CALM_COMMANDS = 1 / 40  # of the plan's commands, between two faults
+PAUSES_S = (6.0, 0.5, 2.0)
+SPLIT_WITHIN_S, SPLIT_FOR_S = 20.0, 2.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """Faults follow each other until `commands` are acknowledged and each kind has occurred
+    `cycles` times, but no new one starts after `within_s`."""
+
+    commands: int
+    cycles: int
+    within_s: float
+    seed: int
+    sabotage: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """`problem` says why the run ended early, and is empty if it did not."""
+
+    verdict: checker.Verdict
+    faults: Counter[str]
+    problem: str
+
+
+class Fleet(ProcessGroup):
+    """The members, which restart when they exit, and the calls that they have recorded."""
+
+    poll_s = 0.05
+
+    def __init__(self, store: Store, network: Network, plan: Plan) -> None:
+        super().__init__(store.directory)
+        self.url = store.new_url()
+        self.calls: list[checker.Call] = []
+        self.acknowledged: set[str] = set()
+        self._server, self._network, self._plan = store.server, network, plan
+        self._dice = random.Random(plan.seed)
+        self._lives: dict[int, Life] = {}
+        self._tails: list[Tail] = []
+        self._written_s = dict.fromkeys(HOSTS, 0.0)  # the start of each host's last successful write
+        self._pauses_s = itertools.cycle(PAUSES_S)
+
+    def _start(self, host: int) -> None:
+        name, state = f"h{host}r{len(self.processes)}", self.directory / f"h{host}.state"
+        state.mkdir(exist_ok=True)
+        command = [*self._network.command(host), "--name", f"h{host}", "--state-dir", str(state)]
+        command += ["--app", "bench.persistence.member:setup", "--log-level", "warning"]
+        for seed in self._network.addresses:
+            command += ["--seed", seed]
+        environment = {
+            "TENURE_JOURNAL": self.url,
+            member.DIRECTORY: str(self.directory),
+            member.NAME: name,
+            member.SABOTAGE: self._plan.sabotage or "",
+            member.READER: READERS[host] if host < len(READERS) else "",
+        }
+        started = Member(name, command, self.directory, self._network.addresses[host], **environment)
+        self.processes.append(started)
+        self._lives[host] = Life(host, started)
+        self._tails.append(Tail(self.directory / f"{name}.calls"))
+
+    def poll(self) -> None:
+        for host in HOSTS:
+            if host not in self._lives or not self._lives[host].member.running:
+                self._start(host)
+            self._lives[host].poll()
+        for process, tail in zip(self.processes, self._tails, strict=True):
+            for record in member.parsed(tail.read()):
+                call = checker.Call(*record)
+                self.calls.append(call)
+                if call.reply is not None:
+                    call.reply = call.reply[0], call.reply[1]
+                    if call.command:
+                        self.acknowledged.add(call.command)
+                        self._written_s[int(process.name[1])] = call.began_s
+
+    def _wait_for_progress(self) -> None:
+        since_s = boottime_s()
+        count = len(self.acknowledged) + CALM_COMMANDS * self._plan.commands
+
+        def has_progressed() -> bool:
+            lives = self._lives.values()
+            is_whole = all(
+                len(life.up) == len(HOSTS) and not life.unreachable & set(life.up.values())
+                for life in lives
+            )
+            is_writing = min(self._written_s.values()) > since_s
+            return is_whole and is_writing and len(self.acknowledged) >= count
+
+        self.wait("the cluster is whole and all members write", has_progressed, PROGRESS_WITHIN_S)
+
+    def _kill(self, host: int) -> None:
+        self._lives[host].member.signal(signal.SIGKILL)
+        self._lives[host].member.reap()
+
+    def _pause(self, host: int) -> None:
+        paused = self._lives[host].member
+        paused.signal(signal.SIGSTOP)
+        self.wait_until(boottime_s() + next(self._pauses_s))
+        paused.signal(signal.SIGCONT)
+
+    def _partition(self, host: int) -> None:
+        """Isolate a host until both sides have hosted the same streams for a while."""
+        links = links_between([host], [other for other in HOSTS if other != host])
+        since_s = boottime_s()
+        for link in links:
+            self._network.cut(*link)
+        first = len(self.calls)
+
+        def is_contested() -> bool:
+            errors = (call for call in self.calls[first:] if call.began_s > since_s)
+            return any(call.error == "AuthorityLostError" for call in errors)
+
+        with suppress(NotSeenError):  # without a fence, no call fails this way
+            self.wait("a writer is fenced", is_contested, SPLIT_WITHIN_S)
+        self.wait_until(boottime_s() + SPLIT_FOR_S)
+        for link in links:
+            self._network.heal(*link)
+
+    def _crash_server(self, _host: int) -> None:
+        assert self._server is not None
+        self._server.restart()
+
+    def disturb(self, faults: Counter[str]) -> None:
+        """Inject the plan's faults and count them. Raises `NotSeenError` if progress stops."""
+        plan, end_s = self._plan, boottime_s() + self._plan.within_s
+        kinds = {"kills": self._kill, "partitions": self._partition, "pauses": self._pause}
+        if self._server is not None:
+            kinds["server_crashes"] = self._crash_server
+        self._wait_for_progress()
+        for name, inject in itertools.cycle(kinds.items()):
+            if len(self.acknowledged) >= plan.commands and faults[name] >= plan.cycles:
+                return
+            if boottime_s() > end_s:
+                raise NotSeenError(f"the plan was not complete after {plan.within_s:g} s")
+            inject(self._dice.choice(HOSTS))
+            faults[name] += 1
+            self._wait_for_progress()
+
+    def drain(self) -> None:
+        """Stop the callers, and give reminders and readers time to catch up."""
+        (self.directory / "stop").touch()
+        end_s, before = boottime_s() + DRAINED_WITHIN_S, -1
+        while boottime_s() < end_s:
+            self.wait_until(boottime_s() + 1.0)
+            stored = self.stored()
+            is_still = before == len(stored) and not checker.pending_reminders(stored)
+            if is_still and all(len(seen) >= len(stored) for seen in self.readers()):
+                return
+            before = len(stored)
+
+    def stored(self) -> list[checker.Event]:
+        """Return the journal's contents."""
+
+        async def load() -> list[checker.Event]:
+            journal = journal_from_url(self.url, read_only=True)
+            try:
+                return await stored_events(journal)
+            finally:
+                await journal.close()
+
+        return asyncio.run(load())
+
+    def readers(self) -> list[list[checker.Event]]:
+        """Return the events that each reader got, in order."""
+        pages = (member.records(self.directory / name) for name in READERS)
+        return [[checker.Event(*event) for page in each for event in page[2]] for each in pages]
+
+
+def run(store: Store, plan: Plan) -> Outcome:
+    """Run the plan on one store."""
+    faults: Counter[str] = Counter()
+    problem = ""
+    with ExitStack() as stack:
+        network = open_network(stack, "proxies", len(HOSTS))
+        fleet = stack.enter_context(Fleet(store, network, plan))
+        try:
+            fleet.disturb(faults)
+        except NotSeenError as error:
+            problem = str(error)
+        fleet.drain()
+        fleet.poll()
+    return Outcome(checker.check(fleet.calls, fleet.stored(), fleet.readers()), faults, problem)

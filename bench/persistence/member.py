@@ -1,0 +1,102 @@
+"""The application of the fault part: `--app bench.persistence.member:setup`.
+
+Each member hosts the simulator's ledgers and calls them as fast as they reply. It appends what it
+sees to files in $BENCH_DIRECTORY, and stops calling when the file `stop` appears there.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import dataclasses
+import json
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from bench.harness.facts import boottime_s, exit_with_parent
+from node import ActorRef, ActorSystem
+from node.simulation import persistence_workload as workload
+from node.simulation.persistence_checker import Call, Event
+from node.simulation.persistence_sabotage import SABOTAGES
+
+DIRECTORY, NAME, SABOTAGE, READER = "BENCH_DIRECTORY", "BENCH_NAME", "BENCH_SABOTAGE", "BENCH_READER"
+"""Environment variables. The name is unique to a process; the reader's outlives restarts."""
+TYPE = "account"
+ENTITIES, SHARDS, CALLERS = 96, 12, 96
+PACE = workload.Pace(pause_s=0.0, timeout_s=3.0, failing_share=0.001)
+IDLE_S, READ_EVERY_S, STOP_CHECK_S = 1.0, 0.05, 0.1
+
+
+class FileHistory(workload.History):
+    """Writes each finished call and each page as a line of JSON, in place of keeping it."""
+
+    def __init__(self, calls: Path, pages: Path | None) -> None:
+        super().__init__(boottime_s)
+        flags = os.O_WRONLY | os.O_APPEND | os.O_CREAT
+        self._calls = os.open(calls, flags, 0o644)
+        if pages is not None:
+            self._pages = os.open(pages, flags, 0o644)
+            self.positions = {type_name: position for type_name, position, _ in records(pages)}
+
+    async def ask(self, stream: str, ref: ActorRef[Any], request: Any, timeout_s: float) -> Call:
+        call = await super().ask(stream, ref, request, timeout_s)
+        self.calls.clear()
+        _append(self._calls, [getattr(call, name) for name in _CALL_FIELDS])
+        return call
+
+    def add_page(self, type_name: str, position: int, events: list[Event]) -> None:
+        self.positions[type_name] = position
+        _append(self._pages, [type_name, position, events])
+
+
+_CALL_FIELDS = [field.name for field in dataclasses.fields(Call)]
+
+
+def _append(file: int, record: object) -> None:
+    # The leading newline separates this record from one that SIGKILL cut short.
+    os.write(file, f"\n{json.dumps(record)}\n".encode())
+
+
+def parsed(lines: list[str]) -> Iterator[Any]:
+    """Yield the complete records among these lines."""
+    for line in filter(None, lines):
+        try:
+            yield json.loads(line)
+        except ValueError:
+            continue
+
+
+def records(path: Path) -> Iterator[Any]:
+    """Yield the complete records of a file."""
+    return parsed(path.read_text().splitlines())
+
+
+def setup(system: ActorSystem) -> None:
+    loop, directory, name = asyncio.get_running_loop(), Path(os.environ[DIRECTORY]), os.environ[NAME]
+    exit_with_parent(loop, os.getppid())
+    if sabotage := os.environ.get(SABOTAGE):
+        for owner, attribute, value in SABOTAGES[sabotage][1]():
+            setattr(owner, attribute, value)
+    reader = os.environ.get(READER)
+    history = FileHistory(directory / f"{name}.calls", directory / reader if reader else None)
+    entities = system.cluster.sharding.start(
+        type_name=TYPE,
+        actor=workload.Ledger,
+        shard_count=SHARDS,
+        idle_s=IDLE_S,
+        supervision=workload.RESUME,
+    )
+    refs: dict[str, ActorRef[Any]] = {f"{TYPE}/{n}": entities[str(n)] for n in range(ENTITIES)}
+    singleton = system.cluster.singleton.start(type_name=workload.SINGLETON, actor=workload.Ledger)
+    refs[f"{workload.SINGLETON}/"] = singleton
+    for number in range(CALLERS):
+        system.spawn(workload.Caller, f"{name}-{number}", refs, history, PACE)
+    for type_name in (TYPE, workload.SINGLETON) if reader else ():
+        system.spawn(workload.Follower, system.journal, type_name, history, READ_EVERY_S)
+
+    def check_stop() -> None:
+        history.is_closed = (directory / "stop").exists()
+        loop.call_later(STOP_CHECK_S, check_stop)
+
+    check_stop()

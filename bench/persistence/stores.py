@@ -1,0 +1,43 @@
+"""Empty SQLite and PostgreSQL databases for one benchmark run, with fsync on."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from tests.support.servers.postgresql import Postgresql
+
+KINDS = ("sqlite", "postgresql")
+
+
+class Store:
+    """Creates databases in `directory`, or on `server` if there is one."""
+
+    def __init__(self, directory: Path, server: Postgresql | None) -> None:
+        self.directory = directory
+        self.server = server
+        self._numbers = itertools.count()
+
+    def new_url(self) -> str:
+        """Return the URL of a new database."""
+        name = f"bench{next(self._numbers)}"
+        if self.server is None:
+            return f"sqlite://{self.directory}/{name}.db"
+        self.server.ask(f"CREATE DATABASE {name} OWNER app; CHECKPOINT;")
+        return f"{self.server.url().removesuffix('app')}{name}?sslmode=disable"
+
+
+@contextmanager
+def open_store(kind: str, directory: Path) -> Iterator[Store]:
+    """Yield a store of one of `KINDS`. PostgreSQL is a private server on loopback."""
+    if kind == "sqlite":
+        yield Store(directory, None)
+        return
+    from tests.support.servers.postgresql import Postgresql
+
+    with Postgresql(tcp=True, durable=True) as server:
+        yield Store(directory, server)

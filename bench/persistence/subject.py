@@ -1,0 +1,183 @@
+"""Measure sharded persistent entities on one member, which is also their caller.
+
+Usage: `python -m bench.persistence.subject writes|recovery|memory URL SECONDS COUNT`. It prints
+its figures as one JSON object.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import statistics
+import sys
+from collections.abc import Sequence
+from dataclasses import dataclass
+from time import perf_counter
+from typing import Any
+
+import uvloop
+
+from bench.harness.ports import free_ports
+from bench.harness.session import resident_bytes, say
+from bench.persistence.timing import ENTITIES, NOTE, TIMEOUT_S, rate_of, require
+from node import ActorRef, ActorSystem, Ask, PersistentActor, message, on
+from node.entities.api import Entities
+
+SHORT_EVENTS = 1000
+RECOVERIES = 21
+
+
+@message("bench.persistence.deposited")
+class Deposited:
+    cents: int
+    note: str
+
+
+@message("bench.persistence.deposit")
+class Deposit(Ask[int]):
+    cents: int
+    note: str
+
+
+@message("bench.persistence.fill")
+class Fill(Ask[int]):
+    """Persists `count` events, to prepare a stream."""
+
+    count: int
+
+
+@message("bench.persistence.balance")
+class Balance(Ask[int]):
+    pass
+
+
+@message("bench.persistence.passivate")
+class Passivate(Ask[None]):
+    pass
+
+
+@dataclass(slots=True)
+class State:
+    total: int = 0
+
+
+class Account(PersistentActor[State]):
+    """Takes snapshots at the default interval."""
+
+    def __init__(self, _entity_id: str) -> None:
+        self.state = State()
+
+    def apply(self, event: Deposited) -> None:
+        self.state.total += event.cents
+
+    @on(Deposit)
+    def deposit(self, deposit: Deposit) -> int:
+        self.persist(Deposited(deposit.cents, deposit.note))
+        return self.state.total
+
+    @on(Fill)
+    def fill(self, fill: Fill) -> int:
+        self.persist(*[Deposited(1, NOTE)] * fill.count)
+        return self.state.total
+
+    @on(Balance)
+    def balance(self, _balance: Balance) -> int:
+        return self.state.total
+
+    @on(Passivate)
+    def passivate(self, _passivate: Passivate) -> None:
+        self.context.passivate()
+
+
+class Unsnapshotted(Account):
+    """Replays its whole stream at every start."""
+
+    snapshot_every = None
+
+
+def _start(system: ActorSystem, actor: type[Account]) -> Entities[Any]:
+    return system.cluster.sharding.start(type_name=actor.__name__, actor=actor, shard_count=16)
+
+
+async def _balances(refs: Sequence[ActorRef[Any]]) -> list[int]:
+    return await asyncio.gather(*(ref.ask(Balance(), TIMEOUT_S) for ref in refs))
+
+
+async def _fill(ref: ActorRef[Any], count: int) -> None:
+    for done in range(0, count, SHORT_EVENTS):
+        await ref.ask(Fill(min(SHORT_EVENTS, count - done)), TIMEOUT_S)
+
+
+async def _recovery_s(system: ActorSystem, ref: ActorRef[Any], total: int) -> float:
+    """Passivate an entity, and time the read that starts it again."""
+    await ref.ask(Passivate(), TIMEOUT_S)
+    await asyncio.sleep(0.02)
+    before, begun_at = system.counters()["journal: recoveries"], perf_counter()
+    found = await ref.ask(Balance(), TIMEOUT_S)
+    took_s = perf_counter() - begun_at
+    require("the recovered balance", found, total)
+    require("recoveries", system.counters()["journal: recoveries"], before + 1)
+    return took_s
+
+
+async def writes(system: ActorSystem, for_s: float, events: int) -> dict[str, float]:
+    """Measure writes per second, and the replay of `events`."""
+    accounts = _start(system, Account)
+    refs = [accounts[str(number)] for number in range(ENTITIES)]
+    totals = await _balances(refs)
+
+    async def deposit(number: int) -> None:
+        await refs[number].ask(Deposit(1, NOTE), TIMEOUT_S)
+        totals[number] += 1
+
+    await rate_of(ENTITIES, deposit, 0.0)
+    figures = {"one": await rate_of(1, deposit, for_s)}
+    figures["many"] = await rate_of(ENTITIES, deposit, for_s)
+    await asyncio.gather(*(ref.ask(Passivate(), TIMEOUT_S) for ref in refs))
+    require("the recovered balances", await _balances(refs), totals)
+    long = _start(system, Unsnapshotted)["long"]
+    await _fill(long, events)
+    return figures | {"replay": events / await _recovery_s(system, long, events)}
+
+
+async def recovery(system: ActorSystem, _for_s: float, events: int) -> dict[str, float]:
+    """Time recoveries of a stream of `events` and of a short one in turn, each from its snapshot."""
+    accounts = _start(system, Account)
+    lengths = {"short": SHORT_EVENTS, "long": events}
+    times: dict[str, list[float]] = {name: [] for name in lengths}
+    for name, length in lengths.items():
+        await _fill(accounts[name], length)
+    for _ in range(RECOVERIES):
+        for name, length in lengths.items():
+            times[name].append(await _recovery_s(system, accounts[name], length))
+    return {name: 1000 * statistics.median(each) for name, each in times.items()}
+
+
+async def memory(system: ActorSystem, _for_s: float, count: int) -> dict[str, float]:
+    """Measure the resident memory that each of `count` more entities adds after one write."""
+    accounts = _start(system, Account)
+
+    async def grow(first: int, last: int) -> int:
+        for start in range(first, last, ENTITIES):
+            ids = map(str, range(start, min(start + ENTITIES, last)))
+            await asyncio.gather(*(accounts[one].ask(Deposit(1, NOTE), TIMEOUT_S) for one in ids))
+        gc.collect()
+        return resident_bytes()
+
+    warm = 4 * ENTITIES
+    before = await grow(0, warm)
+    after = await grow(warm, warm + count)
+    require("running entities", system.cluster.sharding.state()[0]["entities_here"], warm + count)
+    return {"kb": (after - before) / count / 1000}
+
+
+async def main(part: str, url: str, for_s: str, count: str) -> None:
+    measure = {"writes": writes, "recovery": recovery, "memory": memory}[part]
+    port, data_port = free_ports(2)
+    seeds = [f"127.0.0.1:{port}"]
+    async with ActorSystem(port=port, data_port=data_port, seeds=seeds, journal=url) as system:
+        say(**await measure(system, float(for_s), int(count)))
+
+
+if __name__ == "__main__":
+    uvloop.run(main(*sys.argv[1:]))
