@@ -23,9 +23,9 @@ from downing.strategies import LeaseMajority
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
-from node.simulation import sharded
+from node.simulation import persistence, sharded
 from node.simulation.partition import Run, run_partition
-from node.simulation.sabotage import OF_SHARDING, SABOTAGES, UNDER_A_LEASE, sabotage
+from node.simulation.sabotage import OF_PERSISTENCE, OF_SHARDING, SABOTAGES, UNDER_A_LEASE, sabotage
 from node.simulation.sharded import run_sharded
 
 NODES_MIN, NODES_MAX = 3, 24  # two more may join during a run
@@ -34,7 +34,12 @@ COVERED = (
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
     "members replaced", "new address",
 )  # fmt: skip
-SUBJECTS = ("singleton", "sharding")
+PLAYERS = {
+    "singleton": run_partition,
+    "sharding": run_sharded,
+    "persistence": persistence.run_persistent,
+}
+SUBJECTS = tuple(PLAYERS)
 COVERED_LEASED = ("store outage", "lost answers", "late writes", "unheard renewal")
 COVERED_SHARE_MIN = 0.02
 VIOLATIONS_SHOWN_MAX = 10
@@ -48,7 +53,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--subject",
         choices=SUBJECTS,
-        help="check a singleton or sharded entities (singleton, or what --sabotage needs)",
+        help="what to check (singleton, or what --sabotage needs)",
     )
     parser.add_argument("--nodes", type=_nodes, metavar="N", help="3 to 24 members (3 to 7)")
     parser.add_argument(
@@ -58,7 +63,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--protection",
         choices=LEVELS,
         help="protection level (downing, or what --sabotage needs); downing+lease adds lease "
-        "store faults; none needs --subject sharding and only counts overlaps",
+        "store faults; none needs --subject sharding (it only counts overlaps) or persistence",
     )
     parser.add_argument("--preset", default="lan", help="timing preset (lan)")
     parser.add_argument("--seeds", type=_count, default=100, metavar="K", help="run count (100)")
@@ -103,8 +108,11 @@ def main(argv: Sequence[str]) -> int:
     arguments = parser.parse_args(argv)
     if arguments.protection is None:
         needs_lease = arguments.sabotage in UNDER_A_LEASE
-        arguments.protection = LEASED_LEVEL if needs_lease else LEVELS[1]
-    if arguments.subject is None:
+        usual = LEVELS[0] if arguments.sabotage in OF_PERSISTENCE else LEVELS[1]
+        arguments.protection = LEASED_LEVEL if needs_lease else usual
+    if arguments.subject is None and arguments.sabotage in OF_PERSISTENCE:
+        arguments.subject = SUBJECTS[2]
+    elif arguments.subject is None:
         arguments.subject = SUBJECTS[arguments.sabotage in OF_SHARDING]
     try:
         settings = _settings(arguments)
@@ -131,10 +139,10 @@ def main(argv: Sequence[str]) -> int:
 
 def _settings(arguments: argparse.Namespace) -> Settings:
     if arguments.protection == LEVELS[0]:
-        if arguments.subject != SUBJECTS[1]:
+        if arguments.subject == SUBJECTS[0]:
             raise SettingsError(
-                "protection='none' needs --subject sharding: at this level two instances of a "
-                "singleton may run throughout a partition"
+                "protection='none' needs --subject sharding or persistence: at this level two "
+                "instances of a singleton may run throughout a partition"
             )
         arguments.downing = "none"
         return Settings(downing="none", preset=arguments.preset)
@@ -168,7 +176,7 @@ def run_all(
     subject: str = SUBJECTS[0],
 ) -> list[Run]:
     """Run the seeds. With an injected bug (`planted`), stop once a run detects it."""
-    play = run_sharded if subject == SUBJECTS[1] else run_partition
+    play = PLAYERS[subject]
     work = functools.partial(
         _run_one, play=play, settings=settings, nodes=nodes, planted=planted, leased=leased
     )
@@ -248,6 +256,8 @@ def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -
 def _to_cover(arguments: argparse.Namespace) -> Sequence[str]:
     level = arguments.protection
     of_subject = sharded.covered(level) if arguments.subject == SUBJECTS[1] else COVERED
+    if arguments.subject == SUBJECTS[2]:
+        of_subject = persistence.COVERED
     return (*of_subject, *COVERED_LEASED) if level == LEASED_LEVEL else of_subject
 
 

@@ -21,6 +21,7 @@ from node.actors.authority import Authority, Gate, LeasedAuthority
 from node.actors.gating.guard import Guard
 from node.actors.gating.scope import TaskScope
 from node.discovery.state_dir import MemoryStateStore
+from node.simulation import persistence_sabotage
 from sharding.coordinator import CoordinatorMachine
 from singleton.machine import CANDIDATE, SingletonMachine
 from singleton.messages import AnswerKind, HandOverAsk
@@ -223,6 +224,7 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
         "with sharding: shards are allocated before all regions have reported",
         _rebuild_without_report,
     ),
+    **persistence_sabotage.SABOTAGES,
 }
 """Name → (description, function that returns the patches)."""
 
@@ -231,3 +233,6 @@ UNDER_A_LEASE = frozenset({"nonce-per-process", "early-release"})
 
 OF_SHARDING = frozenset({"term-from-up-number", "rebuild-without-report"})
 """The bugs that need sharded entities."""
+
+OF_PERSISTENCE = frozenset(persistence_sabotage.SABOTAGES)
+"""The bugs that need persistent actors. Level none exposes them soonest."""
