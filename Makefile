@@ -11,7 +11,7 @@ FAILOVER_OUT ?= failover
 SHARDING_JSON ?= sharding.json
 PEERS ?=
 # `make bench-gossip RESULTS=bench/results` also rewrites the published page. Likewise for
-# bench-messaging, bench-partition and bench-lease.
+# bench-messaging, bench-partition, bench-lease and both bench-persistence targets.
 RESULTS ?=
 PAGE := $(if $(RESULTS),--results $(RESULTS))
 
@@ -40,7 +40,8 @@ unexport PYTHONDONTWRITEBYTECODE
 .PHONY: help setup demo demo-sharding check clean \
 	test test-all test-rest test-uvloop test-slow test-stock-loop test-python313 test-long \
 	test-style test-etcd test-kubernetes compile-tests \
-	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding
+	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
+	bench-persistence-faults bench-persistence-speed
 
 help:
 	@echo 'make setup            create .venv with all dependencies'
@@ -60,6 +61,8 @@ help:
 	@echo 'make bench-failover   each protection level against each fault, in $$(FAILOVER_OUT)'
 	@echo 'make bench-sharding   entity cost, rolling restarts, crashes and a lost lease'
 	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar measures those too'
+	@echo 'make bench-persistence-faults  kills, pauses, partitions and PostgreSQL crashes'
+	@echo 'make bench-persistence-speed   writes, replay and memory; PEERS=all compares them'
 
 setup: $(STAMP)
 
@@ -154,6 +157,12 @@ bench-sharding: $(STAMP)
 
 bench-messaging: $(STAMP)
 	$(BIN)/python -m bench messaging $(if $(PEERS),--peers $(PEERS)) --json $(MESSAGING_JSON) $(PAGE)
+
+bench-persistence-faults: $(STAMP)
+	$(BIN)/python -m bench persistence faults --json persistence-faults.json $(PAGE)
+
+bench-persistence-speed: $(STAMP)
+	$(BIN)/python -m bench persistence speed $(if $(PEERS),--peers $(PEERS)) --json persistence-speed.json $(PAGE)
 
 bench-gossip: $(STAMP)
 	$(BIN)/python -m bench gossip simulate --experiment all $(PAGE)

@@ -17,6 +17,7 @@ from bench.lease import command as lease
 from bench.lease import load as lease_load
 from bench.messaging import command as messaging
 from bench.partition import command as partition
+from bench.persistence import command as persistence
 from bench.sharding import command as sharding
 
 # Each module defines `add_arguments(parser)` and `run(arguments) -> exit code`.
@@ -29,6 +30,7 @@ BENCHMARKS = {
     "lease-load": (lease_load, "leases lost while running many leased singletons"),
     "failover": (failover, "failover time for each protection level and fault"),
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
+    "persistence": (persistence, "persistent actors under faults, and their speed"),
 }
 
 

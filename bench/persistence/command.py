@@ -121,6 +121,8 @@ def _faults(store: Store, plan: faults.Plan) -> list[Row]:
         rows.append(replace(row, error=example and f"such as {example}"))
     if plan.sabotage:
         total = verdict.anomalies.total()
-        row = Metric("anomalies", "", "caused by the injected bug", 1, at_least=True).row([total], 1)
+        row = Metric("anomalies", "", "caused by the injected bug", 1, at_least=True).row(
+            [total], 1
+        )
         rows.append(replace(row, error=None if total else "the injected bug was not detected"))
     return rows

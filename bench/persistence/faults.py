@@ -26,6 +26,7 @@ PROGRESS_WITHIN_S = 60.0
 DRAINED_WITHIN_S = 60.0
 CALM_COMMANDS = 1 / 40  # of the plan's commands, between two faults
 PAUSES_S = (6.0, 0.5, 2.0)
+HAND_OVER_TIMEOUT_S = 1.0  # short, so that a pause or partition soon causes a second writer
 SPLIT_WITHIN_S, SPLIT_FOR_S = 20.0, 2.0
 
 
@@ -64,7 +65,9 @@ class Fleet(ProcessGroup):
         self._dice = random.Random(plan.seed)
         self._lives: dict[int, Life] = {}
         self._tails: list[Tail] = []
-        self._written_s = dict.fromkeys(HOSTS, 0.0)  # the start of each host's last successful write
+        self._written_s = dict.fromkeys(
+            HOSTS, 0.0
+        )  # the start of each host's last successful write
         self._pauses_s = itertools.cycle(PAUSES_S)
 
     def _start(self, host: int) -> None:
@@ -72,6 +75,7 @@ class Fleet(ProcessGroup):
         state.mkdir(exist_ok=True)
         command = [*self._network.command(host), "--name", f"h{host}", "--state-dir", str(state)]
         command += ["--app", "bench.persistence.member:setup", "--log-level", "warning"]
+        command += ["--hand-over-timeout-s", str(HAND_OVER_TIMEOUT_S)]
         for seed in self._network.addresses:
             command += ["--seed", seed]
         environment = {
@@ -81,7 +85,9 @@ class Fleet(ProcessGroup):
             member.SABOTAGE: self._plan.sabotage or "",
             member.READER: READERS[host] if host < len(READERS) else "",
         }
-        started = Member(name, command, self.directory, self._network.addresses[host], **environment)
+        started = Member(
+            name, command, self.directory, self._network.addresses[host], **environment
+        )
         self.processes.append(started)
         self._lives[host] = Life(host, started)
         self._tails.append(Tail(self.directory / f"{name}.calls"))

@@ -20,7 +20,12 @@ from node.simulation import persistence_workload as workload
 from node.simulation.persistence_checker import Call, Event
 from node.simulation.persistence_sabotage import SABOTAGES
 
-DIRECTORY, NAME, SABOTAGE, READER = "BENCH_DIRECTORY", "BENCH_NAME", "BENCH_SABOTAGE", "BENCH_READER"
+DIRECTORY, NAME, SABOTAGE, READER = (
+    "BENCH_DIRECTORY",
+    "BENCH_NAME",
+    "BENCH_SABOTAGE",
+    "BENCH_READER",
+)
 """Environment variables. The name is unique to a process; the reader's outlives restarts."""
 TYPE = "account"
 ENTITIES, SHARDS, CALLERS = 96, 12, 96
@@ -33,6 +38,7 @@ class FileHistory(workload.History):
 
     def __init__(self, calls: Path, pages: Path | None) -> None:
         super().__init__(boottime_s)
+        self._in_flight: dict[str, float] = {}  # when each command was first sent
         flags = os.O_WRONLY | os.O_APPEND | os.O_CREAT
         self._calls = os.open(calls, flags, 0o644)
         if pages is not None:
@@ -40,7 +46,13 @@ class FileHistory(workload.History):
             self.positions = {type_name: position for type_name, position, _ in records(pages)}
 
     async def ask(self, stream: str, ref: ActorRef[Any], request: Any, timeout_s: float) -> Call:
+        # SIGKILL may lose the record of a first call, so a repeat carries its start time.
+        command = getattr(request, "command", "")
+        began_s = self._in_flight.setdefault(command, boottime_s())
         call = await super().ask(stream, ref, request, timeout_s)
+        self._in_flight.pop(command, None)
+        if command:
+            call.began_s = began_s
         self.calls.clear()
         _append(self._calls, [getattr(call, name) for name in _CALL_FIELDS])
         return call
@@ -73,7 +85,11 @@ def records(path: Path) -> Iterator[Any]:
 
 
 def setup(system: ActorSystem) -> None:
-    loop, directory, name = asyncio.get_running_loop(), Path(os.environ[DIRECTORY]), os.environ[NAME]
+    loop, directory, name = (
+        asyncio.get_running_loop(),
+        Path(os.environ[DIRECTORY]),
+        os.environ[NAME],
+    )
     exit_with_parent(loop, os.getppid())
     if sabotage := os.environ.get(SABOTAGE):
         for owner, attribute, value in SABOTAGES[sabotage][1]():

@@ -141,7 +141,7 @@ async def writes(system: ActorSystem, for_s: float, events: int) -> dict[str, fl
 
 
 async def recovery(system: ActorSystem, _for_s: float, events: int) -> dict[str, float]:
-    """Time recoveries of a stream of `events` and of a short one in turn, each from its snapshot."""
+    """Time recoveries from a snapshot, of a short stream and one of `events` in turn."""
     accounts = _start(system, Account)
     lengths = {"short": SHORT_EVENTS, "long": events}
     times: dict[str, list[float]] = {name: [] for name in lengths}

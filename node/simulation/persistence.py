@@ -165,9 +165,9 @@ class PersistentWorld(ShardedWorld):
         has_reply = any(call.reply for call in reversed(self.history.calls))
         return [node.name for node in self.running] if has_reply else []
 
-    def _recover(self) -> None:
+    def _check_recovery(self) -> None:
         self._heal_journal(self.core + self.spare)
-        super()._recover()
+        super()._check_recovery()
         self.history.is_closed = True
         if not self.told.is_empty:
             self._drain()

@@ -60,6 +60,9 @@ FOUND_BY = {
     "early-release": 1,
     "rebuild-without-report": 12,
     "term-from-up-number": 54,
+    "no-fence": 0,
+    "reply-before-commit": 0,
+    "unchecked-reads": 0,
 }
 """The first seed that detects each bug. After changing the scenarios, rerun `simulate`."""
 

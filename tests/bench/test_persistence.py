@@ -1,0 +1,40 @@
+"""Small runs of both parts of the persistence benchmark, on SQLite and without peers."""
+
+import json
+import sys
+
+import pytest
+
+from bench.harness.processes import spawn
+from node.simulation.persistence_checker import ANOMALIES
+
+pytestmark = pytest.mark.slow
+
+
+def medians(directory, *flags):
+    result, log = directory / "result.json", directory / "log"
+    command = [sys.executable, "-m", "bench", "persistence", *flags, "--quick", "--stores=sqlite"]
+    process = spawn([*command, f"--json={result}", f"--results={directory}"], log)
+    try:
+        assert process.wait(timeout=240) == 0, log.read_text()
+    finally:
+        process.terminate()
+    assert f"## {flags[0].title()} on sqlite" in (directory / "persistence.md").read_text()
+    rows = json.loads(result.read_text())["rows"]
+    return {row["metric"].removeprefix("sqlite_"): row["median"] for row in rows}
+
+
+def test_real_members_keep_one_history_through_each_fault(tmp_path):
+    counts = medians(tmp_path, "faults")
+    assert [counts[name] for name in ANOMALIES] == [0] * len(ANOMALIES)
+    assert counts["acknowledged"] >= 1000
+    assert all(counts[name] for name in ("kills", "pauses", "partitions", "reads", "reminders"))
+
+
+def test_speed_reports_each_figure_that_needs_no_peer(tmp_path):
+    figures = medians(tmp_path, "speed")
+    assert figures.keys() == {
+        "many_tenure", "one_tenure", "replay_tenure", "recovery_short_ms", "recovery_long_ms",
+        "recovery_long_vs_short", "idle_entity_kb",
+    }  # fmt: skip
+    assert all(figure > 0 for figure in figures.values())

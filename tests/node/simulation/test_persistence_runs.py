@@ -1,0 +1,69 @@
+"""Seeded simulations of persistent actors, and the injected bugs that they must detect."""
+
+import json
+
+import pytest
+
+from node import Settings
+from node.persistence.waking import Waker
+from node.simulation import command as simulate
+from node.simulation.persistence import PersistentWorld
+from node.simulation.sabotage import sabotage
+
+pytestmark = pytest.mark.slow
+
+SPLIT_BRAIN = 0
+"""A seed in which two instances of one stream compete at level none."""
+
+
+def play(seed):
+    with PersistentWorld(seed, Settings(downing="none")) as world:
+        return world.run_scenario(), world
+
+
+@pytest.mark.parametrize("level", ["none", "downing", "downing+lease"])
+def test_no_level_has_a_violation(level, tmp_path):
+    path = tmp_path / "runs.json"
+    flags = ["--subject=persistence", f"--protection={level}", "--nodes=3", "--seeds=4", "--jobs=1"]
+    assert simulate.main([*flags, f"--json={path}"]) == 0
+    result = json.loads(path.read_text())
+    assert result["coverage_reminder"] == result["coverage_snapshot"] == 1.0
+
+
+def test_a_split_brain_keeps_one_history_and_its_seed_reproduces_it():
+    (run, world), (_, again) = play(SPLIT_BRAIN), play(SPLIT_BRAIN)
+    assert run.violations == []
+    assert "fenced" in run.covered
+    assert world.verdict.acknowledged > 100
+    assert world.history.calls == again.history.calls
+
+
+@pytest.mark.parametrize(
+    ("bug", "anomaly"),
+    [("no-fence", "forked"), ("reply-before-commit", "lost"), ("unchecked-reads", "stale")],
+)
+def test_an_injected_bug_causes_its_anomaly(bug, anomaly):
+    with sabotage(bug):
+        _, world = play(SPLIT_BRAIN)
+    assert world.verdict.anomalies[anomaly]
+
+
+def test_reminders_that_wake_no_entity_are_reported(monkeypatch):
+    async def never_poll(_self):
+        pass
+
+    monkeypatch.setattr(Waker, "run", never_poll)
+    assert play(SPLIT_BRAIN)[1].verdict.anomalies.keys() == {"reminders_lost"}
+
+
+def test_a_journal_that_stays_full_is_reported_as_a_stall(monkeypatch):
+    heal = PersistentWorld._heal_journal
+
+    def fill(world, names):
+        heal(world, names)
+        for name in names:
+            world.journal_faults(name).full = world.healed
+
+    monkeypatch.setattr(PersistentWorld, "_heal_journal", fill)
+    monkeypatch.setattr("node.simulation.persistence.DRAINED_WITHIN_S", 2.0)
+    assert "final writes got no reply" in " ".join(play(SPLIT_BRAIN)[0].violations)
