@@ -10,6 +10,7 @@ import sys
 import tempfile
 from dataclasses import asdict, replace
 from pathlib import Path
+from typing import Any
 
 from bench.harness import flags
 from bench.harness.environments import CACHE
@@ -66,7 +67,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _plan_of(arguments: argparse.Namespace) -> tuple[faults.Plan | speed.Plan, str]:
     """Return the plan, and the flags that reproduce it."""
-    sizes, words = {}, " --quick" * arguments.quick
+    sizes: dict[str, Any] = {}
+    words = " --quick" * arguments.quick
     for flag, (default, quick, _) in SIZES[arguments.part].items():
         given = getattr(arguments, key := flag.replace("-", "_"))
         sizes[key] = given or (quick if arguments.quick else default)

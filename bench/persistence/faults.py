@@ -122,17 +122,17 @@ class Fleet(ProcessGroup):
 
         self.wait("the cluster is whole and all members write", has_progressed, PROGRESS_WITHIN_S)
 
-    def _kill(self, host: int) -> None:
+    def _kill(self, host: int, /) -> None:
         self._lives[host].member.signal(signal.SIGKILL)
         self._lives[host].member.reap()
 
-    def _pause(self, host: int) -> None:
+    def _pause(self, host: int, /) -> None:
         paused = self._lives[host].member
         paused.signal(signal.SIGSTOP)
         self.wait_until(boottime_s() + next(self._pauses_s))
         paused.signal(signal.SIGCONT)
 
-    def _partition(self, host: int) -> None:
+    def _partition(self, host: int, /) -> None:
         """Isolate a host until both sides have hosted the same streams for a while."""
         links = links_between([host], [other for other in HOSTS if other != host])
         since_s = boottime_s()
@@ -150,7 +150,7 @@ class Fleet(ProcessGroup):
         for link in links:
             self._network.heal(*link)
 
-    def _crash_server(self, _host: int) -> None:
+    def _crash_server(self, _host: int, /) -> None:
         assert self._server is not None
         self._server.restart()
 

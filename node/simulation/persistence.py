@@ -7,7 +7,9 @@ and the reader must catch up.
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
+import functools
 import random
 from collections.abc import Sequence
 from typing import Any
@@ -167,10 +169,21 @@ class PersistentWorld(ShardedWorld):
 
     def _check_recovery(self) -> None:
         self._heal_journal(self.core + self.spare)
+        if self.is_at_none:
+            self.every(2.0, self._down_vanished)
         super()._check_recovery()
         self.history.is_closed = True
         if not self.told.is_empty:
             self._drain()
+
+    def _down_vanished(self) -> None:
+        """Act as the operator: without downing, nothing else removes a member that crashed and
+        did not come back at its address."""
+        addresses = {node.address for node in self.nodes if node.running or node.is_due}
+        for name, view in self.views().items():
+            for member in () if view is None else view.members:
+                if member.id.address not in addresses:
+                    self.try_call(name, functools.partial(_down, member.id.address))
 
     def _ask_everything(self) -> None:
         """Demand a keyed write to every stream from every node. Its ask retries by itself."""
@@ -222,6 +235,11 @@ class PersistentWorld(ShardedWorld):
             run.covered.add("reminder")
         if self.verdict.errors["ActorFailedError"]:
             run.covered.add("failed handler")
+
+
+async def _down(address: str, system: ActorSystem) -> None:
+    with contextlib.suppress(TimeoutError, LookupError):
+        await system.cluster.down(address, timeout_s=2.0)
 
 
 def run_persistent(

@@ -100,8 +100,11 @@ class Ledger(PersistentActor[Totals]):
         self.state.checksum = checksum_after(self.state.checksum, event.command)
 
     @on(Write)
-    def write(self, write: Write | SlowWrite) -> Position:
+    def write(self, write: Write) -> Position:
         """Persist the command."""
+        return self._record(write)
+
+    def _record(self, write: Write | SlowWrite) -> Position:
         reminder = "" if write.remind_s is None else f"{write.command}-due"
         self.persist(Recorded(write.command, reminder))
         if write.remind_s is not None:
@@ -114,7 +117,7 @@ class Ledger(PersistentActor[Totals]):
     async def slow_write(self, write: SlowWrite) -> Position:
         """Suspend, and then persist the command."""
         await asyncio.sleep(0.002)
-        return self.write(write)
+        return self._record(write)
 
     @on(Read)
     def read(self, _read: Read) -> Position:

@@ -1,3 +1,4 @@
+# mypy: disable-error-code="import-not-found, misc, untyped-decorator"
 """Durable casty actors, which store their latest state and no events.
 
 Usage: `python -m bench.persistence.peers.casty writes URL SECONDS COUNT`.

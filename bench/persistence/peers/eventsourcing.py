@@ -1,3 +1,4 @@
+# mypy: disable-error-code="import-not-found, misc, untyped-decorator"
 """The eventsourcing library at its best: aggregates stay in memory, and the best variant counts.
 
 The variants are one thread, four threads and two processes, on PostgreSQL each with and without
