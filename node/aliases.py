@@ -11,6 +11,7 @@ import sys
 from collections.abc import Callable, Sequence
 from importlib.machinery import ModuleSpec
 from types import ModuleType
+from typing import Any
 
 # Old module -> the modules that define its names now, relative to `node`. The first replaces it.
 MOVED = {
@@ -84,10 +85,6 @@ MOVED = {
 }
 # Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
 RENAMED = {
-    "zmq_auth.Doorkeeper": "transport.zeromq.auth.Authenticator",
-    "system.LOOK_UP_AGAIN_MAX_S": "discovery.seeds.MEMBER_INTERVAL_S",
-    "system.NOT_STOPPED_EXIT": "exit_codes.BUG",
-    "system.LOOK_UP_AGAIN_S": "discovery.seeds.LOOKING_INTERVAL_S",
     "authority.LOSSES_MAX": "actors.driving.CANCELS_MAX",
     "cli.Door": "cli.member.HttpServer",
     "cli.LEFT_IN_ORDER": "exit_codes.OK",
@@ -95,33 +92,38 @@ RENAMED = {
     "cli.WRONG_USAGE": "exit_codes.USAGE",
     "client.ORDERS": "cli.admin.POST_COMMANDS",
     "client.SAYS_NO": "exit_codes.FAILED",
-    "processes.START_AGAIN": "cli.supervisor.RESTART_CODES",
-    "processes.WELL_AFTER_S": "cli.supervisor.BACKOFF_RESET_S",
+    "codec.name_to_travel": "serialization.payloads.require_wire_name",
     "daemon.Arbiter": "leases.arbiter.LeaseArbiter",
     "daemon.BUG_EXIT": "exit_codes.BUG",
     "daemon.Host": "singletons.host.SingletonHost",
     "daemon.Sharded": "entities.router.Regions",
+    "processes.START_AGAIN": "cli.supervisor.RESTART_CODES",
+    "processes.WELL_AFTER_S": "cli.supervisor.BACKOFF_RESET_S",
     "regions.HereShard": "entities.entity.LocalShard",
     "remote.SENDS_TOGETHER": "actors.runtime.SENDS_TOGETHER",
     "silence.Silence": "cluster.ask_diagnostics.AskDiagnostics",
-    "codec.name_to_travel": "serialization.payloads.require_wire_name",
+    "system.LOOK_UP_AGAIN_MAX_S": "discovery.seeds.MEMBER_INTERVAL_S",
+    "system.LOOK_UP_AGAIN_S": "discovery.seeds.LOOKING_INTERVAL_S",
+    "system.NOT_STOPPED_EXIT": "exit_codes.BUG",
     "testkit.simulate.FOUND": "exit_codes.FAILED",
+    "zmq_auth.Doorkeeper": "transport.zeromq.auth.Authenticator",
 }
 
 
-def old_names(module: str) -> Callable[[str], object]:
+def old_names(module: str) -> Callable[[str], Any]:
     """Return a module `__getattr__` that finds the names `module` offered in release 0.1."""
     old = module.removeprefix("node.")
 
-    def find(name: str) -> object:
+    def find(name: str) -> Any:
         if renamed := RENAMED.get(f"{old}.{name}"):
             home, _, current = renamed.rpartition(".")
             return getattr(importlib.import_module(f"node.{home}"), current)
-        if not name.startswith("__"):
-            for home in MOVED.get(old, "").split():
-                names = vars(importlib.import_module(f"node.{home}"))
-                if name in names:
-                    return names[name]
+        homes = (vars(importlib.import_module(f"node.{each}")) for each in MOVED[old].split())
+        if name == "__all__":  # for `from module import *`
+            return sorted({each for names in homes for each in names if each[0] != "_"})
+        for names in () if name.startswith("__") else homes:
+            if name in names:
+                return names[name]
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
 
     return find

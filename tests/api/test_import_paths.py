@@ -34,6 +34,8 @@ def test_old_and_new_paths_share_their_objects():
         "assert node.actor.__spec__.name == 'node.actors.actor'\n"
         "assert Settings is node.settings.model.Settings is node.Settings\n"
         "assert remembered.EntityStore is node.EntityStore and mailbox.WhenFull\n"
+        "from node.system import *\n"
+        "assert ActorSystem is node.ActorSystem\n"
         "assert node.supervision.Restart is node.Restart\n"
     )
     subprocess.run([sys.executable, "-W", "error", "-c", program], check=True, timeout=60)
