@@ -45,7 +45,7 @@ unexport PYTHONDONTWRITEBYTECODE
 
 help:
 	@echo 'make setup            create .venv with all dependencies'
-	@echo 'make demo             kill and move a singleton, then compare the protection levels'
+	@echo 'make demo             a failover, the protection levels, and persistent state'
 	@echo 'make demo-sharding    sharded carts while members join, leave and crash'
 	@echo 'make check            lint, format, types, import layers and style tests'
 	@echo 'make test             the fast tests; needs no root and no server'
