@@ -159,13 +159,14 @@ def test_several_oldest_leave_at_once() -> None:
 def test_graceful_leave_moves_the_singleton_in_milliseconds() -> None:
     with LedgerWorld() as world:
         host = world.ready()
+        next_oldest = world.younger(host)[0]
         ended = world.leave(host)
         assert ended.exit_code == 0
         successor = world.until_hosted(within_s=1)
         stops = [step.at_s for step in world.log.steps if step.kind == "stop"]
         starts = [step.at_s for step in world.log.steps if step.kind == "start"]
         assert 0 < starts[-1] - stops[0] < 0.05
-        assert successor == world.younger(successor)[0] or successor != host
+        assert successor == next_oldest
         assert world.log.overlaps() == []
 
 
