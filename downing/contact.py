@@ -333,8 +333,8 @@ class Contact:
         if crashed := self.unverified:
             return f"waiting for the lease store: {addresses(crashed)} may have downed this member"
         if not (missing := sorted(self.missing(now))):
-            return f"all members grant it, but they are too few for {self._strategy}"
+            return f"all members grant contact, but they are too few for {self._strategy}"
         refused = [(node, self.refusals[node]) for node in missing if node in self.refusals]
         by = ", ".join(f"{node.address} ({grant.name.lower()})" for node, grant in refused)
-        text = f"too few members grant it: no grant from {addresses(missing)}"
+        text = f"too few members grant contact: no grant from {addresses(missing)}"
         return f"{text}; refused by {by}" if by else text

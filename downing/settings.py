@@ -48,7 +48,7 @@ class DowningSettings:
             raise ValueError(
                 f"down_after_s={self.down_after_s:g} must be at least {least_s:g}, that is "
                 f"contact_s ({self.contact_s:g}) + 2 x ack_timeout_s ({self.ack_timeout_s:g}) + 2 "
-                f"gossip ticks ({self.gossip_interval_s:g}): the other side must lose contact "
+                f"gossip intervals ({self.gossip_interval_s:g}): the other side must lose contact "
                 "before a takeover; raise down_after_s or lower contact_s"
             )
 

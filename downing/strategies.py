@@ -487,7 +487,7 @@ def _warn_of_halves(strategy: Strategy, voters: Sequence[Member]) -> list[str]:
     return [
         f"{strategy}: {len(voters)} counted members can split into equal halves, and "
         f"the half without {voters[0].id.address} is always downed: use an odd number"
-        + (", three or more, or use a lease" if len(voters) == 2 else "")
+        + (", three or more, or --downing lease-majority" if len(voters) == 2 else "")
     ]
 
 

@@ -219,8 +219,8 @@ class Bootstrap:
         lost = {node[:2] for node in self._remembered if not self._is_accounted_for(node, now)}
         if lost:
             return (
-                f"no answer yet from {_named(lost)}; each member of the previous cluster must "
-                f"reply, because that cluster may still be running"
+                f"no answer yet from {_named(lost)}; each member that is listed in a state "
+                f"directory must reply, because its cluster may still be running"
             )
         candidates = (a for a, contact in self._contacts.items() if now < contact.candidate_until)
         silent = [

@@ -385,7 +385,7 @@ class BackendLease(Lease):
     def explain(self) -> str:
         """See `Lease.explain`."""
         if self._state is State.IDLE:
-            return "not wanted here"
+            return "not requested by this process"
         return "held here, according to its backend" if self._is_alive else self._status or "asking"
 
 

@@ -245,7 +245,7 @@ class Lease:
 
     def explain(self) -> str:
         """Describe why the lease is or is not held."""
-        return "not wanted here" if self._keeper is None else self._keeper.explain()
+        return "not requested by this process" if self._keeper is None else self._keeper.explain()
 
     def _open(self) -> LeaseKeeper:
         if self._keeper is None:

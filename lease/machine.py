@@ -89,7 +89,7 @@ COUNTED_FROM_0 = (
 class State(enum.StrEnum):
     """The state of a lease machine."""
 
-    IDLE = "idle"  # not wanted here
+    IDLE = "idle"  # not requested by this process
     ACQUIRING = "acquiring"  # wanted, but not held yet
     HELD = "held"
     RELEASING = "releasing"  # given up here, but our record or a late write may remain
@@ -200,9 +200,9 @@ class LeaseMachine:
         if self.state is State.RELEASING:
             return f"being released; {self._failure or 'the store has not confirmed it yet'}"
         if self.state is State.IDLE and self._failure:
-            return f"not wanted here; watching it failed: {self._failure}"
+            return f"not requested by this process; watching it failed: {self._failure}"
         if self.state is State.IDLE:
-            return "not wanted here"
+            return "not requested by this process"
         if self._failure:
             return f"unknown: {self._failure}"
         if self._record is not None and self._foreign(self._record):

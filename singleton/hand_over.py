@@ -237,4 +237,5 @@ def _explain_reply(peer: NodeId, reply: _Reply, now: float) -> str:
             return f"{peer.address} is an older candidate"
         case AnswerKind.REFUSED:
             return f"{peer.address} refuses: {reply.why or 'it hosts'}"
-    return f"asked {peer.address}, no answer for {max(0.0, now - reply.heard_at):.1f} s"
+    silent_s = max(0.0, now - reply.heard_at)
+    return f"asked {peer.address} whether it runs an instance, waiting for {silent_s:.1f} s"

@@ -654,7 +654,8 @@ class SingletonMachine:
             case State.RELEASING:
                 return f"stopped ({instance.stop_reason}); its lease is being released"
             case State.ACQUIRING:
-                return f"waiting for the lease: {lease.status or 'request sent'}"
+                status = lease.status or "requested; an earlier holder's lease must end first"
+                return f"waiting for the lease: {status}"
             case State.ASKING:
                 wait_s = lease.retry_at - now
                 if self._round.pending or not self._context.settings.leased or wait_s <= 0:
@@ -674,8 +675,7 @@ class SingletonMachine:
             return f"runs here, and may run at {silent} too, which did not reply"
         if (elder := self._candidates.elder()) is None:
             return "runs here: this is the oldest reachable eligible member"
-        why = "does not host, and does not displace a running instance"
-        return f"runs here: {elder.address} is older but {why}"
+        return f"runs here: {elder.address} is older, but a running instance is not moved to it"
 
 
 def answer_unhosted(event: PeerMessage, view: MembershipView | None) -> list[object]:

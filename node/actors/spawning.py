@@ -26,7 +26,7 @@ class Constructors:
         """Return the class of cell that runs `cls`. Raises `TypeError` unless `cls` is an actor
         class that accepts `args`."""
         if not (isinstance(cls, type) and issubclass(cls, Actor)):
-            raise TypeError(f"{cls!r} is not an Actor class; write spawn(Hello, 'world')")
+            raise TypeError(_not_a_class(cls))
         known = self._known.get(cls)
         if known is None:
             check, cell = getattr(cls.__init__, "__check__", None), getattr(cls, _CELL, Cell)
@@ -45,6 +45,14 @@ class Constructors:
 def is_persistent(cls: type[Actor]) -> bool:
     """Return whether `cls` is a `PersistentActor`, without importing that class."""
     return hasattr(cls, _CELL)
+
+
+def _not_a_class(given: object) -> str:
+    if isinstance(given, Actor):
+        fix = f"pass the class, not an instance: spawn({type(given).__name__}, *args)"
+    else:
+        fix = "write spawn(Hello, 'world')"
+    return f"{given!r} is not an Actor class; {fix}"
 
 
 def _arity(cls: type[Actor]) -> tuple[int, float]:

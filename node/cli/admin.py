@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
@@ -199,6 +200,8 @@ def _shards(arguments: argparse.Namespace, member: Connection) -> int:
     if arguments.json:
         print(json.dumps(rows, indent=2))
         return 0
+    if not rows:
+        print("this member has not started any sharded type", file=sys.stderr)
     for row in rows:
         coordinator = row["coordinator"] or "none"
         print(f"{row['type']}: {row['shard_count']} shards, coordinator {coordinator}")

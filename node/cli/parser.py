@@ -55,8 +55,8 @@ HELP: dict[str, tuple[str, str]] = {
     "downing": (
         "STRATEGY",
         "split brain resolution: none, keep-majority, static-quorum:quorum_size=N, keep-oldest, "
-        "keep-referee:referee=HOST:PORT, lease-majority or down-all; each accepts a role, as in "
-        "keep-majority:role=core (none)",
+        "keep-referee:referee=HOST:PORT, lease-majority or down-all; all but none and down-all "
+        "accept a role, as in keep-majority:role=core (none)",
     ),
     "down_after_s": ("S", "decide once the view has been stable this long (5; wan 10)"),
     "contact_s": ("S", "singletons and entities run this long without a quorum (2.5; wan 6)"),
@@ -67,7 +67,11 @@ HELP: dict[str, tuple[str, str]] = {
         "etcd://host:port or kubernetes://namespace",
     ),
     "lease_ttl_s": ("S", "a lease expires this long after its last renewal (15)"),
-    "acquire_retry_interval_s": ("S", "interval between attempts to acquire a held lease (5)"),
+    "acquire_retry_interval_s": (
+        "S",
+        "interval between attempts to acquire a lease that another member holds, and the wait "
+        "before a singleton requests a lost lease again (5)",
+    ),
     "journal": (
         "URL",
         "journal of persistent actors, the same on all members: postgresql://user@host/database, "

@@ -95,8 +95,8 @@ class Singletons:
                 store's URL, a `Lease` or `LeaseBackend`, False for none, or None to follow
                 `Settings.protection`. A member with a different store, name, TTL or role is not
                 eligible. The instance takes no new message in the lease's last `drain_s`.
-            acquire_retry_interval_s: The wait between an instance's termination after losing its
-                lease and the next attempt to acquire it.
+            acquire_retry_interval_s: The interval between attempts to acquire a held lease, and
+                the wait from an instance's termination until its lost lease is requested again.
             on_lease_lost: "stop" returns the unhandled messages to the proxy for the next instance.
                 "drain" handles them with `authority.held` False, *while another instance may
                 already run*, unless the loss was noticed late or the member has no contact.

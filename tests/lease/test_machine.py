@@ -761,7 +761,7 @@ def test_unknown_event_is_an_assertion_error() -> None:
 
 def test_explain_describes_each_state() -> None:
     desk = Desk()
-    assert desk.machine.explain(0.0) == "not wanted here"
+    assert desk.machine.explain(0.0) == "not requested by this process"
     desk.want(0.0)
     assert desk.machine.explain(0.0) == "asking the store"
     desk.read(record("4"), 1.0)

@@ -1133,10 +1133,11 @@ def test_hosts_configuration_also_binds_older_members() -> None:
         (S.STANDBY, "10.0.0.1:25520 is the oldest reachable eligible member"),
         (
             S.ASKING,
-            "asked 10.0.0.1:25520, no answer for 3.0 s; asked 10.0.0.3:25520, no answer for 3.0 s; "
+            "asked 10.0.0.1:25520 whether it runs an instance, waiting for 3.0 s; "
+            "asked 10.0.0.3:25520 whether it runs an instance, waiting for 3.0 s; "
             "hosts anyway in 7.0 s, uniqueness not proven",
         ),
-        (S.ACQUIRING, "waiting for the lease: request sent"),
+        (S.ACQUIRING, "waiting for the lease: requested; an earlier holder's lease must end first"),
         (
             S.RELEASING,
             "stopped (10.0.0.1:25520 also hosts and is older); its lease is being released",

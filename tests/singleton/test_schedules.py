@@ -302,7 +302,7 @@ def test_returning_older_member_does_not_displace_the_host() -> None:
     troupe.run_for(30.0)
     assert [tenure.name for tenure in troupe.tenures] == ["b"]
     assert set(troupe.hosts.values()) == {B}
-    assert "is older but does not host" in troupe.nodes["b"].explain(troupe.now)
+    assert "is older, but a running instance is not moved" in troupe.nodes["b"].explain(troupe.now)
 
 
 def test_a_younger_host_that_crashes_gives_way_to_the_older_member() -> None:

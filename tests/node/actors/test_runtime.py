@@ -63,6 +63,8 @@ def test_spawn_checks_the_constructor_arguments() -> None:
         stage.runtime.spawn(Worker, [], 1.0, 2)
     with pytest.raises(TypeError, match="is not an Actor class"):
         stage.runtime.spawn(int)  # type: ignore[arg-type]  # deliberately wrong
+    with pytest.raises(TypeError, match=r"not an instance: spawn\(Worker, \*args\)"):
+        stage.runtime.spawn(Worker([]))  # type: ignore[arg-type]  # deliberately wrong
 
 
 @pytest.mark.parametrize(

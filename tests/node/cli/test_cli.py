@@ -459,6 +459,12 @@ async def test_shards_lists_hosts_and_moves(served, capsys):
     ]
 
 
+async def test_shards_notes_on_stderr_that_there_is_no_sharded_type(served, capsys, monkeypatch):
+    monkeypatch.setattr("tests.node.management.standin.SHARDS", [])
+    assert await served.run("shards") == 0
+    assert capsys.readouterr() == ("", "this member has not started any sharded type\n")
+
+
 async def test_leave_calls_the_member(served: Served) -> None:
     assert await served.run("leave") == 0
     assert served.system.leaves == 1

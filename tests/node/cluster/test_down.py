@@ -146,7 +146,7 @@ def test_an_instance_without_contact_is_shown_as_suspended() -> None:
         (row,) = system.cluster.singletons_state()
         assert row["state"] == "suspended"
         assert row["instance_id"] is not None
-        assert "is suspended: too few members grant it" in row["explain"]
+        assert "is suspended: too few members grant contact" in row["explain"]
         ready, why = system.ready()
         assert ready, "plain actors work, and a restart would not help"
         assert "up, but singletons and entities are suspended: too few" in why
