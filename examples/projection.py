@@ -16,6 +16,7 @@ from contextlib import closing
 
 from examples.scheduler import Charged
 from node import ActorSystem
+from node.journal.urls import journal_from_url
 from node.persistence.reader import EventPage
 
 SCHEMA = """
@@ -53,9 +54,11 @@ def store(database: sqlite3.Connection, after: int, page: EventPage) -> None:
 
 async def main(journal: str = "sqlite:journal.db", path: str = "revenue.db") -> None:
     """Update and print the totals. A reader needs the journal, but does not join the cluster."""
+    source = journal_from_url(journal, read_only=True)  # a wrong URL fails and creates nothing
     with closing(sqlite3.connect(path)) as database:
-        async with ActorSystem(journal=journal) as system:
+        async with ActorSystem(journal=source) as system:
             await catch_up(system, database)
+        await source.close()
         for customer, cents in database.execute("SELECT * FROM revenue ORDER BY customer"):
             print(customer, cents)
 

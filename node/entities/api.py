@@ -157,7 +157,8 @@ class Sharding:
             role=role,
             hosts=role is None or role in self._settings.roles,
             agreement="" if store is None else f"entities remembered in {store.identity}",
-            eager=remember is not None,
+            # Only a shard's host polls for its reminders, so every shard needs one.
+            eager=remember is not None or is_persistent(actor),
             allocation=allocation,
             idle_s=idle_s if remember is None else None,
             entities_max=entities_max,

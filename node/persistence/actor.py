@@ -40,6 +40,11 @@ class PersistentActor(Actor, Generic[S]):
             raise TypeError(f"invalid {name}.snapshot_every={every!r}: expected 1 or more, or None")
         if type(cls.state_version) is not int:
             raise TypeError(f"invalid {name}.state_version={cls.state_version!r}: expected an int")
+        if getattr(type(vars(cls).get("state")), "__hash__", None) is None:
+            raise TypeError(
+                f"{name}.state is a mutable class attribute, which all instances would share: "
+                f"set self.state in the constructor"
+            )
         if cls.restore_from_hand_over is not Actor.restore_from_hand_over:
             raise TypeError(
                 f"{name} recovers its state from the journal, so a handed-over state would count "

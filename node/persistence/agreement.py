@@ -77,5 +77,16 @@ class JournalAgreement:
                 self._stage = ESTABLISHED
 
 
+def cluster_identity(view: MembershipView) -> str | None:
+    """Return the journal id that the cluster has agreed on, if it has."""
+    shown = [
+        (_rank(member, label), label[len(PROPOSED) :])
+        for member in view.members
+        for label in member.types
+        if label.startswith((ESTABLISHED, WITNESSED))
+    ]
+    return min(shown)[1] if shown else None
+
+
 def _rank(member: Member, label: str) -> tuple[object, ...]:
     return _STAGES.index(label[: len(PROPOSED)]), not member.up_number, member.age_key

@@ -51,6 +51,10 @@ _URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
 _WAKE = Signal()  # makes a fenced actor claim its stream again without a message
 _CHILDREN = object()  # the target of the actions that start children
 _RUNNING = State.RUNNING
+_STATE_REPLACED = (
+    "self.state was assigned outside apply(), which a recovery would not repeat; set it in the "
+    "constructor, and change it by persisting an event"
+)
 
 AnyCoroutine = Coroutine[Any, Any, object]
 
@@ -65,6 +69,7 @@ class PersistentCell(Cell):
         "_persistence",
         "_receipts",
         "_snapshot_seq",
+        "_state",
         "name",
         "sequence_number",
         "transaction",
@@ -81,6 +86,7 @@ class PersistentCell(Cell):
         self.sequence_number = self._snapshot_seq = 0
         self._events = accepted_events(self.cls)  # type: ignore[arg-type]
         self._is_unreliable = True  # the instance's state may differ from the journal's
+        self._state: object = None  # `actor.state` as `apply` left it
         self._book: ReminderBook | None = None
         self._receipts: Receipts | None = None
 
@@ -137,15 +143,21 @@ class PersistentCell(Cell):
         transaction.reserve(size)
         transaction.events += encoded
         transaction.is_applying = True
+        apply: Callable[[object], object] = actor.apply
         try:
             for event in copies:  # exactly what a replay applies, sharing nothing with the state
                 self.sequence_number += 1
-                actor.apply(event)
+                result = apply(event)
+                if result is not None and result is not getattr(actor, "state", None):
+                    raise PersistError(
+                        "apply() returned a value; it must update self.state instead"
+                    )
         except BaseException as error:
             transaction.error = error  # the state may be half updated, even if this is caught
             raise
         finally:
             transaction.is_applying = False
+            self._state = getattr(actor, "state", None)
 
     @property
     def book(self) -> ReminderBook:
@@ -166,7 +178,7 @@ class PersistentCell(Cell):
         if found.reminders:
             self.book.load(found.reminders, found.loaded_at)
         self.writer.open(found.head)
-        self._is_unreliable = False
+        self._is_unreliable, self._state = False, getattr(actor, "state", None)
         self.sequence_number, self._snapshot_seq = found.head.seq, found.snapshot_seq
         self.runtime.count("journal: recoveries")
 
@@ -175,6 +187,9 @@ class PersistentCell(Cell):
             self._stop_unrecoverable(error)
         elif isinstance(error, StreamErasedError):
             self._replace("its stream was erased")
+        elif isinstance(error, TimeoutError) and self._stop_reason is not None:
+            self.runtime.log("a persistent actor stopped before it had recovered", self.path)
+            self._begin_stop(self._stop_reason)
         elif error is not None:
             self._fail(error, None)
         else:
@@ -288,6 +303,8 @@ class PersistentCell(Cell):
         message, handler = (None, None) if item is _WAKE else self._open(item)
         if handler is None:
             if reminder is not None:
+                text = "a reminder has no handler and stays due; add one, or cancel the reminder"
+                self.runtime.log(text, self.path, key=reminder.key.decode(errors="replace"))
                 self.book.failed(reminder)
             return None
         runtime, receipts, result = self.runtime, self._receipts, None
@@ -374,6 +391,10 @@ class PersistentCell(Cell):
         """Submit the transaction of a handler that returned, or return why it has failed."""
         if transaction.error is not None:
             return transaction.error
+        actor = self.actor
+        assert actor is not None
+        if getattr(actor, "state", None) is not self._state:
+            return PersistError(_STATE_REPLACED)
         try:
             if self._asker is not None:
                 self._asker = None
@@ -392,8 +413,6 @@ class PersistentCell(Cell):
             return error
         if transaction.reminded is not None:
             self.book.commit(transaction)
-        actor = self.actor
-        assert actor is not None
         every = actor.snapshot_every
         if every is not None and self.sequence_number - self._snapshot_seq >= every:
             self._snapshot_seq = self.sequence_number
@@ -439,7 +458,8 @@ class PersistentCell(Cell):
 
     def _roll_back(self, transaction: Transaction) -> bool:
         """Discard a transaction, and return whether it had changed the state."""
-        is_dirty, self.transaction = bool(transaction.events), None
+        is_dirty = bool(transaction.events) or getattr(self.actor, "state", None) is not self._state
+        self.transaction = None
         self._is_unreliable |= is_dirty
         if transaction.reminder is not None:
             self.book.put_back(transaction)
@@ -603,6 +623,7 @@ class PersistentCell(Cell):
 
     def _terminated(self, error: BaseException | None) -> None:
         self.writer.close()
+        self._state = None
         self._persistence.unregister(self)
         super()._terminated(error)
 

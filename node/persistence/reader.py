@@ -35,7 +35,8 @@ class EventPage(NamedTuple):
 class JournalReader:
     """Access to this cluster's streams from outside their actors.
 
-    Calls are not retried: they raise `JournalUnavailableError` during an outage.
+    Calls are not retried: they raise `JournalUnavailableError` during an outage, and
+    `JournalError` if this member's journal is not the cluster's.
     """
 
     def __init__(self, persistence: Persistence) -> None:
@@ -57,6 +58,7 @@ class JournalReader:
                 f"invalid after={after!r} or limit={limit!r}: expected 0 or a page's position, "
                 f"and a count of 1 or more"
             )
+        await self._persistence.check_shared()
         cluster = self._persistence.cluster
         try:
             page = await self._journal.read(cluster, type_name, after, min(limit, PAGE_EVENTS))
@@ -96,6 +98,7 @@ class JournalReader:
                 f"an actor cannot erase its own stream {name} in a handler, because that fences "
                 f"the handler's commit; erase it from the caller or from another actor"
             )
+        await self._persistence.check_shared()
         existed = await erase_stream(self._journal, name)
         if existed and (cell := self._persistence.cells.get(name)):
             cell.writer.give_up("its stream was erased")

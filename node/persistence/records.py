@@ -34,6 +34,11 @@ _UNREADABLE = (ValueError, TypeError, RecursionError, msgpack.UnpackException)
 class _Writers(dict[type, tuple[Kind, Schema[Any]]]):
     def __missing__(self, cls: type) -> tuple[Kind, Schema[Any]]:
         name = wire_name(cls)
+        if issubclass(cls, type | list):
+            raise MessageError(
+                "expected message instances, got a class or a list: write persist(Event(…)) or "
+                "persist(*events)"
+            )
         if name is None:
             raise MessageError(
                 f"{cls.__qualname__} is not a registered message and cannot be stored; decorate "
@@ -106,9 +111,10 @@ def unpack(data: bytes) -> Any:
 def unpack_all(parts: list[bytes]) -> Iterator[Any]:
     """Parse many values in one step. The iterator raises `MessageError` at an invalid one."""
     try:
-        return iter(_unpack(b"".join([b"\xdd", len(parts).to_bytes(4, "big"), *parts])))
+        values: list[Any] = _unpack(b"".join([b"\xdd", len(parts).to_bytes(4, "big"), *parts]))
     except _UNREADABLE:
         return map(unpack, parts)
+    return iter(values)
 
 
 def decode_reminder(kind: Kind, data: bytes) -> tuple[object, float | None]:

@@ -13,8 +13,10 @@ from typing import TYPE_CHECKING, Protocol
 from gossip.membership import MembershipView
 from node.actors.runtime import Runtime
 from node.errors import SettingsError
+from node.journal.errors import JournalError
 from node.journal.store import NAME_BYTES_MAX, Journal, Name
-from node.persistence.agreement import JournalAgreement
+from node.persistence.agreement import ID_MAX as IDENTITY_MAX
+from node.persistence.agreement import JournalAgreement, cluster_identity
 from node.persistence.client import JournalClient
 from node.persistence.waking import Source, Waker
 from node.settings.model import is_unicode
@@ -61,7 +63,7 @@ class Persistence:
         self._membership = membership
         self._waker = Waker(self.client, cluster, self.cells)
         self._agreement: JournalAgreement | None = None
-        self._label = ""
+        self._label = self._verified = ""
         self._types: dict[str, tuple[Callable[[], None], Callable[[], None]]] = {}
         self._is_running = self._is_agreeing = False
 
@@ -74,6 +76,27 @@ class Persistence:
     def may_host(self) -> bool:
         """Whether this member may host persistent singletons and entities."""
         return self._agreement is not None and self._agreement.is_established and not self.excluded
+
+    @property
+    def is_misconfigured(self) -> bool:
+        """Whether `problem` may be this member's own: it is excluded, or never had a journal."""
+        return bool(self.excluded or (self._types and self._agreement is None))
+
+    async def check_shared(self) -> None:
+        """Raise `JournalError` unless this member's journal is the one that the cluster uses."""
+        if self.excluded:
+            raise JournalError(self.excluded)
+        view = self._membership.view() if self._membership else None
+        shared = None if view is None else cluster_identity(view)
+        if shared is None or shared == self._verified:
+            return
+        own = (await self.client.journal.identity())[:IDENTITY_MAX]
+        if own != shared:
+            raise JournalError(
+                f"the cluster uses the journal with id {shared}, and this member's has id {own} "
+                f"({self.client.journal.location}); start it with the same --journal as the others"
+            )
+        self._verified = own
 
     def state(self) -> dict[str, object]:
         """Return the journal's state, for readiness and metrics."""

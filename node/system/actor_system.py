@@ -286,11 +286,11 @@ class ActorSystem:
         is_ready, why = True, "a local system"
         if self._node is not None:
             is_ready, why = health.readiness(self._node, self.leases)
-        journal = self.journal_state()
-        if is_ready and journal is not None and journal["problem"]:
+        journal = self._persistence.opened if self._persistence else None
+        if is_ready and journal is not None and journal.problem:
             # An outage affects all members alike, so only a member's own fault makes it unready.
-            why = f"up, but {journal['problem']}" if why == "up" else f"{why}; {journal['problem']}"
-            return not journal["excluded"], why
+            why = f"up, but {journal.problem}" if why == "up" else f"{why}; {journal.problem}"
+            return not journal.is_misconfigured, why
         return is_ready, why
 
     @property

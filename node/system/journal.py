@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from node.environment.interface import Environment
-from node.settings.model import Settings
+from node.settings.model import Settings, refused_store
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -40,7 +40,10 @@ class LazyPersistence:
             from node.persistence.service import Persistence
 
             runtime, membership = self._owners()
-            journal = self._given or self._environment.open_journal(self._settings.journal)
+            try:
+                journal = self._given or self._environment.open_journal(self._settings.journal)
+            except ValueError as error:
+                raise refused_store(self._settings.journal, error, "journal") from error
             self.opened = Persistence(runtime, journal, self._settings.cluster_name, membership)
         return self.opened
 

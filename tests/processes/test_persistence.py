@@ -132,7 +132,7 @@ def test_an_outage_is_reported_everywhere_without_the_password(members, lease, c
     member = members.spawn("a", [sys.executable, "-m", "node", *flags], TENURE_JOURNAL=url)
     member.http, members.poll_s = http, 0.1
     members.wait("the outage", lambda: address in get(member, "/health/ready")[1], 60)
-    assert get(member, "/health/ready")[0] == 200
+    assert get(member, "/health/ready")[0] == 503  # it has never reached the journal
     found = gauges(member)
     assert (found["available"], found["excluded"]) == (0, 0)
     assert cli.main(["status", "--http", http]) == 0

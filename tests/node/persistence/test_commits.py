@@ -25,6 +25,7 @@ from tests.node.persistence.accounts import (
     Deposit,
     Deposited,
     GetState,
+    Ledger,
     Rang,
     Run,
     RunAsync,
@@ -145,6 +146,8 @@ def test_a_failed_message_writes_and_sends_nothing(world, how, supervision):
     [
         (Blob(b"x" * (1 << 20)), "limit is 1048576"),
         ("text", "not a registered message"),
+        ([Rang()], "got a class or a list"),
+        (Rang, "got a class or a list"),
         (Deposited("1"), "Deposited.amount"),
     ],
 )
@@ -350,3 +353,33 @@ async def test_a_journal_object_outlives_the_system_and_gets_told_messages():
         system.spawn(Account, persistence_id="a").tell(Deposit(4))
     async with ActorSystem(journal=journal) as system:
         assert await system.spawn(Account, persistence_id="a").ask(Balance()) == 4
+
+
+def test_state_that_bypasses_apply_is_refused(world):
+    class Functional(Account):
+        def apply(self, event):
+            return Ledger(event.amount)
+
+    class Resetting(Account):
+        def pre_start(self):
+            self.state = Ledger()
+
+    with pytest.raises(ActorFailedError, match=r"apply\(\) returned a value"):
+        ask(world, account(world, cls=Functional, name="functional"), Deposit(1))
+    account(world, cls=Resetting, name="resetting")
+    ref = ready(world, supervision=Resume())
+    assert "assigned outside apply" in world.failures[-1].text
+    with pytest.raises(ActorFailedError, match="assigned outside apply"):
+        ask(world, ref, Run(lambda actor: setattr(actor, "state", Ledger(7))))
+    assert (ask(world, ref, Balance()), stored(world, "functional", "")) == (0, [])
+    with pytest.raises(TypeError, match="mutable class attribute"):
+        type("Shared", (PersistentActor,), {"state": Ledger()})
+
+
+def test_a_stop_during_recovery_is_not_a_failure(world):
+    world.journal_faults().unavailable = True
+    ref = account(world)
+    world.run_for(s=1.0)
+    world.stop(ref)
+    world.run(world.system().runtime.stopped(ref))
+    assert world.failures == []

@@ -6,6 +6,7 @@ import zlib
 import pytest
 
 from node import ActorFailedError, Ask, AskTimeoutError, AuthorityLostError, Settings, message, on
+from node.journal.errors import JournalError
 from node.journal.store import Commit, Name, Reminder
 from node.persistence.records import encode_reminder
 from node.testkit import World
@@ -232,6 +233,10 @@ def test_a_member_without_the_role_needs_no_journal():
     with WithRoles(own="a").until_all_up() as world:
         assert [world.ask("a", kind, Deposit(1)) for kind in ("singleton", "entity")] == [1, 1]
         assert world.system("a").journal_state() is None
+        journal = world.system("a").journal
+        for call in (lambda: journal.erase("account", "1"), lambda: journal.read("account")):
+            with pytest.raises(JournalError, match="the cluster uses the journal with id"):
+                world.run(call(), node="a")
 
 
 @message("bank.untyped")
@@ -270,3 +275,25 @@ def test_daemons_run_the_reminders_that_another_writer_set():
             world.run(world.journal.append([commit]))
         world.run_for(s=5.0)
         assert sorted(key for what, key in log if what == "ring") == list("012345")
+
+
+@pytest.mark.parametrize("lost", ["a", "b", "abc"])
+def test_reminders_fire_without_any_message_after_members_are_lost(lost):
+    with Bank("none", one_host=True).until_all_up() as world:
+        for number in range(12):
+            ask(world, world.refs["a"]["many"][str(number)], Remind(str(number), 30.0), "a")
+        world.crash(list(lost))
+        world.run_for(s=1.0)
+        world.start(list(lost) if lost == "abc" else [])
+        world.run_for(s=45.0)
+        rung = [key for log in world.logs.values() for what, key in log if what == "ring"]
+        assert sorted(map(int, rung)) == list(range(12))
+
+
+def test_a_member_that_never_reached_its_journal_is_not_ready():
+    with Bank() as world:
+        world.journal_faults("c").unavailable = True
+        world.until_all_up().run_for(s=3.0)
+        world.journal_faults("b").unavailable = True
+        world.run_for(s=3.0)
+        assert [node.system.ready()[0] for node in world.running] == [True, True, False]
