@@ -354,7 +354,7 @@ def plugin(folder, status):
 async def test_kubeconfig_is_found_as_kubectl_finds_it(api, opened, tmp_path, monkeypatch):
     home = tmp_path / ".kube" / "config"
     kubeconfig(home, api, {"token": api.token})
-    with pytest.raises(ValueError, match="no pod"):
+    with pytest.raises(ValueError, match="not running in a Kubernetes pod"):
         from_url("kubernetes://tenure-test")
     store = opened.store("kubernetes://?kubeconfig=default")
     assert store.identity == opened.store(api.store_url).identity
