@@ -10,7 +10,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from examples import carts, counter
-from node import Actor, Settings
+from node import Actor, PersistentActor, Settings
 from node.testkit import World
 from tests.api.surface import json_keys
 
@@ -19,6 +19,20 @@ def setup(system):
     """The `--app` of the observed member: one singleton and one sharded type."""
     counter.setup(system)
     carts.setup(system)
+
+
+def setup_with_journal(system):
+    """The same, and one persistent actor."""
+    setup(system)
+    system.spawn(_Persistent, persistence_id="observed")
+
+
+class _Persistent(PersistentActor[int]):
+    def __init__(self):
+        self.state = 0
+
+    def apply(self, _event):
+        self.state += 1
 
 
 def request(member, route):
@@ -32,12 +46,12 @@ def request(member, route):
         connection.close()
 
 
-def observe_member(directory, routes):
+def observe_member(directory, routes, *flags, app="setup"):
     """Request `routes` in order from a real member. The last route must make it leave."""
-    lease = ["--protection", "downing+lease", "--lease", f"sqlite://{directory}/leases.db"]
+    flags += ("--protection", "downing+lease", "--lease", f"sqlite://{directory}/leases.db")
     with Members(directory) as members:
         member = members.start(
-            "a", port=free_port(), app=f"{__name__}:setup", http=True, arguments=lease
+            "a", port=free_port(), app=f"{__name__}:{app}", http=True, arguments=flags
         )
         members.wait(
             "the singleton and the shard coordinator start",

@@ -35,9 +35,11 @@ def bare(counter):
 
 @pytest.fixture(scope="module")
 def scraped(tmp_path_factory):
-    """The metric families that a real member serves."""
+    """The metric families that a real member with a lease store and a journal serves."""
     routes = ["GET /metrics", "POST /cluster/leave"]
-    return observed.observe_member(tmp_path_factory.mktemp("member"), routes)["metrics"]
+    directory = tmp_path_factory.mktemp("member")
+    flags = ["--journal", f"sqlite://{directory}/journal.db"]
+    return observed.observe_member(directory, routes, *flags, app="setup_with_journal")["metrics"]
 
 
 @pytest.mark.slow
