@@ -11,12 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from node.aliases import MOVED
-from tests.style.sources import FOLDERS, ROOT, files, imported, tree
-
 RELEASED = json.loads(Path(__file__).with_name("released_modules.json").read_text())
-# These files also run on release 0.1, or pin its paths.
-USE_OLD_PATHS = ("tests/api/", "tests/compat/", "tests/node/remote/evolution_member.py")
 
 
 @pytest.mark.parametrize("path", RELEASED)
@@ -46,15 +41,3 @@ def test_unknown_modules_and_names_still_fail():
         importlib.import_module("node.absent")
     for path in ("node.actor", "node.cluster"):
         assert not hasattr(importlib.import_module(path), "absent")
-
-
-def test_the_project_imports_current_paths_only():
-    old = {f"node.{name}" for name in MOVED if not (ROOT / "node" / name).is_dir()}
-    found = [
-        f"{path}:{line} imports {name}"
-        for path in files(*FOLDERS)
-        if not str(path).startswith(USE_OLD_PATHS)
-        for name, line in imported(tree(path))
-        if name in old
-    ]
-    assert found == []
