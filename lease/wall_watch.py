@@ -1,4 +1,4 @@
-"""Detect a freeze of this virtual machine, during which the lease's clock stood still too.
+"""Detect a freeze of this virtual machine, during which the lease's clock stopped too.
 
 After a thaw the wall clock is corrected sooner or later, and is then ahead of the boot clock.
 `lease.keeper` suspends the lease until a renewal is confirmed. No local clock detects every freeze:

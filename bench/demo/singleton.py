@@ -151,24 +151,17 @@ def main() -> int:
         tempfile.TemporaryDirectory(prefix="tenure-demo-") as directory,
         Members(Path(directory)) as members,
     ):
-        # Without a terminal, the bars are printed once at the end.
-        with Live(console=console, auto_refresh=console.is_terminal, transient=True) as live:
-            stage = Stage(members, console, live)
-            try:
-                gaps = play(members, stage)
-            except NotSeenError as error:
-                console.print(Text(str(error), "red"))
-                return 1
-            except KeyboardInterrupt:
-                console.print("Interrupted. Stopping all members.")
-                return 130
-            bars = stage.bars()
-        console.print(bars)
-        console.print(
-            f"\nAfter the crash: [bold]{gaps[0]:.3f} s[/] of downtime. "
-            f"After the graceful leave: [bold]{gaps[1] * 1000:.1f} ms[/].\n"
-        )
         try:
+            # Without a terminal, the bars are printed once at the end.
+            with Live(console=console, auto_refresh=console.is_terminal, transient=True) as live:
+                stage = Stage(members, console, live)
+                gaps = play(members, stage)
+                bars = stage.bars()
+            console.print(bars)
+            console.print(
+                f"\nAfter the crash: [bold]{gaps[0]:.3f} s[/] of downtime. "
+                f"After the graceful leave: [bold]{gaps[1] * 1000:.1f} ms[/].\n"
+            )
             compare_levels(console, Path(directory))
             persistence.play(console, Path(directory) / "persistence")
         except NotSeenError as error:

@@ -196,7 +196,7 @@ class Runtime:
         """Return a ref without checking that the actor exists. Node None is this node, and uid 0
         means any actor at the path."""
         if not uid and (router := self.router(path, 0)) and (found := router.ref_at(path)):
-            return found  # singletons and entities are routed from here, whoever sent the ref
+            return found  # singletons and entities are routed locally, regardless of the sender
         if node is not None and self._is_here(node):
             node = None
         if node is None and uid:

@@ -312,7 +312,7 @@ def test_unconfirmed_release_raises(sim: Sim) -> None:
 
 
 def test_wall_clock_jump_suspends_the_lease_until_renewed(sim: Sim) -> None:
-    """A frozen VM's boot clock stands still. One round trip resumes the lease."""
+    """A frozen VM's boot clock stops. One round trip resumes the lease."""
     sim.acquire("a")
     sim.world.run_for(s=1)
     sim.wall_ahead_s["a"] += 3600.0

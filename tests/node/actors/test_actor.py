@@ -158,10 +158,10 @@ def test_handler_is_found_by_class_then_by_base_then_receive() -> None:
 
 
 @pytest.mark.parametrize(
-    ("hook", "mend"), [("post_stop", "self, reason"), ("pre_restart", "self, error, message")]
+    ("hook", "parameters"), [("post_stop", "self, reason"), ("pre_restart", "self, error, message")]
 )
-def test_hook_with_wrong_signature_fails_at_class_definition(hook: str, mend: str) -> None:
-    with pytest.raises(TypeError, match=rf"Careless.{hook} .* write def {hook}\({mend}\)"):
+def test_hook_with_wrong_signature_fails_at_class_definition(hook: str, parameters: str) -> None:
+    with pytest.raises(TypeError, match=rf"Careless.{hook} .* write def {hook}\({parameters}\)"):
         type("Careless", (Actor,), {hook: lambda self: None})
     type("Liberal", (Actor,), {hook: lambda *anything: None})
 
