@@ -2,7 +2,8 @@
 # Find or install the programs that the optional tests need, and print their paths.
 #
 #   tests/support/install.sh [--find] NAME...
-#   NAME: etcd, kube-apiserver, postgresql, pgbouncer, iproute2, python3.13
+#   NAME: etcd, kube-apiserver (with kube-controller-manager), helm, docker-compose, postgresql,
+#         pgbouncer, iproute2, tini, systemd-analyze, python3.13
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -10,6 +11,7 @@
 set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
+known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.13'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -18,10 +20,11 @@ fail() {
 
 candidates() {
   case $1 in
-    etcd | kube-apiserver) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    etcd | kube-apiserver | helm | docker-compose) command -v "$1" || echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     iproute2) command -v ip ;;
+    tini | systemd-analyze) command -v "$1" ;;
     python3.13)
       command -v python3.13 || true
       compgen -G "${PYENV_ROOT:-$HOME/.pyenv}/versions/3.13.*/bin/python3.13" || true
@@ -64,8 +67,11 @@ install() {
   case $1 in
     etcd) if conda_client >/dev/null; then from_conda_forge etcd etcd; else from_debian etcd-server; fi ;;
     kube-apiserver) from_conda_forge kube-apiserver 'kubernetes-server=1.34' ;;
+    helm) from_conda_forge helm kubernetes-helm ;;
+    docker-compose) from_conda_forge docker-compose docker-compose ;;
+    systemd-analyze) from_debian systemd ;;
     python3.13) from_conda_forge python3.13 'python=3.13' ;;
-    postgresql | pgbouncer | iproute2) from_debian "$1" ;;
+    postgresql | pgbouncer | iproute2 | tini) from_debian "$1" ;;
   esac
 }
 
@@ -75,10 +81,7 @@ if [ "${1:-}" = --find ]; then
   shift
 fi
 for name in "$@"; do
-  case $name in
-    etcd | kube-apiserver | postgresql | pgbouncer | iproute2 | python3.13) ;;
-    *) fail "unknown program '$name': expected etcd, kube-apiserver, postgresql, pgbouncer, iproute2 or python3.13" ;;
-  esac
+  [[ " $known " == *" $name "* ]] || fail "unknown program '$name': expected one of $known"
   locate "$name" && continue
   $find_only && exit 1
   install "$name" >&2
