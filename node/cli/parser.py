@@ -31,9 +31,16 @@ HELP: dict[str, tuple[str, str]] = {
     "port": ("PORT", f"control port, part of the member's address; 0 = any ({DEFAULT_PORT})"),
     "data_port": ("PORT", "port for actor messages, advertised automatically; 0 = any (0)"),
     "seeds": ("HOST:PORT", "a member to join through; repeatable, include this member"),
+    "discovery": ("seeds|lease", "find the cluster through seeds or the lease store (seeds)"),
+    "store": (
+        "URL",
+        "one store for discovery, leases and, if it is PostgreSQL, the journal; --discovery, "
+        "--lease and --journal override it",
+    ),
     "state_dir": ("DIR", "directory that stores the known members across restarts"),
     "found": ("", "bootstrap a new cluster without checking for a running one"),
     "seed_stable_s": ("S", "seed names must resolve unchanged this long to bootstrap (3; wan 6)"),
+    "min_contacts": ("N", "seeds that must reply before a bootstrap, including this member (1)"),
     "keys": ("DIR", "key directory from `keygen`; only its trusted keys can connect"),
     "insecure": ("", "allow a non-loopback address without keys; any host can then join"),
     "app": ("MODULE:FUNCTION", "setup(system), plain or async, called before joining"),

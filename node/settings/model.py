@@ -23,6 +23,13 @@ from node.addresses import is_host, is_wildcard, parse_address, share_ports, wit
 from node.errors import SettingsError
 from singleton.settings import SingletonSettings
 
+
+class _Implied(str):
+    """A value that the user did not set. `dataclasses.replace` derives it from `store` again."""
+
+    __slots__ = ()
+
+
 DEFAULT_PORT = 25520
 DEFAULT_JOURNAL = "sqlite:journal.db"
 
@@ -60,9 +67,12 @@ class Settings:
     port: int | None = None
     data_port: int = 0
     seeds: tuple[str, ...] = ()
+    discovery: str = _Implied("seeds")
+    store: str | None = None
     state_dir: str | None = None
     found: bool = False
     seed_stable_s: float | None = None
+    min_contacts: int = 1
     keys: str | None = None
     insecure: bool = False
     app: str | None = None
@@ -84,7 +94,7 @@ class Settings:
     lease: str | None = None
     lease_ttl_s: float = 15.0
     acquire_retry_interval_s: float = 5.0
-    journal: str = DEFAULT_JOURNAL
+    journal: str = _Implied(DEFAULT_JOURNAL)
     hand_over_timeout_s: float = 10.0
     stop_timeout_s: float = 5.0
     leave_timeout_s: float = 5.0
@@ -98,14 +108,16 @@ class Settings:
         # Normalize lists to tuples and paths to strings.
         for name, (kind, optional) in _field_types().items():
             value = getattr(self, name)
-            if value is not None or not optional:
+            if (value is not None or not optional) and not isinstance(value, _Implied):
                 object.__setattr__(self, name, check_type(name, value, kind))
         self._check_texts()
+        self._apply_store()
         self._check_numbers()
         self._check_choices()
         self._check_protection()
         self._check_level()
         self._check_lease()
+        self._check_discovery()
         self._check_journal()
         self._check_addresses()
         self._check_ports()
@@ -115,7 +127,7 @@ class Settings:
 
     def __repr__(self) -> str:
         values = {field.name: getattr(self, field.name) for field in fields(self)}
-        for name in ("lease", "journal"):
+        for name in ("store", "lease", "journal"):
             if isinstance(values[name], str):
                 values[name] = redact_url(values[name])
         listed = ", ".join(f"{name}={value!r}" for name, value in values.items())
@@ -128,9 +140,22 @@ class Settings:
             if not 0 < len(text) <= TEXT_MAX or not is_unicode(text) or not text.isprintable():
                 raise invalid(key, text, f"1 to {TEXT_MAX} printable characters")
         paths = ("state_dir", "keys", "http_token_file", "history")
-        for key in (*paths, "app", "http", "lease", "protection"):
+        for key in (*paths, "app", "http", "store", "lease", "protection"):
             if getattr(self, key) == "":
                 raise SettingsError(f"{key}='' is empty: set a value, or omit {key}")
+
+    def _apply_store(self) -> None:
+        """Derive the settings that `store` supplies, unless they are set explicitly."""
+        if self.store is None:
+            return
+        _check_shared_store("store", self.store)
+        from lease.postgresql_dsn import is_postgresql
+
+        has_journal = is_postgresql(self.store.partition(":")[0])
+        journal = self.store if has_journal else DEFAULT_JOURNAL
+        for name, value in (("discovery", "lease"), ("lease", self.store), ("journal", journal)):
+            if isinstance(getattr(self, name), _Implied | None):
+                object.__setattr__(self, name, _Implied(value))
 
     def _check_numbers(self) -> None:
         for key, (kind, _) in _field_types().items():
@@ -140,6 +165,7 @@ class Settings:
         for key, least, most in (
             ("port", 0, 65_535),
             ("data_port", 0, 65_535),
+            ("min_contacts", 1, GossipSettings().remembered_max),
             ("buffer_size", 1, COUNT_MAX),
             ("frame_bytes_max", FRAME_BYTES_MIN, COUNT_MAX),
             ("pending_bytes_max", FRAME_BYTES_MIN, COUNT_MAX),
@@ -151,6 +177,7 @@ class Settings:
 
     def _check_choices(self) -> None:
         for key, value, choices in (
+            ("discovery", self.discovery, ("seeds", "lease")),
             ("log", self.log, ("text", "json")),
             ("log_level", self.log_level, ("debug", "info", "warning", "error")),
             ("preset", self.preset, tuple(PRESETS)),
@@ -191,20 +218,22 @@ class Settings:
         if self.lease_ttl_s > LEASE_TTL_MAX_S:
             longest = f"at most {LEASE_TTL_MAX_S:.0f}, the longest that other members honour"
             raise invalid("lease_ttl_s", self.lease_ttl_s, longest)
-        if self.lease is None:
-            return
-        from lease.urls import from_url  # lazy: most members have no store
+        if self.lease not in (None, self.store):
+            _check_shared_store("lease", str(self.lease))
 
-        if self.lease.startswith("memory:"):
+    def _check_discovery(self) -> None:
+        if self.discovery != "lease":
+            return
+        if self.lease is None:
             raise SettingsError(
-                f"lease={shown(self.lease)} is private to each process, so every side of a "
-                "partition would get the lease: use a shared store, for example "
-                "sqlite:///var/lib/tenure/leases.db"
+                "discovery='lease' needs a lease store: set the same one on all members, for "
+                "example --store postgresql://user@host/database"
             )
-        try:
-            from_url(self.lease)
-        except ValueError as error:
-            raise refused_store(self.lease, error) from error
+        if self.min_contacts > 1:
+            raise SettingsError(
+                f"min_contacts={self.min_contacts} conflicts with discovery='lease', where the "
+                "store decides which member bootstraps: remove --min-contacts"
+            )
 
     def _check_journal(self) -> None:
         if self.journal != DEFAULT_JOURNAL:
@@ -230,11 +259,11 @@ class Settings:
                     f"seeds={shown(list(self.seeds))} needs a port: set port={DEFAULT_PORT}, "
                     "or omit the seeds for a local system"
                 )
-        elif not self.seeds and not self.found and self.state_dir is None:
+        elif not (self.seeds or self.found or self.state_dir or self.discovery == "lease"):
             raise SettingsError(
                 f"seeds=[] with port={self.port} leaves no cluster to join: list its members, "
-                "including this one (--seed HOST:PORT), or bootstrap a new cluster "
-                "with found=True (--found)"
+                "including this one (--seed HOST:PORT), find them through a store (--store URL), "
+                "or bootstrap a new cluster with found=True (--found)"
             )
 
     def given_ports(self) -> dict[str, tuple[str, int]]:
@@ -353,6 +382,21 @@ class Settings:
 def invalid(key: str, value: object, expected: str) -> SettingsError:
     """Build the error for a setting's invalid value."""
     return SettingsError(f"invalid {key}={shown(value)}: expected {expected}")
+
+
+def _check_shared_store(key: str, url: str) -> None:
+    from lease.urls import from_url  # lazy: most members have no store
+
+    if url.startswith("memory:"):
+        raise SettingsError(
+            f"{key}={shown(url)} is private to each process, so every side of a "
+            "partition would get the lease: use a shared store, for example "
+            "sqlite:///var/lib/tenure/leases.db"
+        )
+    try:
+        from_url(url)
+    except ValueError as error:
+        raise refused_store(url, error, key) from error
 
 
 def refused_store(url: str, error: ValueError, key: str = "lease") -> SettingsError:
