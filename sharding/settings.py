@@ -9,8 +9,9 @@ SHARDS_MAX = 16_384
 _COUNTS = ("shard_count", "rebalance_absolute_limit", "buffer_size")
 _OPTIONAL = ("idle_s", "entities_max")
 _FLAGS = ("downing", "hosts", "eager", "daemons")
-_OTHERS = (*_FLAGS, "role", "allocation", "agreement")
+_OTHERS = (*_FLAGS, "role", "allocation", "agreement", "activity")
 ALLOCATIONS = ("least-shard", "rendezvous")
+ACTIVITIES = ("routed", "any")
 
 
 def shard_of(entity_id: str, shard_count: int) -> int:
@@ -50,6 +51,7 @@ class ShardingSettings:
     leave_timeout_s: float = 5.0  # a leaving node stops shards that have not moved by then
     buffer_size: int = 10_000  # messages buffered per region for shards without a home
     idle_s: float | None = 120.0  # entities idle for this long are passivated
+    activity: str = "routed"  # "any": messages from timers, children and pipes count too
     entities_max: int | None = None  # per node; above it the least recently used are passivated
 
     def __post_init__(self) -> None:
@@ -58,6 +60,9 @@ class ShardingSettings:
         if self.allocation not in ALLOCATIONS:
             known = " or ".join(map(repr, ALLOCATIONS))
             raise ValueError(f"allocation={self.allocation!r} must be {known}")
+        if self.activity not in ACTIVITIES:
+            known = " or ".join(map(repr, ACTIVITIES))
+            raise ValueError(f"activity={self.activity!r} must be {known}")
         for name in _FLAGS:
             if not isinstance(getattr(self, name), bool):
                 raise ValueError(f"{name}={getattr(self, name)!r} must be True or False")

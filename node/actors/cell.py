@@ -339,6 +339,17 @@ class Cell:
         dependents = self._dependents
         return not (self._scheduled or self._stash or (dependents and dependents.pipes))
 
+    def release_mailbox(self) -> bool:
+        """Free an idle actor's mailbox, and return whether it had one.
+
+        The next message creates it again, so the result tells whether any has come since the last
+        call, at no cost to the message path.
+        """
+        had_mailbox = self.mailbox is not None
+        if not self._scheduled and not self.mailbox:
+            self.mailbox = None
+        return had_mailbox
+
     def _block(self, item: object, taken: asyncio.Future[None]) -> None:
         if self._blocked is None:
             self._blocked = BlockedSenders()
@@ -842,7 +853,13 @@ class Cell:
         group = [] if stopping else self._group()
         now, failures = self.runtime.clock(), self._ensure_failures()
         outcome, detail, delay_s = decide(
-            self._supervision, failures, error, now, started=started, stopping=stopping
+            self._supervision,
+            failures,
+            error,
+            now,
+            started=started,
+            stopping=stopping,
+            waiting=self.waiting_count,
         )
         self.runtime.actor_failed(self, error, during, outcome)
         if outcome == "restart":
@@ -923,10 +940,24 @@ class Cell:
             if delay_s <= 0.0 or self._stop_reason is not None:
                 self._backoff = loop.call_soon(self.start)
             else:
-                self._backoff = loop.call_later(delay_s, self.start)
+                self._back_off(delay_s)
 
         self._end_timers()
         self._end_dependents(reason, post_stop)
+
+    def _back_off(self, left_s: float) -> None:
+        """Start after `left_s`, or once a message waits if the strategy allows that."""
+        failures, had = self._ensure_failures(), self.waiting_count
+        step_s = min(left_s, failures.poll_s)
+
+        def elapsed() -> None:
+            if step_s < left_s and not self.mailbox:
+                self._back_off(left_s - step_s)
+            else:
+                failures.credit = self.waiting_count - had
+                self.start()
+
+        self._backoff = self.runtime.loop.call_later(step_s, elapsed)
 
     # Start
 
@@ -985,7 +1016,7 @@ class Cell:
             return
         self.state = State.RUNNING
         if self._failures is not None:
-            self._failures.count = 0
+            self._failures.started(self._supervision, self.runtime.clock())
         if self.on_started is not None:
             callback, self.on_started = self.on_started, None
             self.runtime.isolate(callback)
@@ -1215,6 +1246,8 @@ class Cell:
             self._begin_stop(self._stop_reason)
 
     def _begin_stop(self, reason: StopReason) -> None:
+        # A successor can handle what a failed message leaves behind, but not a failed start.
+        goes = reason.cause in GOES or (reason.cause is StopCause.FAILED and self.state is _RUNNING)
         self.state = State.STOPPING
         self._stop_reason = reason
         if self._gate is not None:
@@ -1225,7 +1258,7 @@ class Cell:
         if self.mailbox is not None:
             self.mailbox.clear()
         self._stash = self.mailbox = None
-        if self._hand_over is not None and reason.cause in GOES:
+        if self._hand_over is not None and goes:
             left = self._hand_over.return_messages(left, self.path)
         for item in left:
             self._refuse(item, Why.STOPPED)

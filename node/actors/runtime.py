@@ -32,7 +32,7 @@ from node.actors.mailbox import Delivery, WhenFull
 from node.actors.ref import ActorRef
 from node.actors.routing import OutputGate, PathRouter, Remoting
 from node.actors.spawning import Constructors, check_bounds, check_supervision
-from node.actors.supervision import Restart, StopCause, StopReason, Supervision
+from node.actors.supervision import DEFAULT_SUPERVISION, StopCause, StopReason, Supervision
 from node.actors.timer_wheel import TimerWheel
 from node.errors import MessageError, WrongProcessError, WrongThreadError
 from node.serialization.payloads import PATH_MAX
@@ -53,7 +53,6 @@ _FORKED = (
 )
 _NAME = re.compile(r"[A-Za-z0-9_.:@+~%=-]{1,256}")
 _ADDRESS = re.compile(r"(?P<host>\[[^\]/]+\]|[^:/\[\]]+):(?P<port>\d{1,5})(?P<path>/.*)")
-_DEFAULT_SUPERVISION = Restart()
 
 
 class Runtime:
@@ -369,7 +368,7 @@ class Runtime:
             cls,
             args,
             parent=parent,
-            supervision=_DEFAULT_SUPERVISION if supervision is None else supervision,
+            supervision=DEFAULT_SUPERVISION if supervision is None else supervision,
             mailbox_max=mailbox_max,
             when_full=when_full,
             stash_max=stash_max,

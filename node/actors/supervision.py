@@ -52,6 +52,10 @@ class Restart:
     The actor stops if it needs more than `retries` restarts within `within_s`. The n-th restart
     waits `backoff_s * 2**(n-1)` seconds, at most `backoff_max_s`, while messages queue up.
 
+    With `starts_only`, which is the default strategy, that applies only to consecutive failed
+    starts. A failing message then never stops the actor, and delays the others by at most
+    `backoff_s`: the backoff grows only while the mailbox is empty, and a backlog skips it.
+
     Raises `TypeError` or `ValueError` unless `retries` is an integer >= 0, `within_s` is positive,
     the backoffs are >= 0, and all durations are at most 1e9 seconds.
     """
@@ -60,8 +64,11 @@ class Restart:
     within_s: float = 60.0
     backoff_s: float = 0.1
     backoff_max_s: float = 10.0
+    starts_only: bool = False
 
     def __post_init__(self) -> None:
+        if not isinstance(self.starts_only, bool):
+            raise TypeError(f"Restart: starts_only={self.starts_only!r} must be True or False")
         if not isinstance(self.retries, int) or isinstance(self.retries, bool):
             raise TypeError(f"Restart: retries={self.retries!r} must be an integer")
         if self.retries < 0:
@@ -112,17 +119,47 @@ class AllForOne:
 
 
 Supervision = Restart | Stop | Resume | Escalate | AllForOne
+DEFAULT_SUPERVISION = Restart(starts_only=True)
 
 
 class Failures:
     """The failure history of one actor."""
 
-    __slots__ = ("at", "count", "last")
+    __slots__ = ("_ran_since", "_streak", "_waiting", "at", "count", "credit", "last", "poll_s")
 
     def __init__(self) -> None:
         self.at: deque[float] = deque()  # times that count against the restart limit
         self.count = 0  # since the last successful start
         self.last = ""
+        self.poll_s = math.inf  # how often the current backoff checks for waiting messages
+        self.credit = 0  # messages that arrived during the last backoff, when no instance ran
+        self._waiting = 0  # the mailbox's length at the previous failure
+        self._streak = 0
+        self._ran_since = -math.inf
+
+    def started(self, policy: Supervision, now: float) -> None:
+        """Record a successful start."""
+        self.count, self.poll_s, self._ran_since = 0, math.inf, now
+        directive = policy.directive if isinstance(policy, AllForOne) else policy
+        if isinstance(directive, Restart) and directive.starts_only:
+            self.at.clear()
+
+    def unlimited_delay_s(self, policy: Restart, now: float, waiting: int) -> float:
+        """Return the longest backoff after a running instance failed under `starts_only`.
+
+        An actor that sends itself the failing message would spin without a backoff. It is skipped
+        only if the failure can be put down to other senders: the mailbox has shrunk, or there is
+        `credit` left.
+        """
+        before, self._waiting = self._waiting, waiting
+        if waiting < before:
+            return 0.0
+        if self.credit > 0:
+            self.credit -= 1
+            return 0.0
+        self._streak = 1 if now - self._ran_since >= policy.backoff_max_s else self._streak + 1
+        self.poll_s = policy.backoff_s
+        return _backoff_s(policy, self._streak)
 
 
 def decide(
@@ -133,11 +170,12 @@ def decide(
     *,
     started: bool,
     stopping: bool,
+    waiting: int = 0,
 ) -> tuple[str, str, float]:
     """Return the `ActorFailed.outcome`, the stop reason's detail and the restart delay.
 
     A restart is charged to `failures`. An actor whose start failed cannot resume, and is not
-    restarted if it is already stopping.
+    restarted if it is already stopping. `waiting` is the length of its mailbox.
     """
     directive = policy.directive if isinstance(policy, AllForOne) else policy
     if isinstance(directive, Resume) and started:
@@ -146,6 +184,9 @@ def decide(
     if isinstance(directive, Restart) and (started or not stopping):
         failures.count += 1
         failures.last = detail
+        if started and directive.starts_only:
+            return "restart", detail, failures.unlimited_delay_s(directive, now, waiting)
+        failures.poll_s = math.inf
         delay_s = restart_delay_s(directive, failures.at, now)
         if delay_s is not None:
             return "restart", detail, delay_s
@@ -183,5 +224,9 @@ def restart_delay_s(policy: Restart, failed_at: deque[float], now: float) -> flo
     if len(failed_at) >= policy.retries:
         return None
     failed_at.append(now)
+    return _backoff_s(policy, len(failed_at))
+
+
+def _backoff_s(policy: Restart, number: int) -> float:
     # The exponent is capped so that a large `retries` cannot overflow a float.
-    return min(policy.backoff_s * 2.0 ** min(len(failed_at) - 1, 64), policy.backoff_max_s)
+    return min(policy.backoff_s * 2.0 ** min(number - 1, 64), policy.backoff_max_s)

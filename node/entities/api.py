@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar
 
 from node.actors.actor import Actor
 from node.actors.spawning import is_persistent
-from node.actors.supervision import Escalate, Restart, Resume, Stop, Supervision
+from node.actors.supervision import Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore
 from node.entities.entity import Kind
 from node.entities.ref import EntityRef
@@ -17,7 +17,7 @@ from node.entities.router import Regions
 from node.environment.interface import Environment
 from node.errors import MessageError, SettingsError
 from node.serialization.messages import Ask, entity_field
-from node.singletons.api import Singletons, check_actor, check_name
+from node.singletons.api import Singletons, check_actor, check_name, check_strategy
 from sharding.coordinator import Phase
 from sharding.events import EvacuateRequested, RebalanceRequested, RegionRequested
 from sharding.settings import ShardingSettings, mapping
@@ -110,6 +110,7 @@ class Sharding:
         lease: str | bool | LeaseBackend | None = None,
         allocation: str = "least-shard",
         idle_s: float | None = 120.0,
+        activity: Literal["routed", "any"] = "routed",
         entities_max: int | None = None,
         buffer_size: int = 10_000,
         hand_off_timeout_s: float = 10.0,
@@ -130,6 +131,8 @@ class Sharding:
             allocation: "least-shard", or "rendezvous", which allocates by hash so that a member
                 that returns gets its former shards.
             idle_s: Passivate (stop) an entity after this long without a message.
+            activity: The messages that count against `idle_s`: "routed", those addressed to the
+                entity's id, or "any", which adds those from its timers, children and pipes.
             entities_max: Passivate the least recently used entities beyond this many per member.
             buffer_size: The limit for messages that wait for a shard; more become dead letters.
             hand_off_timeout_s: How long the entities of a moving shard may drain their mailboxes;
@@ -161,6 +164,7 @@ class Sharding:
             eager=remember is not None or is_persistent(actor),
             allocation=allocation,
             idle_s=idle_s if remember is None else None,
+            activity=activity,
             entities_max=entities_max,
             buffer_size=buffer_size,
             hand_off_timeout_s=hand_off_timeout_s,
@@ -439,9 +443,5 @@ def _count_name(daemons: bool, eager: bool) -> str:
 def _check_actor(
     actor: type[Actor], args: tuple[object, ...], supervision: Supervision | None
 ) -> None:
-    if supervision is not None and not isinstance(supervision, Restart | Stop | Resume | Escalate):
-        raise TypeError(
-            f"invalid supervision={supervision!r} for an entity: expected Restart(), Stop(), "
-            "Resume() or Escalate()"
-        )
+    check_strategy(supervision, "an entity")
     check_actor(actor, args, takes_id=True)

@@ -31,6 +31,7 @@ class Passivation:
         self._limit: int | None = None
         self._idle_s: float | None = None
         self._is_exempt = False
+        self._counts_any = False
         self._is_closed = False
         self._sweeper: asyncio.TimerHandle | None = None
         self._evictor: asyncio.TimerHandle | None = None
@@ -39,6 +40,7 @@ class Passivation:
         """Apply new settings. Daemons and remembered entities never count as idle."""
         self._limit, self._idle_s = settings.entities_max, settings.idle_s
         self._is_exempt = is_remembered or settings.daemons
+        self._counts_any = settings.activity == "any"
         if self._limit is not None and self.lru is None:
             self.lru = OrderedDict.fromkeys(self._entities())
         self.evict()
@@ -95,12 +97,22 @@ class Passivation:
         self.tick += 1
         oldest = self.tick - SWEEPS
         for entity in () if self._is_exempt else self._entities():
+            if self._counts_any:
+                self._note_activity(entity)
             if entity.used < oldest:
                 if entity.is_busy:
                     entity.used = self.tick
                 else:
                     self._passivate(entity)
         self._sweep_later()
+
+    def _note_activity(self, entity: Entity) -> None:
+        """Count the messages that reached the entity since the last sweep, but were not routed."""
+        cell = entity.cell
+        if cell is not None and cell.release_mailbox() and entity.used < self.tick - 1:
+            entity.used = self.tick - 1
+            if self.lru is not None and entity in self.lru:
+                self.lru.move_to_end(entity)
 
     def close(self) -> None:
         """Cancel the timers."""

@@ -15,6 +15,7 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor
 from node.actors.ref import ActorRef
 from node.actors.spawning import is_persistent
+from node.actors.supervision import Escalate, Restart, Resume, Stop, Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore, ProxyRequested
 from node.errors import SettingsError
 from node.leases.store_names import StoreNames
@@ -78,6 +79,7 @@ class Singletons:
         lease: str | bool | LeaseBackend | None = None,
         acquire_retry_interval_s: float | None = None,
         on_lease_lost: Literal["stop", "drain"] = "stop",
+        supervision: Supervision | None = None,
     ) -> ActorRef[Any]:
         """Make this member a candidate to host `actor(*args)`, and return the singleton's ref.
 
@@ -100,26 +102,19 @@ class Singletons:
             on_lease_lost: "stop" returns the unhandled messages to the proxy for the next instance.
                 "drain" handles them with `authority.held` False, *while another instance may
                 already run*, unless the loss was noticed late or the member has no contact.
+            supervision: Handles the instance's failures, as in `ActorSystem.spawn`. If a failing
+                message stops the instance, its other messages go to the next one.
 
         Raises:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
-            TypeError: The actor's constructor does not accept `args`.
+            TypeError: The actor's constructor does not accept `args`, or `supervision` is invalid.
         """
         self._runtime.check_thread()
         _check_singleton(type_name)
         check_actor(actor, args)
-        kind = SingletonKind(actor, tuple(args), role, self._chosen_lease(lease))
-        known = self._host.kinds.get(type_name)
-        if known is not None and known != kind:
-            differs = " and ".join(
-                each.name
-                for each in fields(kind)
-                if getattr(known, each.name) != getattr(kind, each.name)
-            )
-            raise SettingsError(
-                f"type_name={type_name!r} is already started with a different {differs} "
-                f"({known.actor.__qualname__}); use another name for the second singleton"
-            )
+        check_strategy(supervision, "a singleton")
+        kind = SingletonKind(actor, tuple(args), role, self._chosen_lease(lease), supervision)
+        self._check_unchanged(type_name, kind)
         settings = self._settings.singleton(role)
         chosen: dict[str, Any] = {
             "hand_over_timeout_s": hand_over_timeout_s,
@@ -144,6 +139,19 @@ class Singletons:
         proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
         self._offer(type_name, kind, settings)
         return proxy.ref
+
+    def _check_unchanged(self, type_name: str, kind: SingletonKind) -> None:
+        known = self._host.kinds.get(type_name)
+        if known is not None and known != kind:
+            differs = " and ".join(
+                each.name
+                for each in fields(kind)
+                if getattr(known, each.name) != getattr(kind, each.name)
+            )
+            raise SettingsError(
+                f"type_name={type_name!r} is already started with a different {differs} "
+                f"({known.actor.__qualname__}); use another name for the second singleton"
+            )
 
     def _offer(self, type_name: str, kind: SingletonKind, settings: SingletonSettings) -> None:
         """Become a candidate. For a persistent actor that waits until the journal is agreed."""
@@ -353,6 +361,15 @@ def _check_singleton(type_name: str) -> None:
         raise SettingsError(
             f"invalid type_name={type_name!r}: the prefix {COORDINATOR_PREFIX!r} is reserved for "
             "shard coordinators; use another name"
+        )
+
+
+def check_strategy(supervision: Supervision | None, what: str) -> None:
+    """Raise `TypeError` for a strategy that an actor without siblings cannot have."""
+    if supervision is not None and not isinstance(supervision, Restart | Stop | Resume | Escalate):
+        raise TypeError(
+            f"invalid supervision={supervision!r} for {what}: expected Restart(), Stop(), "
+            "Resume() or Escalate()"
         )
 
 

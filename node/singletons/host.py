@@ -10,7 +10,7 @@ from node.actors.actor import Actor
 from node.actors.events import ActorFailed
 from node.actors.hand_over import HandOver
 from node.actors.ref import ActorRef
-from node.actors.supervision import StopCause, StopReason
+from node.actors.supervision import StopCause, StopReason, Supervision
 from node.singletons.proxy import PREFIX, SingletonProxies
 from singleton.effects import StartInstance, StopInstance
 from singleton.effects import StopCause as InstanceStop
@@ -42,6 +42,7 @@ class SingletonKind:
     args: tuple[object, ...]
     role: str | None
     lease: object = None  # the `lease` argument
+    supervision: Supervision | None = None
 
 
 class SingletonHost:
@@ -82,6 +83,7 @@ class SingletonHost:
                 gated=True,
                 authority=self._leases.authority(name),
                 hand_over=hand_over,
+                supervision=kind.supervision,
                 on_started=lambda: self._started(name, attempt),
                 on_stopped=lambda reason: self._ended(key, reason, hand_over.state),
             )

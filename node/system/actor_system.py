@@ -222,7 +222,8 @@ class ActorSystem:
 
         Args:
             name: Defaults to `$1`, `$2` and so on.
-            supervision: Handles failures, including the constructor's. The default is `Restart()`.
+            supervision: Handles failures, including the constructor's. The default is
+                `Restart(starts_only=True)`.
             mailbox_max: The mailbox's capacity. It is unbounded by default.
             when_full: What a full mailbox does with a message: "drop" makes it a dead letter (the
                 default), "fail" makes `tell` raise, and "wait" makes `await ref.send` wait.

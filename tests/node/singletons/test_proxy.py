@@ -671,10 +671,11 @@ def test_returned_messages_displace_the_newest_from_a_full_buffer(trio: Trio) ->
         (StopCause.HANDED_OVER, 0),
         (StopCause.LEAVING, 0),
         (StopCause.STOPPED, 0),
-        (StopCause.FAILED, 1),
+        (StopCause.FAILED, 0),
+        (StopCause.DOWNED, 1),
     ],
 )
-def test_messages_are_returned_unless_the_instance_failed(
+def test_messages_are_returned_if_another_instance_follows(
     trio: Trio, cause: StopCause, letters: int
 ) -> None:
     trio.start(A)
