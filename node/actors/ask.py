@@ -1,8 +1,16 @@
-"""The two kinds of pending ask, local and remote. Only the first reply or failure counts."""
+"""The two kinds of pending ask, local and remote. Only the first reply or failure counts.
+
+Both know when the caller stops waiting. `life_s` is the time that the ask had left when it reached
+this member, and `late_at` is the clock reading at which half of that has passed. A mailbox compares
+only `late_at` until then. It is infinite for an ask that does not expire.
+
+`trace` is an opaque trace context, which follows the ask to every member that it passes.
+"""
 
 from __future__ import annotations
 
 import asyncio
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId
@@ -13,6 +21,8 @@ from node.serialization.schema import ValueSchema
 if TYPE_CHECKING:
     from node.actors.ref import ActorRef
     from node.actors.routing import Replying
+
+TRACE_BYTES_MAX = 600
 
 
 class LocalAsk:
@@ -30,9 +40,12 @@ class LocalAsk:
         "corr",
         "error",
         "future",
+        "late_at",
+        "life_s",
         "node",
         "schema",
         "timeout_s",
+        "trace",
         "value",
     )
 
@@ -52,6 +65,8 @@ class LocalAsk:
         self.error: TenureError | None = None
         self.corr = 0
         self.node: NodeId | None = None
+        self.life_s = self.late_at = inf
+        self.trace: bytes | None = None
 
     def answer(self, value: object) -> None:
         """Complete the ask. A reply of the wrong type fails it and raises `MessageError`; only flat
@@ -89,14 +104,26 @@ class LocalAsk:
 class RemoteAsk:
     """An ask from `node`, whose reply is sent back with the correlation id `corr`."""
 
-    __slots__ = ("_is_done", "_remote", "cls", "corr", "node")
+    __slots__ = ("_is_done", "_remote", "cls", "corr", "late_at", "life_s", "node", "trace")
 
-    def __init__(self, remote: Replying, node: NodeId, corr: int, cls: type) -> None:
+    def __init__(
+        self,
+        remote: Replying,
+        node: NodeId,
+        corr: int,
+        cls: type,
+        life_s: float = inf,
+        late_at: float = inf,
+        trace: bytes | None = None,
+    ) -> None:
         self._remote = remote
         self._is_done = False
         self.node = node
         self.corr = corr
         self.cls = cls
+        self.life_s = life_s
+        self.late_at = late_at
+        self.trace = trace
 
     def answer(self, value: object) -> None:
         """Send the reply. One of the wrong type fails the ask and raises `MessageError`."""
@@ -116,9 +143,20 @@ class RemoteAsk:
             self._is_done = True
             self._remote.send_failure(self.node, self.corr, error)
 
-    def hand_on(self) -> None:
-        """Leave the reply to the node that the ask was forwarded to."""
+    def hand_on(self) -> RemoteAsk:
+        """Leave the reply to the node that the ask is forwarded to.
+
+        Returns a replacement, which owes the reply if the link drops the message.
+        """
         self._is_done = True
+        return RemoteAsk(
+            self._remote, self.node, self.corr, self.cls, self.life_s, self.late_at, self.trace
+        )
 
 
 Asker = LocalAsk | RemoteAsk
+
+
+def time_left_s(asker: Asker, now: float) -> float:
+    """Return the seconds until an ask expires: 0 or less once it has, `inf` if never."""
+    return asker.late_at + asker.life_s / 2 - now

@@ -189,8 +189,8 @@ class ActorRef(Extension, Generic[M_contra]):
         if kind in KEYED and getattr(message, KEYED[kind]) is not None:
             return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
-        timers = runtime.ask_timers
-        timers.add(pending, timeout_s)
+        now = runtime.ask_timers.add(pending, timeout_s)
+        pending.life_s, pending.late_at = timeout_s, now + timeout_s / 2
         try:
             cell = self._cell  # `dispatch`, inlined
             if cell is not None:

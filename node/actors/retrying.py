@@ -43,6 +43,12 @@ class _Attempt(LocalAsk):
         self.link: object = None
         self.copies: list[LocalAsk] = []
         self.copy_at = runtime.clock() + SILENCE_S
+        self._limit(self)
+
+    def _limit(self, ask: LocalAsk) -> None:
+        """Let an attempt or a copy expire when the caller stops waiting."""
+        ask.life_s = self.deadline - self.runtime.clock()
+        ask.late_at = self.deadline - ask.life_s / 2
 
     def arm(self) -> None:
         if self.corr and self.node is not None:
@@ -66,6 +72,8 @@ class _Attempt(LocalAsk):
         copy.future.add_done_callback(
             lambda _: self.complete(copy.value) if copy.error is None else self.fail(copy.error)
         )
+        self._limit(copy)
+        copy.trace = self.trace
         self.copies.append(copy)
         self.copy_at = self.runtime.clock() + SILENCE_S * 2 ** len(self.copies)
         assert self.asked is not None

@@ -55,8 +55,11 @@ class TimerWheel:
     def __len__(self) -> int:
         return sum(map(len, self._buckets.values()))
 
-    def add(self, entry: Entry, timeout_s: float) -> None:
-        """Call `entry.expire()` after `timeout_s` seconds, unless the entry is removed first."""
+    def add(self, entry: Entry, timeout_s: float) -> float:
+        """Call `entry.expire()` after `timeout_s` seconds, unless the entry is removed first.
+
+        Returns the current time, which saves the caller a clock read.
+        """
         now = self._clock()
         if timeout_s == self._timeout_s and now < self._same_until:
             bucket = self._bucket
@@ -64,6 +67,7 @@ class TimerWheel:
             bucket = self._find_bucket(now, timeout_s)
         bucket[entry] = None
         entry.bucket = bucket
+        return now
 
     def _find_bucket(self, now: float, timeout_s: float) -> Bucket:
         """Find or create the bucket for this timeout, and cache it."""

@@ -22,6 +22,13 @@ Version 3 adds shapes (`node.serialization.shapes`), so that fields are matched 
 - A message or reply in general form ends with a shape number, or with the shape itself if the
   table is full.
 
+Version 4 adds flow control and tracing:
+
+- A short ask continues with the seconds that it has left, as a float, and optionally its trace
+  context. The time is relative, so the members' clocks need not agree.
+- A message in general form may continue with a map whose keys are `LIFE`, `TRACE` and `CREDIT`.
+  Unknown keys are ignored.
+
 A large message (`node.transport.chunking`) has the general form, with extension type 2 as the
 placeholder for its n-th part.
 """
@@ -71,6 +78,10 @@ class Kind(enum.IntEnum):
 
 SHORT_TELL, SHORT_ASK, SHORT_REPLY = 16, 17, 18
 DEFINE_TARGET, DEFINE_TAG, DEFINE_SENDER, DEFINE_SHAPE = 19, 20, 21, 22
+FLOW_VERSION = 4
+LIFE, TRACE, CREDIT = 0, 1, 2
+
+Extras = dict[int, object]
 
 
 class Envelope(NamedTuple):
@@ -124,17 +135,25 @@ class Codec:
         return taken
 
     def encode(
-        self, envelope: Envelope, shape: bytes | None = None, field: int | bytes | None = None
+        self,
+        envelope: Envelope,
+        shape: bytes | None = None,
+        field: int | bytes | None = None,
+        extras: Extras | None = None,
     ) -> bytes:
         """Serialize an envelope in the general form.
 
-        `shape` describes its body. `field`, if given, is appended to refer the peer to that shape.
-        Raises `MessageError`, naming the limit, for an envelope that a receiver would reject.
+        `shape` describes its body. `field`, if given, is appended to refer the peer to that shape,
+        and then `extras`. Raises `MessageError`, naming the limit, for an envelope that a receiver
+        would reject.
         """
         if len(envelope.path) > PATH_MAX:
             check_path(envelope.path)
         try:
-            payload = self.pack(envelope if field is None else (*envelope, field))
+            if extras:
+                payload = self.pack((*envelope, field, extras))
+            else:
+                payload = self.pack(envelope if field is None else (*envelope, field))
         except (TypeError, ValueError, OverflowError) as error:
             self.taken = []
             raise unpackable(envelope.tag or "answer", error) from error

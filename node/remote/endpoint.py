@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from math import inf
 from typing import Any
 
 from gossip.membership import NodeId
-from node.actors.ask import Asker, LocalAsk, RemoteAsk
+from node.actors.ask import Asker, LocalAsk, RemoteAsk, time_left_s
 from node.actors.events import Unreadable, Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
@@ -17,12 +18,16 @@ from node.errors import (
 )
 from node.remote.codec import (
     ENVELOPE_BYTES_MAX,
+    FLOW_VERSION,
     HOPS_MAX,
+    LIFE,
     SHORT_ASK,
     SHORT_TELL,
     TEMP,
+    TRACE,
     Codec,
     Envelope,
+    Extras,
     Kind,
     unpackable,
 )
@@ -142,7 +147,13 @@ class Remote:
                 return
         corr = next(self._numbers)
         try:
-            payload = codec.pack((SHORT_ASK, ref.target, tag.number, tag.pack(message), corr))
+            fields: tuple[object, ...]
+            fields = (SHORT_ASK, ref.target, tag.number, tag.pack(message), corr, ask.life_s)
+            if link.version < FLOW_VERSION:
+                fields = fields[:5]
+            elif ask.trace is not None:
+                fields += (ask.trace,)
+            payload = codec.pack(fields)
         except (TypeError, ValueError, OverflowError) as error:
             codec.take_parts()
             raise unpackable(require_wire_name(type(message)), error) from error
@@ -190,19 +201,30 @@ class Remote:
         envelope = tuple.__new__(  # skips the generated constructor, a Python function
             Envelope, (kind, delivery.path, delivery.uid, sender, corr, tag, body, delivery.hops)
         )
-        payload = self._links.encode(open_link, envelope, shape)
+        extras = None
+        if open_link is not None and open_link.version >= FLOW_VERSION:
+            extras = self._extras(delivery)
+        payload = self._links.encode(open_link, envelope, shape, extras)
         if open_link is None:
             self._codec.take_parts()
             self._unsent(node, delivery, link)
             return
         if isinstance(asker, RemoteAsk):
-            asker.hand_on()
-            # If the link drops the message, this node owes the reply again.
-            delivery.asker = RemoteAsk(self._replies, asker.node, asker.corr, asker.cls)
+            delivery.asker = asker.hand_on()
         elif asker is not None:
             asker.corr, asker.node = corr, node
             self._asks[corr] = asker
         self._links.transmit(open_link, payload, delivery, delivery.path)
+
+    def _extras(self, delivery: Delivery) -> Extras:
+        extras: Extras = {}
+        asker = delivery.asker
+        if asker is not None:
+            if asker.late_at < inf:
+                extras[LIFE] = time_left_s(asker, self._runtime.clock())
+            if asker.trace is not None:
+                extras[TRACE] = asker.trace
+        return extras
 
     def check(self, delivery: Delivery) -> None:
         """Raise the `MessageError` that `send` would raise for a message that is buffered first."""
@@ -210,7 +232,7 @@ class Remote:
         sender = delivery.sender or self._answers_to(None)
         # The numbers are not known yet, so this takes the widest of each.
         widest = Envelope(Kind.ASK, delivery.path, delivery.uid, sender, 2**63, tag, body, HOPS_MAX)
-        self._codec.encode(widest, shape, SHAPES_MAX)
+        self._codec.encode(widest, shape, SHAPES_MAX, self._extras(delivery))
         self._codec.take_parts()
 
     async def room(self, node: NodeId) -> None:

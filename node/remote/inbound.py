@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable
+from math import inf
 from typing import Any
 
 from gossip.membership import NodeId
-from node.actors.ask import Asker, LocalAsk, RemoteAsk
+from node.actors.ask import TRACE_BYTES_MAX, Asker, LocalAsk, RemoteAsk
 from node.actors.cell import Cell
 from node.actors.events import Unreadable, Why
 from node.actors.mailbox import Delivery
@@ -23,11 +24,14 @@ from node.remote.codec import (
     DEFINE_SHAPE,
     DEFINE_TAG,
     DEFINE_TARGET,
+    LIFE,
     SHORT_ASK,
     SHORT_REPLY,
     SHORT_TELL,
+    TRACE,
     Codec,
     Envelope,
+    Extras,
     Kind,
     envelope_of,
 )
@@ -147,7 +151,7 @@ class Inbound:
                 else:
                     self._complete(ask, packed, None)
                 continue
-            if length == 5 and raw[0] == SHORT_ASK and self._short_ask(sender, raw, memory):
+            if 5 <= length <= 6 and raw[0] == SHORT_ASK and self._short_ask(sender, raw, memory):
                 continue
             try:
                 self._take(sender, raw, memory)
@@ -170,9 +174,22 @@ class Inbound:
         corr = raw[4]
         if cell.closed or type(corr) is not int or corr < 0 or type(target) is not _KnownTarget:
             return False
-        asker = RemoteAsk(self._replies, node, corr, type(message))
+        life_s = raw[5] if len(raw) > 5 else inf
+        if type(life_s) is not float:
+            return False
+        late_at = self._runtime.clock() + life_s / 2
+        asker = RemoteAsk(self._replies, node, corr, type(message), life_s, late_at)
         cell.put(Delivery(message, None, asker, target.path, target.uid))
         return True
+
+    def _remote_ask(
+        self, node: NodeId, corr: int, cls: type, life: object = None, trace: object = None
+    ) -> RemoteAsk:
+        """Build the asker of an incoming ask. An invalid time or trace context is ignored."""
+        life_s = float(life) if type(life) is float or type(life) is int else inf
+        context = trace if type(trace) is bytes and len(trace) <= TRACE_BYTES_MAX else None
+        late_at = self._runtime.clock() + life_s / 2
+        return RemoteAsk(self._replies, node, corr, cls, life_s, late_at, context)
 
     def skip(self, sender: NodeId, frame: bytes | memoryview, memory: LinkMemory) -> None:
         """Read only the definitions in a refused frame; later frames may depend on them."""
@@ -222,7 +239,9 @@ class Inbound:
                 self._refused("no envelope", type(raw).__name__)
             else:
                 assert type(raw) is list
-                self._envelope(node, envelope, memory.shapes.get(raw[8]) if len(raw) > 8 else None)
+                shape = memory.shapes.get(raw[8]) if len(raw) > 8 else None
+                extras = raw[9] if len(raw) > 9 and type(raw[9]) is dict else {}
+                self._envelope(node, envelope, shape, extras)
             return
         assert type(raw) is list
         if kind in _DEFINITIONS:
@@ -311,7 +330,7 @@ class Inbound:
             corr = raw[4]
             if type(corr) is not int or corr < 0:
                 raise MessageError("a short ask without a number")
-            asker = RemoteAsk(self._replies, node, corr, tag.cls or object)
+            asker = self._remote_ask(node, corr, tag.cls or object, *raw[5:7])
         elif len(raw) > 4:
             by = known.get(raw[4]) if type(raw[4]) is int else raw[4]
             if not isinstance(by, ActorRef):
@@ -379,16 +398,20 @@ class Inbound:
             "cannot read a message", path, type=tag[:200], member=node.address, error=str(error)
         )
 
-    def _envelope(self, sender: NodeId, envelope: Envelope, shape: Shape | None) -> None:
+    def _envelope(
+        self, sender: NodeId, envelope: Envelope, shape: Shape | None, extras: Extras
+    ) -> None:
         kind = envelope.kind
         if kind is Kind.TELL or kind is Kind.ASK:
-            self._message(sender, envelope, shape)
+            self._message(sender, envelope, shape, extras)
         elif kind is Kind.REPLY or kind is Kind.FAIL:
             self._answer(envelope, shape)
         else:
             self._death_watch.receive(sender, envelope)
 
-    def _message(self, node: NodeId, envelope: Envelope, shape: Shape | None) -> None:
+    def _message(
+        self, node: NodeId, envelope: Envelope, shape: Shape | None, extras: Extras
+    ) -> None:
         sender = envelope.sender
         asker: Asker | None = None
         try:
@@ -408,7 +431,7 @@ class Inbound:
                 )
             return
         if envelope.kind is Kind.ASK:
-            asker, sender = self._asker(node, envelope, type(message)), None
+            asker, sender = self._asker(node, envelope, type(message), extras), None
         delivery = Delivery(message, sender, asker, envelope.path, envelope.uid, envelope.hops)
         if shape is None:
             self._warn_of_count(node, type(message), envelope.body)
@@ -416,14 +439,15 @@ class Inbound:
             delivery.original = _original(message, envelope.body, shape)
         self._runtime.deliver(delivery, node)
 
-    def _asker(self, node: NodeId, envelope: Envelope, cls: type) -> Asker | None:
+    def _asker(self, node: NodeId, envelope: Envelope, cls: type, extras: Extras) -> Asker | None:
         """Return the asker of an incoming ask. It is local if a former singleton host forwarded
         this node's own ask back to it.
         """
         sender = envelope.sender
         if sender is not None and sender.is_local:
             return self._asks.pop(envelope.corr, None)
-        return RemoteAsk(self._replies, node if sender is None else sender.node, envelope.corr, cls)
+        origin = node if sender is None else sender.node
+        return self._remote_ask(origin, envelope.corr, cls, extras.get(LIFE), extras.get(TRACE))
 
     def _answer(self, envelope: Envelope, shape: Shape | None) -> None:
         ask = self._asks.pop(envelope.corr, None)

@@ -22,6 +22,7 @@ from node.remote.codec import (
     V2_ENVELOPE_BYTES_MAX,
     Codec,
     Envelope,
+    Extras,
 )
 from node.serialization.payloads import (
     check_path,
@@ -70,12 +71,18 @@ class Links:
         """Return whether no member is known at this address."""
         return self._data_link(node) is None and not self.is_closed
 
-    def encode(self, link: DataLink | None, envelope: Envelope, shape: bytes | None) -> bytes:
+    def encode(
+        self,
+        link: DataLink | None,
+        envelope: Envelope,
+        shape: bytes | None,
+        extras: Extras | None = None,
+    ) -> bytes:
         """Serialize an envelope in general form for `link`, which is None if it will not be
         sent."""
         if link is None or shape is None:
             return self._codec.encode(envelope, shape)
-        payload = self._codec.encode(envelope, shape, self.shape_field(link, shape))
+        payload = self._codec.encode(envelope, shape, self.shape_field(link, shape), extras)
         if len(payload) > V2_ENVELOPE_BYTES_MAX and link.version < 3:
             self._codec.take_parts()
             raise MessageError(

@@ -64,13 +64,14 @@ async def node(versions: tuple[int, int], seed: str | None = None) -> AsyncItera
 @pytest.mark.parametrize(
     ("one", "other", "spoken"),
     [
-        (NOW, NOW, 3),
+        (NOW, NOW, 4),
         (OLD, NOW, 1),
         (NOW, OLD, 1),
         ((1, 2), NOW, 2),
         (NOW, (1, 2), 2),
-        (NEXT, NOW, 3),
-        (NOW, NEXT, 3),
+        (NOW, (1, 3), 3),
+        (NEXT, NOW, 4),
+        (NOW, NEXT, 4),
     ],
 )
 async def test_neighbouring_versions_understand_each_other(
