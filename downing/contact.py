@@ -8,6 +8,9 @@ sides share a member, so the old instance stops before the new one starts.
 The grantors must survive both in the current view and in the *base*, the last view that all members
 agreed on. Otherwise two sides could count different electorates. The last grant of a departed
 member stays valid until it expires, so a host keeps running while a smaller view is being agreed.
+
+The grace period after a grant is requested and granted in the same way. A member whose actors run
+no coroutine does not request it, and can be replaced as soon as its grants have expired.
 """
 
 from __future__ import annotations
@@ -31,7 +34,9 @@ ROUNDS_MAX = 64
 class Contact:
     """The pings and grants of one node.
 
-    Contact lasts until `until`. `given` holds the time of our last grant to each peer.
+    Contact lasts until `until`. `given` holds the time of our last grant to each peer, and
+    `given_grace` the peers that got the grace period with one. `has_grace` says that our latest
+    contact included it.
 
     The base does not change once `crashes` finds that crashed members may have downed this one.
     With `verifies_crashes` it also waits for `crashes_verified` after a member crashed without a
@@ -51,6 +56,8 @@ class Contact:
         self.base: tuple[Member, ...] | None = None
         self.base_digest = 0
         self.given: dict[NodeId, float] = {}
+        self.given_grace: set[NodeId] = set()
+        self.has_grace = False
         self.refusals: dict[NodeId, Grant] = {}
         self.crashes = Crashes(strategy)
         self._verifies_crashes = verifies_crashes
@@ -62,6 +69,8 @@ class Contact:
         self._targets: list[NodeId] = []
         self._is_active = False
         self._asks_all = False
+        self._wants_grace = False
+        self._grace_from = math.inf  # the first round that asked for the grace period
         self._offset = 0
         self._seq = 0
         self._sent_at: dict[int, float] = {}
@@ -89,6 +98,11 @@ class Contact:
             self._next_at = self._relay_at = math.inf
         elif not was_active or hurries:
             self.hurry(now)
+
+    def want_grace(self, now: float) -> None:
+        """Ask for the grace period in every ping from now on."""
+        self._wants_grace = True
+        self.hurry(now)
 
     def hurry(self, now: float) -> None:
         """Begin the next round as soon as possible."""
@@ -119,6 +133,7 @@ class Contact:
         for node in [n for n in self.given if n not in known]:
             if now - self.given[node] > self._settings.quiet_needed_s:
                 del self.given[node]
+                self.given_grace.discard(node)
         self.hurry(now)
 
     def _grantors(self, view: MembershipView, now: float) -> Collection[NodeId]:
@@ -165,6 +180,8 @@ class Contact:
         self._relay_at = min(now + self._settings.ack_timeout_s, self._next_at)
         self._seq += 1
         self._sent_at[self._seq] = now
+        if self._wants_grace:
+            self._grace_from = min(self._grace_from, now)
         oldest = next(iter(self._sent_at))
         while len(self._sent_at) > ROUNDS_MAX or (
             oldest != self._seq and now - self._sent_at[oldest] > self._settings.contact_s
@@ -175,7 +192,7 @@ class Contact:
         self._asked = tuple(self._chosen())
         for node in [n for n, at in self._granted.items() if self._is_over(at, now)]:
             del self._granted[node]
-        ping = ContactPing(self._seq, self.base_digest)
+        ping = ContactPing(self._seq, self.base_digest, self._wants_grace)
         for node in self._asked:
             self._send(Send(node, ping))
 
@@ -200,7 +217,7 @@ class Contact:
         silent = [node for node in self._asked if self._acked.get(node, -math.inf) < sent_at]
         if not answered:
             return
-        ping = ContactPing(self._seq, self.base_digest)
+        ping = ContactPing(self._seq, self.base_digest, self._wants_grace)
         relays = 0
         for index, node in enumerate(silent):
             for nth in range(min(self._settings.helpers, len(answered))):
@@ -218,6 +235,8 @@ class Contact:
         """Reply to a ping with `grant`."""
         if grant is Grant.GIVEN:
             self.given[sender] = now
+            if ping.needs_grace:
+                self.given_grace.add(sender)
         self._hear_base(ping.base_digest)
         self._send(Send(sender, ContactAck(ping.seq, grant, self.base_digest), via=via))
 
@@ -291,7 +310,7 @@ class Contact:
         voters = self._voters(node for node, at in self._granted.items() if at >= sent_at)
         if self.survives(voters):
             self._is_full = True
-            self.until = max(self.arbiter_until, sent_at + self._settings.contact_s)
+            self._set_until(sent_at + self._settings.contact_s)
 
     def hold_arbiter(self, until: float, now: float) -> None:
         """Set the end of the arbiter lease, which gives contact by itself."""
@@ -300,7 +319,12 @@ class Contact:
 
     def refresh(self, now: float) -> None:
         """Recompute `until` from all valid grants."""
-        self.until = max(self.arbiter_until, self._granted_until(now))
+        self._set_until(self._granted_until(now))
+
+    def _set_until(self, granted_until: float) -> None:
+        self.until = max(self.arbiter_until, granted_until)
+        if granted_until > -math.inf:  # the oldest grant that is needed decides
+            self.has_grace = granted_until >= self._grace_from + self._settings.contact_s
 
     def _granted_until(self, now: float) -> float:
         if self._view is None:

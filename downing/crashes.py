@@ -17,6 +17,7 @@ from collections.abc import Collection, Iterable
 
 from downing.strategies import Strategy
 from downing.view import counted
+from gossip.evidence import SUPERVISED
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 
 
@@ -78,8 +79,11 @@ class Crashes:
 
 
 def can_prove_crashes(members: Iterable[Member]) -> bool:
-    """True if two members share a kernel and a PID or network namespace."""
-    known = [member for member in members if member.boot_id and member.status < Status.DOWN]
+    """True if a member is supervised, or two share a kernel and a PID or network namespace."""
+    live = [member for member in members if member.status < Status.DOWN]
+    if any(SUPERVISED in member.types for member in live):
+        return True
+    known = [member for member in live if member.boot_id]
     by_pid_ns = {(member.boot_id, member.pid_ns) for member in known}
     by_net_ns = {(member.boot_id, member.net_ns) for member in known}
     return min(len(by_pid_ns), len(by_net_ns)) < len(known)

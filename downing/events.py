@@ -1,11 +1,12 @@
 """Events and effects of the downing machine.
 
-It also receives `MembershipView`, `PeerMessage`, `Paused` and `LinkChanged`, and emits `Send`,
-`Publish` and `Exit`, all from `gossip`.
+It also receives `MembershipView`, `PeerMessage`, `Paused`, `LinkChanged` and `PortRefused`, and
+emits `Send`, `Publish` and `Exit`, all from `gossip`.
 """
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass
 
 from gossip.membership import Cause, NodeId
@@ -18,6 +19,11 @@ class ContactWanted:
     """Whether a singleton or entity runs here, or is about to."""
 
     wanted: bool
+
+
+@dataclass(frozen=True, slots=True)
+class GraceWanted:
+    """Singletons or entities here run coroutines, whose cleanup needs the grace period."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,9 +82,13 @@ class DownedListUpdated:
 
 @dataclass(frozen=True, slots=True)
 class SetContact:
-    """Singletons and entities may run only before this time."""
+    """Singletons and entities may run only before `until`.
+
+    `grace_limit_s` shortens their grace period for as long as the grantors do not know of it.
+    """
 
     until: float
+    grace_limit_s: float = math.inf
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,6 +16,7 @@ from __future__ import annotations
 import math
 from collections import Counter
 from collections.abc import Callable, Collection
+from dataclasses import replace
 from typing import Any
 
 from downing import events, messages
@@ -40,7 +41,7 @@ from downing.strategies import (
 )
 from downing.view import COUNTED, PartitionView, addresses
 from gossip.effects import Paused, PeerMessage, Publish, Send
-from gossip.events import Exit, LinkChanged
+from gossip.events import Exit, LinkChanged, PortRefused
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 
 DOWNED_EXIT = 10
@@ -78,6 +79,8 @@ class DowningMachine:
         self._out: list[object] = []
         self._emit = emit = self._out.append
         self._keeps_list = has_store and isinstance(strategy, LeaseMajority)
+        # Under `lease-majority`, a crashed holder's lease must expire before the others ask for it.
+        self._heeds_refusals = strategy is not None and not isinstance(strategy, LeaseMajority)
         # Level none never consults contact, so any strategy will do there.
         self._contact = Contact(
             strategy or DownAll(), settings, emit, verifies_crashes=self._keeps_list
@@ -103,7 +106,7 @@ class DowningMachine:
         self._exit_reason = ""
         self._deadline = math.inf
         # The values last emitted, so that only changes are.
-        self._contact_until = -math.inf
+        self._set_contact = self._current_contact()
         self._has_contact = False
         self._noted: frozenset[NodeId] = frozenset()
         self._warnings: tuple[str, ...] = ()
@@ -123,6 +126,11 @@ class DowningMachine:
                 self._contact.hurry(now)
             case LinkChanged():
                 self._links.probed(event.peer, directly=event.works)
+            case PortRefused():
+                if self._heeds_refusals:
+                    self._stability.refusing.add(event.peer)
+            case events.GraceWanted():
+                self._contact.want_grace(now)
             case events.ContactWanted():
                 self._needs_contact = event.wanted
             case events.DownRequested() if event.subject == self.self_id:
@@ -178,6 +186,7 @@ class DowningMachine:
     def _on_view(self, view: MembershipView, now: float) -> None:
         before, self._latest_view, self.self_id = self._latest_view, view, view.self_id
         self._contact.view_changed(view, now)
+        self._stability.refusing &= view.unreachable | view.suspects
         if before and before.unreachable == view.unreachable and before.members == view.members:
             return
         alive = set(filter(self._is_alive, view.by_id))
@@ -319,7 +328,8 @@ class DowningMachine:
         subjects = [node for node in proposal.subjects if node != self.self_id]
         self._promises.promise(subjects, self._contact.given, now)
         promise = self._promises.as_told(proposal.round, subjects, self._contact.given, now)
-        self._emit(Send(sender, promise, via=via))
+        without_grace = tuple(node for node in subjects if node not in self._contact.given_grace)
+        self._emit(Send(sender, replace(promise, without_grace=without_grace), via=via))
 
     def _may_decide(self, sender: NodeId, subjects: Collection[NodeId] = ()) -> bool:
         """True if `sender` is not doomed here, and no lower address is left that could lead."""
@@ -338,7 +348,9 @@ class DowningMachine:
             self._promises.reported(sender, (n for n, _ in promise.promises if self._is_alive(n)))
         elif self._round is None or promise.round != self._round.number:
             self.ignored["promise of another round"] += 1
-        elif not self._round.promised(sender, promise.promises, now):
+        elif not self._round.promised(
+            sender, promise.promises, now, self._stability.refusing & {*promise.without_grace}
+        ):
             self.ignored["promise of one not asked"] += 1
 
     def _on_link_failed(self, sender: NodeId, peer: NodeId, now: float) -> None:
@@ -442,14 +454,19 @@ class DowningMachine:
         ping_all = is_deciding or self._links.needs_pings
         contact.ask(now, wanted=self._needs_contact, all_members=ping_all)
         contact.tick(now)
-        if contact.until != self._contact_until:
-            self._contact_until = contact.until
-            self._emit(events.SetContact(contact.until))
+        if (current := self._current_contact()) != self._set_contact:
+            self._set_contact = current
+            self._emit(current)
         held, was_held = contact.until > now, self._has_contact
         self._has_contact = held
         if held is not was_held and self._needs_contact:
             self.counters["contact-gained" if held else "contact-lost"] += 1
             self._emit(Publish(events.ContactChanged(held, contact.explain(now))))
+
+    def _current_contact(self) -> events.SetContact:
+        is_short = self._heeds_refusals and not self._contact.has_grace
+        limit_s = self.settings.short_grace_s if is_short else math.inf
+        return events.SetContact(self._contact.until, limit_s)
 
     def _next_deadline(self, now: float) -> float:
         due = [self._contact.deadline]
@@ -630,7 +647,8 @@ class DowningMachine:
 
     def _silenced_by_promises(self, subjects: frozenset[NodeId], now: float) -> set[NodeId]:
         """Run the promise round, and return the subjects that may be marked down."""
-        self._promises.promise(sorted(subjects), self._contact.given, now)
+        without_grace = self._stability.refusing - self._contact.given_grace
+        self._promises.promise(sorted(subjects), self._contact.given, now, without_grace)
         if self._round is None or self._round.subjects != subjects:
             self.counters["rounds"] += 1
             self._round_number += 1
@@ -672,7 +690,7 @@ class DowningMachine:
     def state(self, now: float) -> dict[str, Any]:
         """The `downing` object of `/cluster`."""
         stable_s = max(0.0, now - self._stability.changed_at)
-        left_s = max(0.0, self.settings.down_after_s - stable_s)
+        left_s = max(0.0, self._stability.stable_at - now)
         base, until = self._contact.base, self._contact.until
         doomed = self.doomed if self.strategy else self._orders.accepted.keys()
         contact = {

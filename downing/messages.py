@@ -22,10 +22,14 @@ class Grant(enum.IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class ContactPing:
-    """Request a grant. `base_digest` identifies the last view that the sender saw converge."""
+    """Request a grant. `base_digest` identifies the last view that the sender saw converge.
+
+    `needs_grace` asks for time to clean up coroutines after the grant has expired.
+    """
 
     seq: int
     base_digest: int
+    needs_grace: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,10 +54,12 @@ class PromiseDown:
     """Permanent promises, each with the seconds since the sender's last grant to the subject.
 
     This replies to the `ProposeDown` of `round`. Round 0 is a reminder to the current decider.
+    `without_grace` lists the subjects to which the sender never granted the grace period.
     """
 
     round: int
     promises: tuple[tuple[NodeId, float], ...]
+    without_grace: tuple[NodeId, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ own to the current decider, which carries them out.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from downing.messages import PromiseDown, ProposeDown
@@ -19,6 +19,12 @@ from gossip.membership import MembershipView, NodeId
 REMINDERS_MIN = 2  # one member's report of its promise does not doom a healthy member
 DIRECT_TRIES = 1
 """After this many direct attempts, a proposal is also relayed."""
+
+
+def _quiet_needed_s(
+    settings: DowningSettings, subject: NodeId, without_grace: Container[NodeId]
+) -> float:
+    return settings.short_quiet_s if subject in without_grace else settings.quiet_needed_s
 
 
 @dataclass(slots=True)
@@ -77,7 +83,11 @@ class Round:
             self._resend_at = math.inf
 
     def promised(
-        self, sender: NodeId, promises: Iterable[tuple[NodeId, float]], now: float
+        self,
+        sender: NodeId,
+        promises: Iterable[tuple[NodeId, float]],
+        now: float,
+        without_grace: Container[NodeId] = (),
     ) -> bool:
         """Record a member's promises. Return False if it was not asked."""
         promiser = self._asked.get(sender)
@@ -85,7 +95,8 @@ class Round:
             return False
         for subject, quiet_s in promises:
             if subject in self.subjects and quiet_s >= 0.0:
-                ready_at = now + max(0.0, self._settings.quiet_needed_s - quiet_s)
+                needed_s = _quiet_needed_s(self._settings, subject, without_grace)
+                ready_at = now + max(0.0, needed_s - quiet_s)
                 promiser.ready_at.setdefault(subject, ready_at)
         return True
 
@@ -129,13 +140,18 @@ class Promises:
         self._settings = settings
 
     def promise(
-        self, subjects: Iterable[NodeId], given: Mapping[NodeId, float], now: float
+        self,
+        subjects: Iterable[NodeId],
+        given: Mapping[NodeId, float],
+        now: float,
+        without_grace: Container[NodeId] = (),
     ) -> None:
         """Promise never to grant `subjects` contact again."""
         for subject in subjects:
             if subject not in self.made and len(self.made) < self._settings.subjects_max:
                 given_at = given.get(subject, -math.inf)
-                self.made[subject] = max(now, given_at + self._settings.quiet_needed_s)
+                needed_s = _quiet_needed_s(self._settings, subject, without_grace)
+                self.made[subject] = max(now, given_at + needed_s)
         if self.made and self.remind_at == math.inf:
             self.remind_at = now + self._settings.doomed_told_s
 

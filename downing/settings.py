@@ -8,7 +8,9 @@ PRESETS: dict[str, dict[str, float]] = {
     "local": {},
     "lan": {},
     "wan": {"down_after_s": 10.0, "contact_s": 6.0},
+    "fast": {"down_after_s": 1.5, "contact_s": 1.0},
 }
+SHORT_GRACE_SHARE = 0.08  # of contact_s
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,3 +74,13 @@ class DowningSettings:
         """The time after a grant by which, on any clock, its holder has lost contact and its
         cancelled handlers have finished their cleanup."""
         return (self.contact_s + self.grace_s) * (1.0 + self.clock_margin)
+
+    @property
+    def short_grace_s(self) -> float:
+        """The grace period of a member that has not asked for one, because it runs no coroutine."""
+        return min(self.grace_s, SHORT_GRACE_SHARE * self.contact_s)
+
+    @property
+    def short_quiet_s(self) -> float:
+        """Like `quiet_needed_s`, for a holder that has not asked for the grace period."""
+        return (self.contact_s + self.short_grace_s) * (1.0 + self.clock_margin)

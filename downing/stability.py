@@ -18,6 +18,7 @@ class Stability:
         self.lost: frozenset[NodeId] = frozenset()  # unreachable, and not down yet
         self.changed_at = math.inf  # the last change of `lost` or of the voters
         self.exit_at = math.inf  # set while this side would lose
+        self.refusing: set[NodeId] = set()  # doubted members whose port has refused us
         self._settings = settings
         self._voters: frozenset[NodeId] | None = None
         self._began_at = math.inf  # the start of the undecided partition
@@ -26,8 +27,14 @@ class Stability:
 
     @property
     def stable_at(self) -> float:
-        """When the view will have been stable for long enough to decide."""
-        return self.changed_at + self._settings.down_after_s
+        """When the view will have been stable for long enough to decide.
+
+        A refused port is no proof of a crash, but it makes a return unlikely. The wait then lasts
+        only as long as the last grants, for which a takeover has to wait anyway.
+        """
+        settings = self._settings
+        is_refused = self.lost and self.lost <= self.refusing
+        return self.changed_at + (settings.contact_s if is_refused else settings.down_after_s)
 
     def view_changed(self, view: MembershipView, before: MembershipView | None, now: float) -> bool:
         """Apply a new view. Return True if it restarts the wait for a stable view."""

@@ -266,6 +266,13 @@ class LinkChanged:
 
 
 @dataclass(frozen=True, slots=True)
+class PortRefused:
+    """A member's link ended and its port refused a dial, as after a crash or behind a firewall."""
+
+    peer: NodeId
+
+
+@dataclass(frozen=True, slots=True)
 class HeardNobody:
     """No member has sent anything, so this node is probably isolated. Published once per outage."""
 

@@ -4,7 +4,8 @@ The kernel of a killed process closes its sockets and refuses its ports. A membe
 and whose port is refused is suspected with the minimum timeout, and is unreachable as soon as up to
 `link_confirmations` peers are refused too. Only its own kernel can prove that it has exited: by a
 pidfd or, without one, by refusing both ports twice, `refusal_gap_s` apart, to a member with the
-same boot id and network namespace.
+same boot id and network namespace. The supervisor that reaped a process passes that proof on to
+other hosts, as `Exited`.
 """
 
 from __future__ import annotations
@@ -12,8 +13,8 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, field
 
-from gossip.events import Dial, Dialled, DialOutcome, WatchProcess
-from gossip.membership import Member, NodeId
+from gossip.events import Dial, Dialled, DialOutcome, PortRefused, WatchProcess
+from gossip.membership import Member, NodeId, Status
 from gossip.messages import LinkAnswer, LinkQuestion
 from gossip.probing import Prober
 from gossip.state import GossipState
@@ -22,6 +23,10 @@ CASE_S = 2.0
 REDIAL_GAP_S = 0.01
 CASES_MAX = 4096
 TAKEN = (DialOutcome.ACCEPTED, DialOutcome.ANSWERED)
+SUPERVISED = "supervised"
+"""The label, among a member's types, which says that a supervisor will report its exit."""
+EXITED_FROM_PROTOCOL = 3
+"""Members of an earlier protocol (release 0.1) do not know `Exited`."""
 
 
 @dataclass(slots=True)
@@ -66,6 +71,21 @@ class LinkEvidence:
             state.out.append(WatchProcess(member.id, member.pid, member.start_ticks))
         else:
             self._unwatched.add(member.id)
+
+    def accepts_exit_report(self) -> bool:
+        """Return True if a supervisor's `Exited` may remove a member without a vote.
+
+        A member of release 0.1 would learn of it by gossip, and continue even if the crashed
+        members had downed it. With a downing strategy, reports therefore wait for its upgrade.
+        """
+        state = self._state
+        is_unsafe = state.settings.downing and any(
+            member.protocol_max < EXITED_FROM_PROTOCOL and member.status < Status.DOWN
+            for member in state.table.members.values()
+        )
+        is_accepted = state.settings.crash_evidence != "never" and not is_unsafe
+        state.counters["exit-reports" if is_accepted else "exit-reports-ignored"] += 1
+        return is_accepted
 
     def watch_refused(self, node: NodeId) -> None:
         """Fall back to refused ports for a process that the kernel cannot watch."""
@@ -121,6 +141,7 @@ class LinkEvidence:
         if case.refused_first_at == math.inf:
             case.refused_first_at = now
             self._prober.suspicions.suspect_at_minimum(event.peer, now)
+            self._state.publish(PortRefused(event.peer))
             self._ask_others(event.peer, case)
         if event.data is DialOutcome.REFUSED:
             case.both_refused_at.append(now)

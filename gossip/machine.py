@@ -290,6 +290,10 @@ class GossipMachine:
                 self._join_message(sender, message, now)
             elif not state.cluster_id or head.cluster_id != state.cluster_id:
                 state.counters["foreign-cluster"] += 1
+            elif type(message) is messages.Exited:
+                if self._evidence.accepts_exit_report():
+                    self._roster.process_ended(events.ProcessEnded(sender), now)
+                return  # the frame is no sign of life, and its head describes no view
             elif state.table.live(sender):
                 self._validator.confirm(sender, sender)
                 self._corroborator.heard(sender)

@@ -267,6 +267,14 @@ class LinkAnswer:
 
 
 @dataclass(frozen=True, slots=True)
+class Exited:
+    """The sender's process has exited. Its supervisor sends this in its name, after reaping it.
+
+    It has no subject: it can concern only the uid that its connection was authenticated for.
+    """
+
+
+@dataclass(frozen=True, slots=True)
 class Relay:
     """Asks a peer to forward an encoded control message to `target`."""
 

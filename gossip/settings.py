@@ -17,6 +17,15 @@ PRESETS: dict[str, dict[str, float]] = {
     },
     # one data centre: the defaults
     "lan": {},
+    # one data centre, for members that are never silent for more than a second or two
+    "fast": {
+        "probe_interval_s": 0.2,
+        "ack_timeout_s": 0.1,
+        "suspicion_mult": 3.0,
+        "gossip_interval_s": 0.1,
+        "dial_timeout_s": 0.1,
+        "redial_interval_s": 0.5,
+    },
     # round trips of up to half a second
     "wan": {
         "probe_interval_s": 2.0,
@@ -112,7 +121,7 @@ class GossipSettings:
 
 
 def preset(name: str) -> GossipSettings:
-    """Return the preset `local`, `lan` or `wan`. Raises ValueError for another name."""
+    """Return the preset `local`, `lan`, `fast` or `wan`. Raises ValueError for another name."""
     if name not in PRESETS:
         raise ValueError(f"preset={name!r} is unknown: choose one of {', '.join(PRESETS)}")
     return replace(GossipSettings(), **PRESETS[name])  # type: ignore[arg-type]

@@ -7,7 +7,8 @@ A *term* is (number, node). The number exceeds every term that a region has acce
 lease's fencing token. In a new term, all members are asked repeatedly for the shards they host.
 Unclaimed shards are not allocated until each member has reported or provably runs nothing; known
 shards keep working. At level none the wait ends after `hand_over_timeout_s` with a warning, and an
-entity may then run twice.
+entity may then run twice. It counts from when the member became unreachable here, even if that was
+before this coordinator started.
 
 `may_act` (the lease's `check_alive`, and contact) is checked before each allocation. Without
 authority the coordinator sends nothing. When authority returns it begins a new term, because it
@@ -101,6 +102,7 @@ class CoordinatorMachine:
         self._regions: dict[NodeId, _Region] = {}
         self._lost: dict[NodeId, float] = {}  # gone without proof, or silent → end of the wait
         self._unproven: set[NodeId] = set()
+        self._silent_since: dict[NodeId, float] = {}  # unreachable, down or just removed
         self._rebalance_at = math.inf
         self._repeat_at = math.inf
         self._poll_at = math.inf
@@ -205,8 +207,8 @@ class CoordinatorMachine:
         self.counters["sharding: terms"] += 1
         self._out.publish(TermBegan(self.type_name, self._number, why))
         for member in self._members():
-            self._waiting[member.id] = now
-            self._lost.pop(member.id, None)  # restart its timeout
+            self._waiting[member.id] = self._silent_since.get(member.id, now)
+            self._lost.pop(member.id, None)
         self._resend(now)
         self._check_complete(now)
 
@@ -256,10 +258,12 @@ class CoordinatorMachine:
 
     def _on_view(self, view: MembershipView, now: float) -> None:
         before, self._view = self._view, view
+        present = {member.id for member in self._members()}
+        silent = view.unreachable | ((before or view).by_id.keys() - present)
+        self._silent_since = {node: self._silent_since.get(node, now) for node in silent}
         if self.phase in (Phase.IDLE, Phase.SUSPENDED) or not self._has_authority(now):
             self._note_gone(before, now)
             return
-        present = {member.id for member in self._members()}
         self._asked &= present
         known = {*self._regions, *self._waiting, *(entry.node for _, entry in self._map)}
         for node in sorted(known - present):
@@ -289,7 +293,7 @@ class CoordinatorMachine:
         former = [m.id for m in before.members if m.status < Status.DOWN] if before else []
         for node in former:
             if node not in present and len(self._lost) < FORMER_MAX:
-                self._lost.setdefault(node, now + self._settings.hand_over_timeout_s)
+                self._lost.setdefault(node, self._wait_ends_at(node, now))
         self._lost = {
             node: until
             for node, until in self._lost.items()
@@ -317,7 +321,10 @@ class CoordinatorMachine:
         # Its shards are not reallocated while its entities may still run.
         self._waiting.pop(node, None)
         if len(self._lost) < FORMER_MAX:
-            self._lost.setdefault(node, now + self._settings.hand_over_timeout_s)
+            self._lost.setdefault(node, self._wait_ends_at(node, now))
+
+    def _wait_ends_at(self, node: NodeId, now: float) -> float:
+        return self._silent_since.get(node, now) + self._settings.hand_over_timeout_s
 
     def _note_silent(self, view: MembershipView, present: set[NodeId], now: float) -> None:
         """At level none nothing downs unreachable hosts, so start a timeout for them."""

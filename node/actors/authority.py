@@ -8,6 +8,8 @@ contact and leases extend it. `node.actors.cell` and `node.actors.gating` enforc
 from __future__ import annotations
 
 import asyncio
+import functools
+import inspect
 import math
 from collections.abc import Callable
 from typing import TYPE_CHECKING
@@ -34,6 +36,9 @@ class Gate:
     `ready` schedules a function in the runtime's pump, and `count` increments a counter.
     `longest_s` is how long one renewal keeps the gate open. `grace_s` is the time from its closing
     until another instance can start.
+
+    The other members wait for the grace period only if this one has asked for it, which
+    `request_grace` does once. Until they have agreed, it is at most `grace_limit_s`.
     """
 
     __slots__ = (
@@ -42,8 +47,10 @@ class Gate:
         "_ready",
         "_waiting",
         "clock",
+        "grace_limit_s",
         "grace_s",
         "longest_s",
+        "request_grace",
         "until",
         "watchers",
     )
@@ -58,6 +65,8 @@ class Gate:
         self.until = math.inf
         self.longest_s = math.inf
         self.grace_s = GRACE_S
+        self.grace_limit_s = math.inf
+        self.request_grace: Callable[[], object] | None = None
         self.watchers: dict[Callable[[], None], None] = {}  # called after each `extend`
         self._waiting: list[tuple[float, asyncio.Future[None]]] = []
         self._ready = ready
@@ -75,6 +84,17 @@ class Gate:
             held, self._held = self._held, {}
             for resume in held:
                 self._ready(resume)
+
+    def expect_actor(self, cls: type) -> None:
+        """Ask for the grace period ahead of the first coroutine, if `cls` has any."""
+        if self.request_grace is not None and _has_coroutines(cls):
+            self.expect_coroutines()
+
+    def expect_coroutines(self) -> None:
+        """Ask for the grace period, unless that has been done."""
+        request, self.request_grace = self.request_grace, None
+        if request is not None:
+            request()
 
     async def reaches(self, until: float) -> None:
         """Wait until the deadline is at least `until`, which may never happen."""
@@ -115,6 +135,11 @@ class Gate:
     def held_count(self) -> int:
         """The number of callbacks that wait for the gate to open."""
         return len(self._held)
+
+
+@functools.lru_cache(maxsize=256)
+def _has_coroutines(cls: type) -> bool:
+    return any(inspect.iscoroutinefunction(m) for base in cls.__mro__ for m in vars(base).values())
 
 
 class Authority:

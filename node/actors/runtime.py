@@ -277,6 +277,7 @@ class Runtime:
         cell = self._new_cell(path, cls, args, None, supervision, mailbox_max, when_full, stash_max)
         if authority is not None or gated:
             cell.gate_by(authority or Authority(self.gate), hand_over)
+            self.gate.expect_actor(cls)
         cell.on_started = on_started
         if on_stopped is not None:
             cell.on_stopped = [on_stopped]

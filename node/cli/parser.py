@@ -49,11 +49,11 @@ HELP: dict[str, tuple[str, str]] = {
     "history": ("FILE", "append events to this file as JSON lines"),
     "log": ("text|json", "format of the log on stderr (text)"),
     "log_level": ("LEVEL", "debug, info, warning or error (info)"),
-    "preset": ("local|lan|wan", "failure detector timings (lan)"),
+    "preset": ("local|lan|fast|wan", "failure detection and failover timings (lan)"),
     "probe_interval_s": ("S", "interval between failure detector probes (by preset)"),
     "ack_timeout_s": ("S", "timeout of a probe (by preset)"),
     "weakly_up_after_s": ("S", "admit a joiner as weakly up after this long unconverged (7)"),
-    "crash_evidence": ("same-host|never", "accept this host's kernel as proof of a crash, or not"),
+    "crash_evidence": ("same-host|never", "accept a kernel or supervisor as proof of a crash"),
     "protection": (
         "LEVEL",
         "protection against duplicate singletons: none, downing (keep-majority unless --downing "
@@ -73,7 +73,7 @@ HELP: dict[str, tuple[str, str]] = {
         "lease store: sqlite:///var/lib/x.db, postgresql://user@host/database, "
         "etcd://host:port or kubernetes://namespace",
     ),
-    "lease_ttl_s": ("S", "a lease expires this long after its last renewal (15)"),
+    "lease_ttl_s": ("S", "a lease expires this long after its last renewal (15; fast: 4)"),
     "acquire_retry_interval_s": (
         "S",
         "interval between attempts to acquire a lease that another member holds, and the wait "

@@ -20,6 +20,7 @@ from downing.events import (
     ContactWanted,
     DownedListUpdated,
     DownRequested,
+    GraceWanted,
     MarkDown,
     NoteDoomed,
     NothingRuns,
@@ -38,6 +39,7 @@ from gossip.events import (
     MembersDoomed,
     MembersDowned,
     PeerFrame,
+    PortRefused,
     ProcessEnded,
     SeedsResolved,
     Started,
@@ -123,7 +125,9 @@ READERS: dict[type, tuple[str, ...]] = {
     MembershipView: (DOWNING, EVERY_SINGLETON, EVERY_REGION),
     PeerMessage: (SINGLETON,),  # or DOWNING, REGION or COORDINATOR, depending on the message
     LinkChanged: (DOWNING,),
+    PortRefused: (DOWNING,),
     ContactWanted: (DOWNING,),
+    GraceWanted: (DOWNING,),
     DownRequested: (DOWNING,),
     NothingRuns: (DOWNING,),
     ArbiterGranted: (DOWNING,),
@@ -530,7 +534,7 @@ class NodeCore:
     def _collect(self, effects: Iterable[object]) -> None:
         for effect in effects:
             match effect:
-                case Publish(fact=MembershipView() | LinkChanged() as fact):
+                case Publish(fact=MembershipView() | LinkChanged() | PortRefused() as fact):
                     self._inbox.append(fact)
                     self._out.append(effect)
                 case SingletonReleased():

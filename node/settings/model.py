@@ -24,6 +24,12 @@ from node.errors import SettingsError
 from singleton.settings import SingletonSettings
 
 
+class _ByPreset(float):
+    """A time that the user did not set. `dataclasses.replace` derives it from `preset` again."""
+
+    __slots__ = ()
+
+
 class _Implied(str):
     """A value that the user did not set. `dataclasses.replace` derives it from `store` again."""
 
@@ -39,6 +45,7 @@ LEVELS = ("none", "downing", "downing+lease")
 LEASED_LEVEL = LEVELS[-1]
 DOWNING_BY_LEVEL = "keep-majority"
 """The strategy used when the protection level needs one and none is set."""
+FAST_TIMES = {"lease_ttl_s": 4.0, "acquire_retry_interval_s": 1.0, "hand_over_timeout_s": 3.0}
 FRAME_BYTES_MIN = 64 * 1024  # a full view of the cluster has to fit
 COUNT_MAX = 500_000_000
 TEXT_MAX = 255
@@ -92,10 +99,10 @@ class Settings:
     contact_s: float | None = None
     down_all_when_unstable_s: float | None = None
     lease: str | None = None
-    lease_ttl_s: float = 15.0
-    acquire_retry_interval_s: float = 5.0
+    lease_ttl_s: float = _ByPreset(15.0)
+    acquire_retry_interval_s: float = _ByPreset(5.0)
     journal: str = _Implied(DEFAULT_JOURNAL)
-    hand_over_timeout_s: float = 10.0
+    hand_over_timeout_s: float = _ByPreset(10.0)
     stop_timeout_s: float = 5.0
     leave_timeout_s: float = 5.0
     shutdown_timeout_s: float = 20.0
@@ -112,6 +119,7 @@ class Settings:
                 object.__setattr__(self, name, check_type(name, value, kind))
         self._check_texts()
         self._apply_store()
+        self._apply_preset()
         self._check_numbers()
         self._check_choices()
         self._check_protection()
@@ -143,6 +151,17 @@ class Settings:
         for key in (*paths, "app", "http", "store", "lease", "protection"):
             if getattr(self, key) == "":
                 raise SettingsError(f"{key}='' is empty: set a value, or omit {key}")
+
+    def _apply_preset(self) -> None:
+        """Derive the times that the preset `fast` shortens, unless they are set explicitly."""
+        fast = dict(FAST_TIMES) if self.preset == "fast" else {}
+        if self.downing != "none" or self.protection not in (None, "none"):
+            # Downing ends the wait for a lost host, so a shorter timeout would only add risk.
+            fast.pop("hand_over_timeout_s", None)
+        for field in fields(self):
+            if isinstance(getattr(self, field.name), _ByPreset):
+                value: Any = fast.get(field.name, field.default)
+                object.__setattr__(self, field.name, _ByPreset(value))
 
     def _apply_store(self) -> None:
         """Derive the settings that `store` supplies, unless they are set explicitly."""

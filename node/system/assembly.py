@@ -3,13 +3,21 @@
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import functools
 import logging
 import math
 from collections.abc import Callable
 from typing import Any, get_args
 
-from downing.events import AskArbiter, ReleaseArbiter, SetContact, UpdateDownedList, WatchArbiter
+from downing.events import (
+    AskArbiter,
+    GraceWanted,
+    ReleaseArbiter,
+    SetContact,
+    UpdateDownedList,
+    WatchArbiter,
+)
 from downing.machine import DowningMachine
 from downing.strategies import LeaseMajority
 from gossip.events import (
@@ -227,6 +235,9 @@ class ClusterNode:
             gate = self.runtime.gate
             gate.extend(-math.inf)  # closed until this member has contact
             gate.longest_s, gate.grace_s = timings.contact_s, timings.grace_s
+            gate.request_grace = lambda: self.runtime.loop.call_soon(
+                self.feed, GraceWanted(), context=contextvars.Context()
+            )
         if isinstance(strategy, LeaseMajority) and not has_store:
             self.log.unsuitable_strategy(NO_LEASE)
         return NodeCore(
@@ -239,7 +250,7 @@ class ClusterNode:
 
     def _performers(self) -> dict[type, Callable[[Any], None]]:
         return {
-            SetContact: lambda effect: self._held.set_contact(effect.until),
+            SetContact: self._set_contact,
             AskArbiter: self.arbiter.ask,
             WatchArbiter: self.arbiter.watch,
             ReleaseArbiter: self.arbiter.release,
@@ -252,6 +263,10 @@ class ClusterNode:
             WatchLease: self._held.watch,
             **dict.fromkeys(get_args(RegionEffect), self.regions.perform),
         }
+
+    def _set_contact(self, effect: SetContact) -> None:
+        self.runtime.gate.grace_limit_s = effect.grace_limit_s
+        self._held.set_contact(effect.until)
 
     def feed(self, event: object) -> None:
         """Pass an event to the driver, for the components that are built before it."""

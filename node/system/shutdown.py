@@ -48,6 +48,11 @@ class Terminated:
     exit_code: int
 
 
+@dataclass(frozen=True, slots=True)
+class ShutdownStarted:
+    """Published once, when the shutdown begins."""
+
+
 class CoordinatedShutdown:
     """Runs the phases once and completes `terminated`. `node` is None for a local system."""
 
@@ -86,6 +91,7 @@ class CoordinatedShutdown:
         """Start the shutdown unless it is running. A `forced` one announces no leave."""
         if self._task is None:
             self._task = self._loop.create_task(self._run(forced))
+            self._runtime.events.publish(ShutdownStarted())
         return self._task
 
     def exited(self, exit_: Exit) -> None:

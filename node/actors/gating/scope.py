@@ -61,6 +61,7 @@ class TaskScope:
 
     def __init__(self, cell: Cell, authority: Authority) -> None:
         runtime = cell.runtime
+        runtime.gate.expect_coroutines()
         self.authority = authority
         self.path = cell.path
         self.application = frames.package_of(cell.cls.__module__)
@@ -358,10 +359,14 @@ class Watchdog:
             self._arm(math.inf)
 
     @property
+    def _grace_s(self) -> float:
+        return min(self._authority.grace_s, self._runtime.gate.grace_limit_s)
+
+    @property
     def is_overdue(self) -> bool:
         """True if the gate has been closed for longer than the grace period."""
         now = self._runtime.clock()
-        return now > self._closed_since(now) + self._authority.grace_s
+        return now > self._closed_since(now) + self._grace_s
 
     def cleanup_deadline(self) -> float:
         """Return when cleanup that starts now must be over.
@@ -369,7 +374,7 @@ class Watchdog:
         That is the end of the grace period. A process that was paused has missed it, and its
         cleanup gets the usual time so that it can still release what it holds.
         """
-        now, grace_s = self._runtime.clock(), self._authority.grace_s
+        now, grace_s = self._runtime.clock(), self._grace_s
         return max(self._closed_since(now) + grace_s, now + grace_s * (1 - PARKED_SHARE))
 
     def _closed_since(self, now: float) -> float:
@@ -387,7 +392,7 @@ class Watchdog:
             return
         # The wait counts from when the process notices. After a pause it has had no chance to renew
         # its authority, and no other instance has started if the pause was short.
-        parked_s = self._authority.grace_s * PARKED_SHARE
+        parked_s = self._grace_s * PARKED_SHARE
         if self._closed_at is None:
             self._closed_at = self._closed_since(now)
             self._cancel_at, self._may_postpone = now + parked_s, True
