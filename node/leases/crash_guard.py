@@ -17,6 +17,7 @@ import fcntl
 import json
 import logging
 import os
+import select
 import stat
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING
@@ -83,6 +84,18 @@ class Report:
         with contextlib.suppress(OSError):  # the supervisor has exited
             os.write(self._descriptor, line)
 
+    def offer(self, line: bytes) -> bool:
+        """Write a line for the supervisor, unless that could block. Return whether it was written."""
+        poll = select.poll()
+        poll.register(self._descriptor, select.POLLOUT)
+        try:
+            if len(line) > select.PIPE_BUF or not poll.poll(0):
+                return False
+            os.write(self._descriptor, line)
+        except OSError:  # the supervisor has exited
+            return False
+        return True
+
 
 def parse(line: bytes) -> Reported | None:
     """Parse a line written by `Report`. Return None if it is malformed."""
@@ -98,7 +111,23 @@ class Guard:
     def __init__(self) -> None:
         self.looks = 0
         self._stores: dict[str, LeaseStore] = {}
+        self._prepared: set[str] = set()
         self._tries = 0
+
+    async def prepare(self, lease: Reported) -> None:
+        """Read the record once, so that a release does not wait for the store's imports."""
+        from lease import from_url
+
+        if lease.url in self._prepared:
+            return
+        self._prepared.add(lease.url)
+        with contextlib.suppress(Exception):  # the member reports a store that fails
+            store = from_url(lease.url)
+            try:
+                async with asyncio.timeout(lease.ttl_s):
+                    await store.read(lease.name)
+            finally:
+                await store.close()
 
     async def give_back(self, lease: Reported) -> None:
         """Free the record whenever the dead process holds it during the next ttl."""

@@ -32,7 +32,7 @@ NODES_MIN, NODES_MAX = 3, 24  # two more may join during a run
 COVERED = (
     "takeover", "suspension", "heal near a decision", "minority host", "restart", "one-way",
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
-    "members replaced", "new address",
+    "members replaced", "new address", "supervised", "rejecting firewall",
 )  # fmt: skip
 PLAYERS = {
     "singleton": run_partition,

@@ -35,7 +35,7 @@ from node.testkit.checkers import StepLog, view_differences
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import Where
 from node.testkit.stores import SimStore
-from node.testkit.subject import Subject
+from node.testkit.subject import PlainSubject, Subject
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 
@@ -57,6 +57,12 @@ ONE_HOST_SHARE = 0.2
 Half of them draw from `ONE_HOST_KINDS`."""
 MOVING_SHARE = 0.25
 """The share of the other runs in which seeds are names and members restart at new addresses."""
+SUPERVISED_SHARE = 0.2
+"""The share of the runs on separate hosts in which supervisors report crashes. Half of them draw
+from `ONE_HOST_KINDS`."""
+REJECTING_SHARE = 0.2
+"""The share of the runs on separate hosts in which a cut refuses connections, like a firewall. In
+half of them the singleton runs no coroutine, which allows the earliest takeover."""
 
 
 @dataclass(slots=True)
@@ -94,6 +100,12 @@ class PartitionWorld(World):
         one_host = layout.random() < ONE_HOST_SHARE
         if one_host and layout.random() < 0.5:
             kind = layout.choice(ONE_HOST_KINDS)
+        hosts = random.Random(f"hosts {seed}")
+        is_supervised = hosts.random() < SUPERVISED_SHARE and not one_host
+        if is_supervised and hosts.random() < 0.5:
+            kind = hosts.choice(ONE_HOST_KINDS)
+        self._rejects = hosts.random() < REJECTING_SHARE and not one_host
+        self._is_plain = self._rejects and hosts.random() < 0.5 and not leased and kind != "move"
         has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
         is_moving = not one_host and layout.random() < MOVING_SHARE and not has_referee
         seeds = dice.randint(1, min(3, count))
@@ -101,6 +113,8 @@ class PartitionWorld(World):
         self.told = Run(seed, kind, count)
         if one_host:
             self.told.covered.add("one host")
+        if is_supervised:
+            self.told.covered.add("supervised")
         self.log: StepLog
         self._strategy = settings.strategy()
         self.core = list(NAMES[:count])
@@ -133,6 +147,7 @@ class PartitionWorld(World):
             seeds_by_name=is_moving,
             absent=spare,
             one_host=one_host,
+            supervised=is_supervised,
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
         )
         self.log = StepLog(self)
@@ -158,12 +173,27 @@ class PartitionWorld(World):
         self._started_at = self.now
 
     def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
-        """Kill processes. On a shared host a crash is never silent."""
-        super().crash(where, silent=silent and not self.one_host)
+        """Kill processes. A crash is never silent on a shared host, or if it is to be proven."""
+        is_proven = self.one_host or self.told.kind in ONE_HOST_KINDS
+        super().crash(where, silent=silent and not is_proven)
+
+    def cut(
+        self,
+        where: Where | Iterable[Where],
+        *,
+        from_: Where | Iterable[Where] | None = None,
+        to: Where | Iterable[Where] | None = None,
+        severed: bool = False,
+        rejects: bool = False,
+    ) -> None:
+        """Cut links, with a firewall that rejects connections if this run has one."""
+        if self._rejects:
+            self.told.covered.add("rejecting firewall")
+        super().cut(where, from_=from_, to=to, severed=severed, rejects=rejects or self._rejects)
 
     def _set_up(self, system: ActorSystem) -> None:
         ref = self.start_subject(system)
-        toils = system.settings.name == self.core[1]
+        toils = system.settings.name == self.core[1] and not self._is_plain
         system.spawn(Customer, ref, 1.5, toils, name="customer")
 
     def start_subject(self, system: ActorSystem) -> ActorRef[Any]:
@@ -171,7 +201,8 @@ class PartitionWorld(World):
         args: tuple[object, ...] = (self.log, SUBJECT, TICK_S)
         singleton = system.cluster.singleton
         if self.store is None:
-            return singleton.start(type_name=SUBJECT, actor=Subject, args=args)
+            actor = PlainSubject if self._is_plain else Subject
+            return singleton.start(type_name=SUBJECT, actor=actor, args=args)
         lease = self._lease(system, SUBJECT)
         return singleton.start(
             type_name=SUBJECT, actor=Leased, args=(*args, self.tokens), lease=lease

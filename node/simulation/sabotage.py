@@ -12,6 +12,7 @@ from downing.contact import Contact
 from downing.crashes import Crashes
 from downing.machine import DowningMachine
 from downing.settings import DowningSettings
+from gossip.evidence import LinkEvidence
 from gossip.lineage import Memory
 from gossip.membership import Member, MembershipView, NodeId
 from gossip.table import MembershipTable
@@ -62,7 +63,12 @@ def _no_joint() -> Patches:
 
 
 def _no_quiet() -> Patches:
-    return [(DowningSettings, "quiet_needed_s", property(lambda self: 0.0))]
+    at_once = property(lambda self: 0.0)
+    return [(DowningSettings, name, at_once) for name in ("quiet_needed_s", "short_quiet_s")]
+
+
+def _refusal_is_proof() -> Patches:
+    return [(LinkEvidence, "_is_proof", lambda self, node, case: bool(case.both_refused_at))]
 
 
 def _crash_is_a_vote() -> Patches:
@@ -191,6 +197,7 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "no-contact": ("singletons and entities run without contact", _no_contact),
     "no-joint": ("only the current view counts, not the last converged one", _no_joint),
     "no-quiet": ("downing does not wait for contact to expire", _no_quiet),
+    "refusal-is-proof": ("refused ports on another host prove a crash", _refusal_is_proof),
     "crash-is-a-vote": ("a member continues after any proven crash", _crash_is_a_vote),
     "silence-is-contact": (
         "after a proven crash, a member that hosts nothing assumes that it had contact",

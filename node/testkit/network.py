@@ -47,6 +47,7 @@ class Path:
     reorder: bool = False
     cut_at: float = math.inf
     is_severed: bool = False  # the cut also catches frames in flight
+    rejects: bool = False  # the cut resets links and refuses dials, as the port of a dead process
     links: dict[Link, None] = field(default_factory=dict)
     dialling: dict[Link, None] = field(default_factory=dict)
     held: list[tuple[Link, bytes]] = field(default_factory=list)
@@ -132,10 +133,17 @@ class SimNetwork:
 
     # -- faults
 
-    def cut(self, source: str, target: str, *, severed: bool = False) -> None:
-        """Block the links that `source` dials to `target`; if `severed`, frames in flight too."""
+    def cut(
+        self, source: str, target: str, *, severed: bool = False, rejects: bool = False
+    ) -> None:
+        """Block the links that `source` dials to `target`; if `severed`, frames in flight too.
+
+        With `rejects`, `source` sees its links reset and its dials refused.
+        """
         path = self.path(source, target)
-        path.is_severed = severed
+        path.is_severed, path.rejects = severed, rejects
+        for link in path.links if rejects else ():
+            self._announce_end(link)
         if not path.is_cut:
             path.cut_at = self.timeline.now
             self._after_heartbeat(self._lose_cut_links, path, path.cut_at)
@@ -146,7 +154,7 @@ class SimNetwork:
         if not path.is_cut:
             return
         path.cut_at = math.inf
-        path.is_severed = False
+        path.is_severed = path.rejects = False
         for link in path.links:
             link.unacked_since = math.inf
         held, path.held = path.held, []
@@ -232,6 +240,10 @@ class SimNetwork:
 
     def knock(self, link: Link) -> None:
         """Dial. The link's owner gets `established`, `refused` or no response."""
+        if link.path.rejects:
+            back = self.timeline.now + self._delay(link.path)
+            self.timeline.at(back, link.owner.interrupt, link.owner.refused, link)
+            return
         link.path.dialling[link] = None
         if not link.path.is_cut:
             self.timeline.at(self.timeline.now + self._delay(link.path), self._answer_dial, link)
@@ -342,7 +354,10 @@ class SimNetwork:
     ) -> None:
         """Dial and close at once. `answer` is not called if there is no response."""
         path = self.path_to(transport.place, host, port)
-        if not path.is_cut:
+        if path.rejects:
+            back = self.timeline.now + self._delay(path)
+            self.timeline.at(back, transport.interrupt, answer, DialOutcome.REFUSED)
+        elif not path.is_cut:
             there = self.timeline.now + self._delay(path)
             self.timeline.at(there, self._answer_probe, transport, path, (host, port), answer)
 

@@ -340,15 +340,17 @@ class Stage:
         from_: Where | Iterable[Where] | None = None,
         to: Where | Iterable[Where] | None = None,
         severed: bool = False,
+        rejects: bool = False,
     ) -> None:
         """Cut these nodes off from `from_` (default: all others), in both directions.
 
         With `to` instead, only the links that these nodes dial are cut, as by a firewall. With
-        `severed`, frames in flight do not arrive either.
+        `severed`, frames in flight do not arrive either. With `rejects`, links are reset and dials
+        refused, so that the other end looks like a killed process.
         """
         for source, target in self._pairs(where, from_, to):
             self._note(source, "cut", target.name)
-            self.network.cut(source.name, target.name, severed=severed)
+            self.network.cut(source.name, target.name, severed=severed, rejects=rejects)
 
     def heal(
         self,

@@ -57,13 +57,12 @@ async def work_in_tasks(
             await asyncio.wait([asyncio.create_task(work())])
 
 
-class Subject(Actor):
-    """Records steps under the name `subject`. With `tick_s=0` it has no timer and no child."""
+class PlainSubject(Actor):
+    """A `Subject` without a coroutine, so its member needs no grace period."""
 
     def __init__(self, log: StepLog, subject: str = "subject", tick_s: float = 1.0) -> None:
         self._life = log.begin(subject)
         self._tick_s = tick_s
-        self._toils = 0
 
     def pre_start(self) -> None:
         """Record the start and start the timers."""
@@ -78,13 +77,6 @@ class Subject(Actor):
         self._life.step("work")
         return self._life.number
 
-    @on(Toil)
-    async def toil(self, order: Toil) -> int:
-        """Record a step at each resumption."""
-        self._toils += 1
-        await work_in_tasks(self._life.step, order.resumes, order.pause_s, self._toils)
-        return self._life.number
-
     @on(_Tick)
     def tick(self, tick: _Tick) -> None:
         """Record a timer step."""
@@ -93,6 +85,21 @@ class Subject(Actor):
     def post_stop(self, _reason: StopReason) -> None:
         """Record the stop, which does not count as acting."""
         self._life.end()
+
+
+class Subject(PlainSubject):
+    """Records steps under the name `subject`. With `tick_s=0` it has no timer and no child."""
+
+    def __init__(self, log: StepLog, subject: str = "subject", tick_s: float = 1.0) -> None:
+        super().__init__(log, subject, tick_s)
+        self._toils = 0
+
+    @on(Toil)
+    async def toil(self, order: Toil) -> int:
+        """Record a step at each resumption."""
+        self._toils += 1
+        await work_in_tasks(self._life.step, order.resumes, order.pause_s, self._toils)
+        return self._life.number
 
 
 class _Child(Actor):

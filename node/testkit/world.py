@@ -6,7 +6,7 @@ import dataclasses
 import inspect
 import itertools
 import operator
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from gossip.membership import MembershipView
@@ -22,12 +22,14 @@ from node.exit_codes import BUG
 from node.journal.memory import Faults, MemoryJournal
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
+from node.system.supervised import inform_supervisor
 from node.testkit.checkers import view_differences
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import WITHIN_S, Stage, Where
 from node.testkit.stores import SimStore
+from node.testkit.supervisor import SimSupervisor
 from node.testkit.timeline import WorldError
 
 SEEDS_MAX = 3
@@ -51,6 +53,8 @@ class World(Stage):
     - seeds: the names of the seed nodes; by default the first three that are not absent.
     - seeds_by_name: use DNS names as seeds, which follow `change_address`.
     - setup: a plain or async function called with each system before it joins.
+    - supervised: a supervisor on each host reports a failed process, as under `--processes`. It
+      neither restarts the process nor releases its leases.
 
     See `Stage` for the other arguments.
     """
@@ -69,6 +73,7 @@ class World(Stage):
         start_spread_s: float = 0.02,
         absent: str = "",
         trace_lines: int = 200,
+        supervised: bool = False,
     ) -> None:
         super().__init__(
             seed,
@@ -83,6 +88,8 @@ class World(Stage):
         self.settings = settings or Settings()
         self.seeds_by_name = seeds_by_name
         self.setup = setup
+        self.supervised = supervised
+        self.supervisors: dict[str, SimSupervisor] = {}  # of each node's latest process
         self._lease_stores: dict[str, SimStore] = {}  # by identity
         self._entity_stores: dict[str, MemoryEntityStore] = {}  # by identity
         self._journals: dict[str, MemoryJournal] = {}  # by location
@@ -134,6 +141,9 @@ class World(Stage):
             if self.has_network:
                 cluster = system.cluster
                 node.read_view = lambda: cluster.view
+                if self.supervised:
+                    supervisor = self.supervisors[node.name] = SimSupervisor(self, node)
+                    inform_supervisor(system, supervisor.write)
             if self.setup is not None:
                 result = self.setup(system)
                 if inspect.isawaitable(result):
@@ -145,6 +155,16 @@ class World(Stage):
         if node.ended.exit_code == BUG:
             raise WorldError(self.timeline.report(f"{node.name}: {node.ended.reason}"))
         self.timeline.at(self.now, self.exit, node)
+        if node.ended.exit_code and node.name in self.supervisors:
+            self.timeline.at(self.now, self.supervisors[node.name].send_report)
+
+    def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
+        """Kill the processes, like `Stage.crash`. A lost host takes its supervisor with it."""
+        group = self._group(where)
+        super().crash(group, silent=silent)
+        for node in group:
+            if not silent and node.name in self.supervisors:
+                self.supervisors[node.name].send_report()
 
     # -- leases
 

@@ -1,0 +1,69 @@
+"""The report with which a supervisor tells other hosts that a member's process has exited.
+
+A member keeps its supervisor supplied with an `ExitReport`. Once the process is reaped, the
+supervisor connects to the listed peers under the member's id and key, and sends `Exited`. The id
+includes the uid, which is new at every start, so a report that is late, repeated or delivered to
+another process cannot concern a member that is running.
+"""
+
+from __future__ import annotations
+
+import heapq
+import json
+from dataclasses import dataclass
+
+from gossip.evidence import EXITED_FROM_PROTOCOL
+from gossip.membership import MembershipView, NodeId, Status
+from gossip.messages import Exited, Head
+from node.transport import wire
+
+PEERS_MAX = 8  # gossip tells the others; a line then fits into one atomic write to a pipe
+SHUTDOWN_LINE = b'{"shutdown": true}\n'
+"""Tells the supervisor that the member has begun to shut down."""
+
+
+@dataclass(frozen=True, slots=True)
+class ExitReport:
+    """What a supervisor needs to speak for `member`. `peers` pairs ids with public keys."""
+
+    member: NodeId
+    data_port: int
+    cluster_id: int
+    peers: tuple[tuple[NodeId, bytes], ...]
+
+    def frame(self) -> bytes:
+        """Encode the control frame that announces the exit."""
+        return wire.encode_head(Head(self.cluster_id)) + wire.encode(Exited())
+
+    def line(self) -> bytes:
+        """Encode the report for the pipe to the supervisor."""
+        peers = [(*peer, key.hex()) for peer, key in self.peers]
+        fields = (self.member, self.data_port, self.cluster_id, peers)
+        return json.dumps({"exit_report": fields}).encode() + b"\n"
+
+
+def exit_report(view: MembershipView) -> ExitReport:
+    """Return the report for this view. It goes to the leader first, whom all others believe."""
+    peers = heapq.nsmallest(
+        PEERS_MAX,
+        (
+            member
+            for member in view.members
+            if member.id != view.self_id
+            and member.status < Status.DOWN
+            and member.protocol_max >= EXITED_FROM_PROTOCOL
+        ),
+        key=lambda member: (member.id in view.unreachable, not member.counts, member.id),
+    )
+    listed = tuple((member.id, member.public_key) for member in peers)
+    return ExitReport(view.self_id, view.by_id[view.self_id].data_port, view.cluster_id, listed)
+
+
+def parse_exit_report(line: bytes) -> ExitReport | None:
+    """Parse the result of `ExitReport.line`. Return None for any other line."""
+    try:
+        member, data_port, cluster_id, peers = json.loads(line)["exit_report"]
+        listed = tuple((NodeId(*peer), bytes.fromhex(key)) for *peer, key in peers)
+        return ExitReport(NodeId(*member), data_port, cluster_id, listed)
+    except (ValueError, TypeError, KeyError):
+        return None

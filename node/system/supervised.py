@@ -1,0 +1,35 @@
+"""Keep a member's supervisor informed, so that it can act once the process has exited."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from gossip.evidence import SUPERVISED
+from gossip.membership import MembershipView
+from node.control.core import LabelChanged
+from node.control.exit_report import SHUTDOWN_LINE, ExitReport, exit_report
+from node.system.actor_system import ActorSystem
+from node.system.shutdown import ShutdownStarted
+
+
+def inform_supervisor(system: ActorSystem, write: Callable[[bytes], bool]) -> None:
+    """Pass each new `ExitReport`, and the start of the shutdown, to `write` as a line.
+
+    Call it before the system joins. `write` returns whether the line was delivered.
+    """
+    written: ExitReport | None = None
+
+    def view_changed(view: MembershipView) -> None:
+        nonlocal written
+        if view.self_id in view.by_id:
+            report = exit_report(view)
+            if report != written and write(report.line()):
+                written = report
+
+    def shutdown_started(_event: ShutdownStarted) -> None:
+        write(SHUTDOWN_LINE)
+
+    # The label makes all members keep grants, which they need to continue after a proven crash.
+    system.daemon.feed(LabelChanged("the supervisor", SUPERVISED))
+    system.events.subscribe(MembershipView, view_changed)
+    system.events.subscribe(ShutdownStarted, shutdown_started)
