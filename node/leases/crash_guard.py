@@ -85,7 +85,7 @@ class Report:
             os.write(self._descriptor, line)
 
     def offer(self, line: bytes) -> bool:
-        """Write a line for the supervisor, unless that could block. Return whether it was written."""
+        """Write a line for the supervisor unless that could block, and return whether it did."""
         poll = select.poll()
         poll.register(self._descriptor, select.POLLOUT)
         try:

@@ -54,6 +54,7 @@ TAGS: dict[int, type] = {
     24: g.Relay,
     25: g.Relayed,
     26: g.Agreed,
+    27: g.Exited,
     32: s.HandOverAsk,
     33: s.HandOverAnswer,
     34: s.HostNotice,

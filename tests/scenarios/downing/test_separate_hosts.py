@@ -49,7 +49,7 @@ class Piper(PlainSubject):
 
     @on(Hold)
     def hold(self, _hold: Hold) -> None:
-        self.context.pipe(hold(self._life), lambda _result: Work())
+        self.context.pipe_to_self(hold(self._life))
 
 
 class Entity(PlainSubject):
@@ -206,18 +206,21 @@ def test_with_a_strategy_reports_wait_for_the_upgrade_of_all_members(settings, c
 
 
 def test_reports_of_members_that_downed_this_one_do_not_let_it_run():
-    with Hosts(DOWNING, supervised=True) as world:
+    with Hosts(DOWNING, supervised=True, into_cut="lost") as world:
         last = world.others[-1]
         world.cut(last)
+        stale = {name: supervisor.report for name, supervisor in world.supervisors.items()}
         world[world.victim].call(
             world[world.victim].loop.create_task,
             world[world.victim].system.cluster.down(world[last].address),
         )
         world.run_until(lambda: len(world[world.victim].view.members) == 2)
+        for name, report in stale.items():  # the current ones would not be sent to `last`
+            world.supervisors[name].report = report
         world.crash([world.victim, world.others[0]])
         world.heal_all()
         world.run_until(lambda: world[last].ended is not None, within_s=1.0)
-        assert world[last].ended.exit_code == 10
+        assert "may have downed it" in world[last].ended.reason
         assert [instance.node for instance in world.log.instances] == [world.victim]
 
 
