@@ -141,10 +141,14 @@ class UpdateDownedList:
 
 @dataclass(frozen=True, slots=True)
 class ContactChanged:
-    """Contact was gained or lost, so singletons and entities resume or are suspended."""
+    """Contact was gained or lost, so singletons and entities resume or are suspended.
+
+    `is_early` marks a loss before the grants expired, as when a new voter has yet to reply.
+    """
 
     held: bool
     explain: str
+    is_early: bool = False
 
 
 @dataclass(frozen=True, slots=True)

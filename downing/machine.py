@@ -454,6 +454,7 @@ class DowningMachine:
         ping_all = is_deciding or self._links.needs_pings
         contact.ask(now, wanted=self._needs_contact, all_members=ping_all)
         contact.tick(now)
+        previous_until = self._set_contact.until
         if (current := self._current_contact()) != self._set_contact:
             self._set_contact = current
             self._emit(current)
@@ -461,7 +462,8 @@ class DowningMachine:
         self._has_contact = held
         if held is not was_held and self._needs_contact:
             self.counters["contact-gained" if held else "contact-lost"] += 1
-            self._emit(Publish(events.ContactChanged(held, contact.explain(now))))
+            is_early = not held and previous_until > now
+            self._emit(Publish(events.ContactChanged(held, contact.explain(now), is_early)))
 
     def _current_contact(self) -> events.SetContact:
         is_short = self._heeds_refusals and not self._contact.has_grace
