@@ -1,7 +1,7 @@
-"""A real Kubernetes API server on loopback, backed by a real etcd.
+"""A real Kubernetes API server, backed by a real etcd.
 
-`install.sh kube-apiserver` installs the program. No kubelet or controller runs: the tests use only
-Lease objects, roles and service accounts.
+`install.sh kube-apiserver` installs the program. No kubelet or controller runs;
+`tests/support/containers/` adds those.
 """
 
 from __future__ import annotations
@@ -39,13 +39,14 @@ def program() -> str:
 
 
 class ApiServer:
-    """An API server and its own etcd, in `folder`."""
+    """An API server and its own etcd, in `folder`. It listens on `address`."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, address: str = "127.0.0.1") -> None:
         self.etcd = EtcdCluster(folder)
         self.process: subprocess.Popen[bytes] | None = None
         self.port = free_port()
-        self.url = f"https://127.0.0.1:{self.port}"
+        self.address = address
+        self.url = f"https://{address}:{self.port}"
         self._folder = folder
         self._log = folder / "apiserver.log"
         self.authority = Authority(folder, key_ids=False)
@@ -66,11 +67,11 @@ class ApiServer:
         return self
 
     def _start(self, key: Path, tokens: Path) -> None:
-        certificate, certificate_key = self.authority.issue("apiserver", "/CN=apiserver")
+        certificate, certificate_key = self.authority.issue("apiserver", "/CN=apiserver", self.address)
         self._command = [
             program(),
             f"--etcd-servers={self.etcd.servers[0].url}",
-            "--bind-address=127.0.0.1",
+            f"--bind-address={self.address}",
             f"--secure-port={self.port}",
             f"--cert-dir={self._folder / 'certs'}",
             f"--tls-cert-file={certificate}",
@@ -86,7 +87,6 @@ class ApiServer:
             "--service-cluster-ip-range=10.0.0.0/24",
             "--advertise-address=127.0.0.1",
             "--endpoint-reconciler-type=none",
-            "--disable-admission-plugins=ServiceAccount",
             "--enable-priority-and-fairness=false",
         ]
         self._launch()
@@ -135,19 +135,23 @@ class ApiServer:
         self, method: str, path: str, body: object = None, *, raw: bool = False
     ) -> tuple[int, Any]:
         """Send a request and return its status and body."""
-        context = ssl.create_default_context()
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        kind = "strategic-merge-patch+json" if method == "PATCH" else "json"
         request = urllib.request.Request(
             self.url + path,
             data=None if body is None else json.dumps(body).encode(),
             method=method,
             headers={
                 "Authorization": f"Bearer {ADMIN_TOKEN}",
-                "Content-Type": "application/json",
+                "Content-Type": f"application/{kind}",
             },
         )
+        opener = urllib.request.build_opener(
+            urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)
+        )
         try:
-            with urllib.request.urlopen(request, timeout=10.0, context=context) as answer:
+            with opener.open(request, timeout=30.0) as answer:
                 text = answer.read()
                 return answer.status, text if raw else json.loads(text)
         except urllib.error.HTTPError as error:

@@ -20,10 +20,10 @@ class Authority:
             name, f"/CN={name}", extensions, "-signkey", folder / f"{name}.key"
         )
 
-    def issue(self, name: str, subject: str) -> tuple[Path, Path]:
-        """Write NAME.crt and NAME.key, valid for a loopback server and for a client."""
+    def issue(self, name: str, subject: str, address: str = "127.0.0.1") -> tuple[Path, Path]:
+        """Write NAME.crt and NAME.key, valid for a server at `address` and for a client."""
         extensions = (
-            f"subjectAltName=IP:127.0.0.1,DNS:{SERVER_NAME}\n"
+            f"subjectAltName=IP:{address},DNS:{SERVER_NAME}\n"
             "extendedKeyUsage=serverAuth,clientAuth\n"
         )
         signer = ("-CA", self.file, "-CAkey", self._key, "-CAcreateserial")

@@ -24,7 +24,7 @@ _HOST_RULES = """
 local all all trust
 local replication all trust
 hostssl all certified 127.0.0.1/32 cert
-host all all 127.0.0.1/32 scram-sha-256
+host all all {network} scram-sha-256
 """
 
 
@@ -34,15 +34,23 @@ class Postgresql:
     With `tcp` it also listens on loopback, with optional TLS. The role `app` logs in there with
     `PASSWORD` and owns the database `app`; the role `certified` logs in with a certificate.
     With `standby_of` it is a streaming replica of that server. `durable` turns fsync on.
+    In a private network namespace, `address` replaces loopback, and the port is 5432.
     """
 
     def __init__(
-        self, *, tcp: bool = False, durable: bool = False, standby_of: Postgresql | None = None
+        self,
+        *,
+        tcp: bool = False,
+        durable: bool = False,
+        standby_of: Postgresql | None = None,
+        address: str | None = None,
     ) -> None:
         self._tcp = tcp
         self._durable = durable
         self._primary = standby_of
-        self.port = free_port() if tcp else 5432
+        self._address = address or "127.0.0.1"
+        self._network = "samenet" if address else "127.0.0.1/32"
+        self.port = free_port() if tcp and not address else 5432
         self._programs = _programs()
         # Not under pytest's temporary folder, which the postgres user cannot access.
         self._folder = tempfile.TemporaryDirectory(prefix="tenure-postgresql-")
@@ -58,7 +66,7 @@ class Postgresql:
         else:
             self._run("initdb", "--auth=trust", "--no-sync", "-D", str(self._data))
         if self._tcp:
-            (self._data / "pg_hba.conf").write_text(_HOST_RULES)
+            (self._data / "pg_hba.conf").write_text(_HOST_RULES.format(network=self._network))
             self._make_certificate("server", "localhost")
             self._make_certificate("client", "certified")
         self.start()
@@ -77,13 +85,13 @@ class Postgresql:
 
     def url(self, query: str = "", *, user: str = "app", port: int | None = None) -> str:
         """The URL of the database `app`. Pass `port` to go through a pooler or proxy."""
-        address = f"{user}:{quote(PASSWORD, safe='')}@127.0.0.1:{port or self.port}"
+        address = f"{user}:{quote(PASSWORD, safe='')}@{self._address}:{port or self.port}"
         return f"postgresql://{address}/app" + (f"?{query}" if query else "")
 
     def start(self) -> None:
         """Start the server and wait until it accepts connections."""
         settings = {
-            "listen_addresses": "127.0.0.1" if self._tcp else "",
+            "listen_addresses": self._address if self._tcp else "",
             "port": self.port,
             "unix_socket_directories": self._socket,
             "fsync": "on" if self._durable else "off",
