@@ -12,7 +12,8 @@ from dataclasses import dataclass, replace
 
 from gossip.agreement import Agreement
 from gossip.dissemination import Rumour
-from gossip.events import Address, Exit, IslandMet, SurvivorMet
+from gossip.events import Address, ClusterReplaced, Exit, IslandMet, SurvivorMet
+from gossip.lineage import parse_address
 from gossip.membership import Cause, Member, NodeId, Status
 from gossip.messages import (
     Dissolve,
@@ -354,7 +355,7 @@ class Admission:
         elif sender in state.table.members:
             you_are = Standing.MEMBER
         answer = IAm(state.cluster_name, state.cluster_id, size, message.nonce, *oldest, you_are)
-        state.send(sender, answer)
+        state.send(sender, replace(answer, replaced=state.replaced))
         is_other = message.cluster_id != state.cluster_id or sender not in state.table.members
         is_same_name = message.cluster_name == state.cluster_name
         if is_other and is_same_name and self._ask_back.allows(sender[:2], now):
@@ -365,6 +366,7 @@ class Admission:
 
         A process without a cluster is invited. Of two clusters, or two disjoint parts of one, the
         smaller stops. In a tie, the later cluster or the part with the younger oldest member does.
+        A cluster that the other has replaced in the lease store stops whatever its size.
         """
         state = self._state
         if self._asked.pop(sender[:2], None) != message.nonce:
@@ -377,8 +379,12 @@ class Admission:
             state.send(sender, Invite(state.cluster_name))
             return False
         size, _ = state.own_side()
+        rule = "the smaller one stops"
         if message.cluster_id != state.cluster_id:
             we_stop = (size, -state.cluster_id) < (message.cluster_size, -message.cluster_id)
+            is_replaced = state.cluster_id in message.replaced
+            if is_replaced != (message.cluster_id in state.replaced):
+                we_stop, rule = is_replaced, "the one that was replaced in the lease store stops"
             state.publish(
                 IslandMet(sender.address, message.cluster_id, message.cluster_size, we_stop)
             )
@@ -402,12 +408,23 @@ class Admission:
         if we_stop:
             reason = (
                 f"{what}: {sender.address} is in a cluster of {message.cluster_size} and ours has "
-                f"{size}; the smaller one stops"
+                f"{size}; {rule}"
             )
-            for peer in state.peers():
-                state.send(peer, Dissolve(message.cluster_id, sender, reason))
-            state.out.append(Exit(GONE_EXIT, reason))
+            self._dissolve(Dissolve(message.cluster_id, sender, reason))
         return we_stop
+
+    def replaced(self, event: ClusterReplaced, now: float) -> None:
+        """Stop, and notify the peers, which may be unable to read the lease store."""
+        address = next(filter(None, map(parse_address, event.members)), None)
+        if address is None:
+            self._state.out.append(Exit(GONE_EXIT, event.reason))
+        else:
+            self._dissolve(Dissolve(event.other_cluster_id, NodeId(*address, 0), event.reason))
+
+    def _dissolve(self, message: Dissolve) -> None:
+        for peer in self._state.peers():
+            self._state.send(peer, message)
+        self._state.out.append(Exit(GONE_EXIT, message.reason))
 
     def _is_smaller(self, message: IAm) -> bool:
         size, oldest = self._state.own_side()

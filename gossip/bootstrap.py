@@ -6,9 +6,11 @@ A process bootstraps only when all of these hold:
 2. Every seed and every other candidate has replied that it has no cluster either. A candidate is a
    process that asked us, or one of our contacts, and that is a seed or remembers a cluster.
 3. Every member that any of these remembers is accounted for (see `gossip.lineage`).
-4. It has the lowest address among them.
+4. At least `min_contacts` processes have replied, including itself.
+5. It has the lowest address among them.
 
 Silence never counts as a reply. `gossip.joining` exchanges the messages and reports them here.
+With discovery through the lease store, the store decides instead of these rules.
 """
 
 from __future__ import annotations
@@ -60,6 +62,7 @@ class Bootstrap:
         self._changed_at = -math.inf
         self._resolved_at = 0.0
         self._hold_until = -math.inf
+        self._store_obstacle: str | None = None
 
     @property
     def memory(self) -> Memory:
@@ -120,6 +123,10 @@ class Bootstrap:
             self.discard_replies()  # they were given before we may have become a candidate
         for address in sorted(current):
             self._add(address, now)
+
+    def defer_to_store(self, explain: str) -> None:
+        """Never permit a bootstrap from now on, and give `explain` as the reason."""
+        self._store_obstacle = explain
 
     def discard_replies(self) -> None:
         """Forget all replies, because they may be out of date."""
@@ -202,12 +209,27 @@ class Bootstrap:
         """Return why this process may not bootstrap now, or None if it may."""
         if self.has_heard_cluster(now):
             return "a running cluster has replied but has not admitted this member yet"
+        if self._store_obstacle is not None:
+            return self._store_obstacle
         if self._unresolved:
             return (
                 f"the seed name {', '.join(self._unresolved)} does not resolve; the lookup is "
-                f"repeated (check --seed and the DNS records)"
+                f"repeated (check --seed and the DNS records; a headless Kubernetes Service needs "
+                f"publishNotReadyAddresses: true)"
             )
-        return self._missing(now) or self._unstable() or self._not_our_turn(now)
+        return (
+            self._missing(now) or self._too_few(now) or self._unstable() or self._not_our_turn(now)
+        )
+
+    def _too_few(self, now: float) -> str | None:
+        needed = self._state.settings.min_contacts
+        count = 1 + sum(self._has_replied(address, now) for address in self._contacts)
+        if count >= needed:
+            return None
+        return (
+            f"only {count} of the {needed} processes that --min-contacts requires are waiting; "
+            f"start more seeds"
+        )
 
     def _missing(self, now: float) -> str | None:
         damaged = [a for a, (_, lineage) in self._memories.items() if lineage.is_incomplete]

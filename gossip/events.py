@@ -35,6 +35,7 @@ class Started:
         wall_s: Seconds since 1970. It only orders cluster ids.
         unresolved: Seed names that have no address yet. They block a bootstrap.
         has_names: Some seeds are DNS names, so `SeedsResolved` follows periodically.
+        has_store: The lease store decides who bootstraps, so `ClusterRecorded` follows.
     """
 
     seeds: tuple[Address, ...]
@@ -44,6 +45,7 @@ class Started:
     unresolved: tuple[str, ...] = ()
     lineage: Lineage = NO_LINEAGE
     has_names: bool = False
+    has_store: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,8 +57,36 @@ class SeedsResolved:
 
 
 @dataclass(frozen=True, slots=True)
+class ClusterRecorded:
+    """What discovery through the lease store knows about a cluster.
+
+    Attributes:
+        cluster_id: The recorded cluster, or 0. For a member, its own cluster.
+        members: The `host:port` of the members to ask for admission.
+        replaced: The clusters that it has succeeded.
+        explain: Why this process may not bootstrap yet.
+        is_expiring: That wait ends by itself, so it needs no warning.
+    """
+
+    cluster_id: int
+    members: tuple[str, ...] = ()
+    replaced: tuple[int, ...] = ()
+    explain: str = ""
+    is_expiring: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterReplaced:
+    """The lease store records another cluster of our name, so ours must stop."""
+
+    other_cluster_id: int
+    members: tuple[str, ...]
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
 class BootstrapRequested:
-    """An operator asked this process to bootstrap without waiting for other processes."""
+    """An operator or the lease store lets this process bootstrap without waiting for others."""
 
 
 @dataclass(frozen=True, slots=True)

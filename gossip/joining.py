@@ -17,6 +17,7 @@ from gossip.events import (
     BootstrapBlocked,
     ClusterFounded,
     ClusterJoined,
+    ClusterRecorded,
     Dial,
     Dialled,
     DialOutcome,
@@ -60,6 +61,8 @@ class Joiner:
         self._guides: dict[Address, float] = {}  # members that invited us, and until when we ask
         self._seeds: tuple[Address, ...] = ()
         self._remembered: tuple[Address, ...] = ()
+        self._record = ClusterRecorded(0)
+        self._recorded: tuple[Address, ...] = ()
         self._wall_offset_s = 0.0
         self._confirmed: tuple[NodeId, float] | None = None
         self._retry_s = state.settings.join_retry_s
@@ -85,6 +88,8 @@ class Joiner:
         self._bootstrap.remember(memory, now)
         self._remembered = tuple(self._bootstrap.take_added())
         self._bootstrap.resolved(event.seeds, event.unresolved, now, may_change=event.has_names)
+        if event.has_store:
+            self._bootstrap.defer_to_store("waiting for the lease store to reply")
         if event.found or self._bootstrap.obstacle(now) is None:
             self._found(now)
         else:
@@ -95,12 +100,33 @@ class Joiner:
         added = [address for address in event.seeds if address not in self._seeds]
         self._seeds = event.seeds
         if self.looking:
-            self._bootstrap.resolved(event.seeds, event.unresolved, now, may_change=True)
+            seeds = (*event.seeds, *self._recorded)
+            self._bootstrap.resolved(seeds, event.unresolved, now, may_change=True)
             self._advance(now)
         return added
 
+    def recorded(self, event: ClusterRecorded, now: float) -> None:
+        """Ask the members that the lease store records. A member only updates its history."""
+        if not self.looking:
+            if event.cluster_id == self._state.cluster_id:
+                self._state.replaced = event.replaced
+            return
+        before, self._record = self._record, event
+        self._recorded = tuple(filter(None, map(parse_address, event.members)))
+        self._bootstrap.defer_to_store(event.explain)
+        self._bootstrap.resolved((*self._seeds, *self._recorded), (), now, may_change=False)
+        if (event.cluster_id, event.members) != (before.cluster_id, before.members):
+            self._retry_s = self._state.settings.join_retry_s
+            self._ask_all(now)
+
+    def is_misdirected(self, sender: NodeId, cluster_id: int, message: object) -> bool:
+        """Return True for a refusal by an unrelated cluster that has reused a member's address."""
+        if not self.looking or not isinstance(message, JoinRefused) or sender[:2] in self._seeds:
+            return False
+        return self._record.cluster_id not in (0, cluster_id)
+
     def force(self, now: float) -> None:
-        """Bootstrap at an operator's request, unless `force_refusal` gives a reason not to."""
+        """Bootstrap on request, unless `force_refusal` gives a reason not to."""
         if self.force_refusal(now) is None:
             self._found(now)
 
@@ -251,6 +277,8 @@ class Joiner:
         wall_s = round(self._wall_offset_s + now)
         cluster_id = ((wall_s & 0xFFFFFFFF) << 32) | state.rng.getrandbits(32) or 1
         self._joined(cluster_id)
+        # The replaced cluster may only be cut off, and must stop when it can be reached again.
+        self._remembered += self._recorded
         before = state.me
         founder = replace(before, status=Status.UP, up_number=1)
         state.table.put_member(founder)
@@ -275,7 +303,8 @@ class Joiner:
             self._state.publish(LookingFor(reason))
         if now >= self._warn_at:
             self._warn_at = now + BLOCKED_REPEAT_S
-            self._state.publish(BootstrapBlocked(reason, now - self._started_at))
+            if not self._record.is_expiring or self._bootstrap.has_heard_cluster(now):
+                self._state.publish(BootstrapBlocked(reason, now - self._started_at))
 
 
 Seeker = Joiner  # its name in release 0.1

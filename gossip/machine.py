@@ -103,6 +103,8 @@ class GossipMachine:
             Paused: self._paused,
             events.Started: self._started,
             events.SeedsResolved: self._seeds_resolved,
+            events.ClusterRecorded: self._joiner.recorded,
+            events.ClusterReplaced: self._admission.replaced,
             events.BootstrapRequested: lambda event, now: self._joiner.force(now),
             events.LeaveRequested: self._leaving.requested,
             events.MembersDowned: self._roster.members_downed,
@@ -287,7 +289,10 @@ class GossipMachine:
             return
         for message in event.messages:
             if type(message) in messages.JOIN_MESSAGES:
-                self._join_message(sender, message, now)
+                if self._joiner.is_misdirected(sender, head.cluster_id, message):
+                    state.counters["foreign-cluster"] += 1
+                else:
+                    self._join_message(sender, message, now)
             elif not state.cluster_id or head.cluster_id != state.cluster_id:
                 state.counters["foreign-cluster"] += 1
             elif type(message) is messages.Exited:

@@ -213,7 +213,8 @@ class Standing(enum.IntEnum):
 class IAm:
     """The reply to `WhoAreYou`. `cluster_id` is 0 if the sender has no cluster.
 
-    `oldest_number` and `oldest` identify the oldest member that the sender can reach.
+    `oldest_number` and `oldest` identify the oldest member that the sender can reach. `replaced`
+    lists the clusters that the sender's has succeeded in the lease store.
     """
 
     cluster_name: str
@@ -223,6 +224,7 @@ class IAm:
     oldest_number: int = 0
     oldest: NodeId = NOBODY
     you_are: Standing = Standing.UNKNOWN
+    replaced: tuple[int, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -74,6 +74,7 @@ class GossipSettings:
     answer_valid_s: float = 5.0  # validity of a reply that its sender has no cluster either
     heard_cluster_hold_s: float = 10.0  # no bootstrap for this long after hearing of a cluster
     seed_stable_s: float = 3.0  # seed names must resolve unchanged this long before a bootstrap
+    min_contacts: int = 1  # processes that must be waiting before a bootstrap, including this one
     island_probe_s: float = 2.0  # interval for asking seeds outside our view for their cluster
     weakly_up_after_s: float = 7.0
     redial_interval_s: float = 1.0

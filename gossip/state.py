@@ -30,6 +30,7 @@ class GossipState:
         self.self_id = member.id
         self.cluster_name = cluster_name
         self.cluster_id = 0
+        self.replaced: tuple[int, ...] = ()  # the clusters that ours succeeded in the lease store
         self.settings = settings
         self.rng = rng
         self.table = _table_of(settings)

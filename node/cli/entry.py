@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Sequence
+from dataclasses import replace
 
 from node.cli.admin import COMMANDS, run_command
 from node.cli.keygen import KEYGEN, make_keys
@@ -56,6 +57,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         settings = load_settings(flags, os.environ, config, defaults=defaults)
         new_loop = loop_factory(loop)
         if processes is not None:
+            if settings.discovery == "lease" and settings.seeds == UNNAMED_SEEDS:
+                settings = replace(settings, seeds=())  # the members need no default seeds
             check_processes(processes, settings)
     except SettingsError as error:
         return fail(error, USAGE)

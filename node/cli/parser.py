@@ -96,7 +96,7 @@ HELP: dict[str, tuple[str, str]] = {
 
 EXIT_CODES = """\
 exit codes of a member: 0 graceful shutdown, 2 invalid usage or setting, 3 join refused,
-4 no seed resolves, 5 address in use, 6 application failed, 10 downed by a strategy,
+5 address in use, 6 application failed, 10 downed by a strategy,
 11 downed by an operator, 12 removed, 70 a bug or a singleton that did not stop
 exit codes of a command: 0 success, 1 request failed, 2 invalid usage, 69 member unreachable
 """

@@ -31,6 +31,8 @@ from downing.machine import DowningMachine
 from gossip.effects import Paused, PeerMessage, Publish, Send
 from gossip.events import (
     BootstrapRequested,
+    ClusterRecorded,
+    ClusterReplaced,
     Dialled,
     Exit,
     LeaveRequested,
@@ -111,6 +113,8 @@ REGION, COORDINATOR, EVERY_REGION = "region", "coordinator", "every region and c
 READERS: dict[type, tuple[str, ...]] = {
     Started: (GOSSIP,),
     SeedsResolved: (GOSSIP,),
+    ClusterRecorded: (GOSSIP,),
+    ClusterReplaced: (GOSSIP,),
     BootstrapRequested: (GOSSIP,),
     PeerFrame: (GOSSIP,),
     LinkLost: (GOSSIP,),

@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 
 from gossip.events import Address, SeedsResolved
 from node.addresses import packed_number, without_brackets
-from node.errors import NoSeedError, SettingsError
+from node.errors import SettingsError
 from node.settings.model import split_seed
 
 logger = logging.getLogger(__name__)
@@ -38,11 +38,8 @@ class SeedResolver:
         return any(packed_number(host) is None and host.lower() != "localhost" for host in hosts)
 
     async def start(self) -> SeedsResolved:
-        """Look up all seeds for the first time. Raises `NoSeedError` if none resolves."""
+        """Look up all seeds for the first time. `follow` retries those that fail."""
         resolved = await self._look_up_all()
-        if resolved.unresolved and not resolved.seeds:
-            why = ", ".join(f"{seed} ({error})" for seed, error in self._errors.items())
-            raise NoSeedError(f"no seed resolves: {why}. Check --seed and your DNS configuration")
         self._log_failures(logging.WARNING, ())
         return resolved
 

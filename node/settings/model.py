@@ -314,6 +314,7 @@ class Settings:
                 probe_interval_s=base.probe_interval_s if interval_s is None else interval_s,
                 ack_timeout_s=base.ack_timeout_s if timeout_s is None else timeout_s,
                 seed_stable_s=self.seed_stable_s or base.seed_stable_s,
+                min_contacts=self.min_contacts,
                 weakly_up_after_s=self.weakly_up_after_s,
                 leave_timeout_s=self.leave_timeout_s,
                 vote_timeout_s=self.vote_timeout_s,

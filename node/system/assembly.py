@@ -8,7 +8,7 @@ import functools
 import logging
 import math
 from collections.abc import Callable
-from typing import Any, get_args
+from typing import TYPE_CHECKING, Any, get_args
 
 from downing.events import (
     AskArbiter,
@@ -63,6 +63,9 @@ from singleton.effects import (
     WantLease,
     WatchLease,
 )
+
+if TYPE_CHECKING:
+    from node.discovery.driver import StoreDiscovery
 
 logger = logging.getLogger(__name__)
 
@@ -149,6 +152,9 @@ class ClusterNode:
         exited: Callable[[Exit], None],
     ) -> None:
         self.transport = transport
+        self.discovery: StoreDiscovery | None = None
+        self._leases = leases
+        self._on_exit = exited
         self._settings = settings
         self._environment = environment
         self._member_at: dict[tuple[str, int], NodeId] = {}
@@ -189,7 +195,7 @@ class ClusterNode:
             runtime=runtime,
             inbound=self._remote.inbound,
             dropped=self._remote.dropped,
-            performers={Exit: exited, **self._performers()},
+            performers={Exit: self._exited, **self._performers()},
             publish=self._publish,
             pause_s=settings.gossip().probe_interval_s,
             dial_timeout_s=settings.gossip().dial_timeout_s,
@@ -292,6 +298,8 @@ class ClusterNode:
                 "the smaller cluster will stop. Use --found for one start only",
                 extra={"remembered": " ".join(remembered[:8])},
             )
+        if settings.discovery == "lease":
+            self.discovery = self._build_discovery(remembers_cluster=bool(remembered))
         self.feed(
             Started(
                 resolved.seeds,
@@ -301,11 +309,38 @@ class ClusterNode:
                 unresolved=resolved.unresolved,
                 lineage=lineage,
                 has_names=resolver.has_names,
+                has_store=self.discovery is not None,
             )
         )
-        if resolver.has_names:
+        if resolver.has_names or resolved.unresolved:
             following = resolver.follow(self.feed, lambda: self.cluster.view is not None)
             self._resolving = asyncio.create_task(following, name="resolve seeds")
+
+    def _build_discovery(self, *, remembers_cluster: bool) -> StoreDiscovery:
+        from node.discovery.driver import StoreDiscovery  # lazy: it imports the lease package
+        from node.discovery.machine import DiscoverySettings
+        from node.discovery.record import record_name
+
+        settings, gossip = self._settings, self.core.gossip
+        return StoreDiscovery(
+            DiscoverySettings(
+                name=record_name(settings.cluster_name),
+                ttl_s=settings.lease_ttl_s,
+                settle_s=settings.gossip().seed_stable_s,
+                has_seeds=bool(settings.seeds),
+                remembers_cluster=remembers_cluster,
+            ),
+            self._leases.store(),
+            nonce=f"{gossip.self_id.uid:016x}",
+            clock=self._environment.clock,
+            may_bootstrap=lambda now: gossip.bootstrap_refusal(now) is None,
+            feed=self.feed,
+        )
+
+    def _exited(self, exit_: Exit) -> None:
+        if self.discovery is not None:
+            self.discovery.exited(exit_)
+        self._on_exit(exit_)
 
     def stop_routing(self) -> None:
         """Stop resolving seeds, and turn all buffered messages into dead letters."""
@@ -329,6 +364,8 @@ class ClusterNode:
                 self._member_at = {m.id[:2]: m.id for m in event.members if m.status < Status.DOWN}
                 self.proxies.set_member_count(len(self._member_at))
                 self.cluster.view_changed(event)
+                if self.discovery is not None:
+                    self.discovery.view_changed(event)
             case SettingAdopted():
                 self.cluster.singleton.store_names.adopt(event.own, event.adopted)
             case MemberChanged(member=member) if member.status is Status.DOWN:

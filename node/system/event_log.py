@@ -83,7 +83,7 @@ class EventLog:
                 text = "no messages from any member; this node is probably isolated"
                 _log(WARNING, text, for_s=round(event.for_s, 1))
             case gossip.ClusterFounded():
-                if self._settings.state_dir is None:
+                if self._settings.state_dir is None and self._settings.discovery == "seeds":
                     logger.warning(
                         "bootstrapped a cluster without --state-dir; after a restart this member "
                         "cannot know that the cluster is still running, and may start a second one"

@@ -236,6 +236,8 @@ async def close_resources(
     if node is not None:
         await node.transport.flush(FLUSH_TIMEOUT_S)
         node.daemon.close()
+        if node.discovery is not None:
+            await node.discovery.close(has_stopped_actors=leases.releases_at_close)
         await node.arbiter.close()
         await node.cluster.sharding.close()
     await persistence.close()

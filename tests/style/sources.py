@@ -24,6 +24,8 @@ PURE = (
     "sharding",
     "singleton",
     "node/control/core.py",
+    "node/discovery/machine.py",
+    "node/discovery/record.py",
 )
 
 

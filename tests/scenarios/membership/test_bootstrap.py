@@ -316,6 +316,29 @@ def test_failing_name_service_blocks_a_bootstrap():
         world.settle(within_s=5)
 
 
+def test_name_that_appears_late_is_retried():
+    with Pods(service="") as world:
+        world.run_for(s=30)
+        assert "publishNotReadyAddresses" in world.explain("a")
+        world.dns.publish(SERVICE, "a b c")
+        world.settle(within_s=6)
+        assert world.founders == ["a"]
+
+
+def test_min_contacts_keeps_members_that_find_only_themselves_from_bootstrapping():
+    with Pods(service="", absent="c") as world:
+        world.settings = dataclasses.replace(world.settings, min_contacts=2)
+        for node in world:
+            world.seeds_of[node.name] = (f"seen-by-{node.name}.test",)
+            world.dns.publish(f"seen-by-{node.name}.test", node)
+        world.run_for(s=30)
+        assert world.founders == []
+        assert "1 of the 2" in world.explain("a")
+        world.dns.publish("seen-by-b.test", "a b")
+        world.settle(within_s=8)
+        assert world.founders == ["a"]
+
+
 # A blocked bootstrap
 
 

@@ -1,0 +1,152 @@
+"""The I/O driver of `DiscoveryMachine`: it runs the store requests and arms one timer."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import math
+from collections.abc import Callable
+
+from gossip.events import Exit
+from gossip.membership import MembershipView
+from lease.errors import LeaseUnavailableError, WriteConflict
+from lease.redaction import redact_text
+from lease.store import LeaseStore
+from node.discovery.machine import (
+    DiscoveryMachine,
+    DiscoverySettings,
+    ReadRecord,
+    RecordFound,
+    RecordWritten,
+    StoreFailed,
+    WriteRecord,
+)
+
+logger = logging.getLogger(__name__)
+
+REQUEST_TIMEOUT_MIN_S, REQUEST_TIMEOUT_MAX_S = 2.0, 5.0
+CLOSE_TIMEOUT_S = 2.0
+CLOSE_ATTEMPTS = 4
+
+
+class StoreDiscovery:
+    """Runs discovery on the current event loop, and passes the events for gossip to `feed`."""
+
+    def __init__(
+        self,
+        settings: DiscoverySettings,
+        store: LeaseStore,
+        *,
+        nonce: str,
+        clock: Callable[[], float],
+        may_bootstrap: Callable[[float], bool],
+        feed: Callable[[object], None],
+    ) -> None:
+        self._machine = DiscoveryMachine(settings, nonce, may_bootstrap)
+        self._name = settings.name
+        self._timeout_s = min(max(settings.ttl_s / 3, REQUEST_TIMEOUT_MIN_S), REQUEST_TIMEOUT_MAX_S)
+        self._store = store
+        self._clock = clock
+        self._feed = feed
+        self._loop = asyncio.get_running_loop()
+        self._timer: asyncio.TimerHandle | None = None
+        self._request: asyncio.Task[None] | None = None
+        self._is_stopped = False
+        self._was_expelled = False
+        self._failed: type | None = None  # the kind of request whose failure has been logged
+        self._rearm()
+
+    def view_changed(self, view: MembershipView) -> None:
+        """Follow the membership. The effects are deferred, so that `feed` is not re-entered."""
+        self._loop.call_soon(self._perform, self._machine.handle(view, self._clock()))
+
+    def exited(self, exit_: Exit) -> None:
+        """Stop reading and renewing. A member that is exiting must not speak for its cluster."""
+        self._was_expelled |= exit_.code != 0
+        self._stop()
+
+    def _stop(self) -> None:
+        self._is_stopped = True
+        for pending in (self._timer, self._request):
+            if pending is not None:
+                pending.cancel()
+
+    async def close(self, *, has_stopped_actors: bool) -> None:
+        """Stop, and mark the cluster as stopped if this was its last member."""
+        self._stop()
+        if self._was_expelled or not has_stopped_actors or not self._machine.may_be_last:
+            return
+        try:
+            async with asyncio.timeout(CLOSE_TIMEOUT_S):
+                await self._mark_stopped()
+        except Exception as error:  # noqa: BLE001 - a custom store may raise anything
+            logger.warning(
+                "cannot record that the cluster has stopped; its next start waits for the TTL",
+                extra={"error": _describe(error)},
+            )
+
+    async def _mark_stopped(self) -> None:
+        stored = await self._store.read(self._name)
+        for _ in range(CLOSE_ATTEMPTS):
+            write = self._machine.last_write(stored)
+            if write is None:
+                return
+            try:
+                stored = await self._store.write(write.record, if_version=write.if_version)
+            except WriteConflict as conflict:
+                stored = conflict.current
+
+    def _perform(self, effects: list[object]) -> None:
+        for effect in effects:
+            if self._is_stopped:
+                return
+            if isinstance(effect, ReadRecord | WriteRecord):
+                self._request = self._loop.create_task(self._run(effect), name="discovery")
+            else:
+                self._feed(effect)
+        self._rearm()
+
+    def _rearm(self) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        due = self._machine.deadline
+        if due < math.inf and not self._is_stopped:
+            self._timer = self._loop.call_later(max(0.0, due - self._clock()), self._tick, due)
+
+    def _tick(self, due: float) -> None:
+        self._perform(self._machine.tick(max(due, self._clock())))  # a timer may fire early
+
+    async def _run(self, request: ReadRecord | WriteRecord) -> None:
+        reply: object
+        try:
+            async with asyncio.timeout(self._timeout_s):
+                if isinstance(request, ReadRecord):
+                    reply = RecordFound(await self._store.read(self._name))
+                else:
+                    stored = await self._store.write(request.record, if_version=request.if_version)
+                    reply = RecordWritten(stored)
+        except WriteConflict as conflict:
+            reply = RecordFound(conflict.current)
+        except Exception as error:  # noqa: BLE001 - a custom store may raise anything
+            wait_s = error.retry_after_s if isinstance(error, LeaseUnavailableError) else None
+            reply = StoreFailed(_describe(error), wait_s or 0.0)
+        self._log_health(request, reply)
+        self._request = None
+        self._perform(self._machine.handle(reply, self._clock()))
+
+    def _log_health(self, request: object, reply: object) -> None:
+        """Log each outage once. A store that rejects writes has not recovered with a read."""
+        if isinstance(reply, StoreFailed):
+            if self._failed is None:
+                self._failed = type(request)
+                logger.warning("the discovery store is unavailable", extra={"error": reply.why})
+        elif self._failed is type(request):
+            self._failed = None
+            logger.info("the discovery store has recovered")
+
+
+def _describe(error: Exception) -> str:
+    if isinstance(error, TimeoutError):
+        return "the request timed out"
+    is_ours = isinstance(error, LeaseUnavailableError)
+    return redact_text(str(error) if is_ours else f"{type(error).__name__}: {error}")

@@ -1,0 +1,458 @@
+"""Exactly one cluster when the members find each other through the lease store."""
+
+import logging
+import random
+from dataclasses import replace
+
+import pytest
+
+from gossip.events import ClusterFounded
+from node import Settings
+from node.discovery.lookup import recorded_members
+from node.discovery.record import decode
+from node.testkit import StepLog, World
+from node.testkit.checkers import view_differences
+from node.testkit.subject import Subject
+from tests.support.marks import slow
+
+RECORD = "tenure/discovery"
+TTL_S = 15.0
+TWO = {"protection": "downing+lease", "downing": "lease-majority"}
+
+
+class Replicas(World):
+    """Members without seeds. It records each bootstrap, and the members that ran beside it."""
+
+    def __init__(self, seed=1, nodes="a b c", *, settings=None, hosts=False, **options):
+        values = {"store": "sqlite:///store.db", "protection": "downing", **(settings or {})}
+        options.setdefault("seeds", "")
+        super().__init__(seed, nodes, settings=Settings(**values), setup=self._set_up, **options)
+        self.founders, self.rivals, self.exits, self.overrides = [], [], [], {}
+        self.log = StepLog(self) if hosts else None
+
+    def settings_of(self, where):
+        return replace(super().settings_of(where), **self.overrides.get(self[where].name, {}))
+
+    def _set_up(self, system):
+        def founded(_):
+            self.founders.append(system.settings.name)
+            self.rivals += [n.name for n in self.members if n.system is not system]
+
+        system.events.subscribe(ClusterFounded, founded)
+        if self.log is not None:
+            system.cluster.singleton.start(type_name="subject", actor=Subject, args=(self.log,))
+
+    def exit(self, where):
+        if self[where].ended.exit_code:
+            self.exits.append((self[where].name, self[where].ended.exit_code))
+        super().exit(where)
+
+    @property
+    def members(self):
+        joined = (node for node in self.running if node.view is not None)
+        return [n for n in joined if not n.system.ready()[1].startswith(("ending", "leaving"))]
+
+    @property
+    def record(self):
+        return decode(self.lease_store.store.peek(RECORD))
+
+    @property
+    def hosts(self):
+        return [instance.node for instance in self.log.running("subject")]
+
+    def put(self, stored):
+        """Overwrite the record, as an operator or a restored backup might."""
+        store = self.lease_store.store
+        current = store.peek(RECORD)
+        with pytest.raises(StopIteration):
+            store.write(stored, if_version=current and current.version).send(None)
+
+    def move(self, names):
+        self.change_address(names)
+        self.start(names)
+
+    def stop_together(self, names):
+        for name in names.split():
+            self[name].loop.create_task(self.system(name).leave())
+        self.run_until(lambda: not any(self[name].running for name in names.split()))
+
+    def supervise(self):
+        def restart():
+            for node in self:
+                if not node.running and not node.is_due and node.ended and node.ended.exit_code:
+                    self.start(node)
+
+        self.every(1.0, restart)
+
+    def is_whole(self):
+        return bool(self.running) and not view_differences(self.views())
+
+    def settle(self, within_s=30):
+        """Run until all are up in one cluster, and return how long that took."""
+        began = self.now
+        self.run_until(lambda: not any(node.is_due for node in self))
+        self.run_until(self.is_whole, within_s=within_s)
+        took_s = self.now - began
+        self.run_for(s=1.5)
+        return took_s
+
+    def explain(self, name):
+        return self.system(name).cluster.state()["explain"]
+
+    def assert_undisturbed(self, founders=1):
+        assert (len(self.founders), self.rivals, self.exits) == (founders, [], [])
+        assert self.record.cluster_id == self.members[0].view.cluster_id
+
+
+# Starting
+
+
+@pytest.mark.parametrize(("seed", "nodes"), [(1, 1), (2, 2), (3, 5), (4, 5)])
+def test_simultaneous_start(seed, nodes, caplog):
+    with Replicas(seed, nodes, settings=TWO) as world:
+        assert world.settle() < 6
+        world.assert_undisturbed()
+        listed = world.run(recorded_members(world.lease_store.door("client"), "tenure"))
+        assert sorted(listed) == sorted(node.address for node in world)
+    assert [r.message for r in caplog.records if r.levelno >= logging.WARNING] == []
+
+
+def test_ordered_start_does_not_wait_for_seeds_that_do_not_exist_yet():
+    with Replicas(absent="b c", seeds="a b c", seeds_by_name=True) as world:
+        world.dns.publish("b.test", "")
+        world.settle()
+        for name in "bc":
+            world.start(name)
+            assert world.settle() < 2
+        world.assert_undisturbed()
+
+
+def test_rolling_update_to_new_addresses_logs_no_warning(caplog):
+    with Replicas(settings=TWO, hosts=True) as world:
+        world.settle()
+        for name in "abc":
+            world.leave(name)
+            world.move(name)
+            assert world.settle() < 2
+        world.assert_undisturbed()
+    assert [r.message for r in caplog.records if r.levelno >= logging.WARNING] == []
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("groups", [["a", "b", "c"], ["a b c"]])
+def test_start_after_a_graceful_stop_does_not_wait(groups, seed):
+    with Replicas(seed, hosts=True) as world:
+        world.settle()
+        for names in groups:
+            assert not world.record.is_stopped
+            world.stop_together(names)
+        world.move("b c")
+        assert world.settle() < 2
+        world.assert_undisturbed(founders=2)
+
+
+@pytest.mark.parametrize("returning", ["a b c", "c", "b c"])
+def test_power_loss_after_which_some_hosts_return(returning, caplog):
+    with Replicas() as world:
+        world.settle()
+        world.crash("a b c", silent=True)
+        world.move(returning)
+        assert TTL_S <= world.settle() < TTL_S + 3
+        world.assert_undisturbed(founders=2)
+    assert "bootstrap is blocked" not in caplog.messages
+
+
+def test_unrelated_cluster_at_a_recorded_address_does_not_prevent_a_start():
+    with Replicas(nodes="a b") as world:
+        world.settle()
+        world.crash("a b", silent=True)
+        world["a"].state.save(())
+        world.overrides["a"] = {"cluster_name": "other"}
+        world.start("a b")
+        world.run_until(lambda: len(world.members) == 2, within_s=TTL_S + 3)
+        assert world.exits == []
+
+
+def test_member_with_other_settings_is_refused():
+    with Replicas(nodes="a b", absent="b") as world:
+        world.settle()
+        world.overrides["b"] = {"downing": "keep-oldest"}
+        world.start("b")
+        world.run_for(s=2)
+        assert world.exits == [("b", 3)]
+
+
+def test_cluster_switches_from_seeds_with_a_rolling_restart():
+    with Replicas(settings={"discovery": "seeds"}, seeds="a b c") as world:
+        world.settle()
+        for name in "abc":
+            world.leave(name)
+            world.overrides[name] = {"discovery": "lease"}
+            world.start(name)
+            world.settle()
+        world.assert_undisturbed()
+
+
+# A running cluster is not disturbed
+
+
+def test_store_outage_keeps_the_cluster_and_blocks_a_bootstrap():
+    with Replicas(absent="c") as world:
+        world.settle()
+        world.cut("c")
+        world.start("c")
+        world.run_for(s=5)
+        world.lease_store.down = True
+        world.run_for(s=3 * TTL_S)
+        assert "lease store does not reply" in world.explain("c")
+        world.lease_store.heal()
+        world.run_for(s=2 * TTL_S)
+        assert "records a running cluster" in world.explain("c")
+        world.heal_all()
+        world.settle()
+        world.assert_undisturbed()
+
+
+def test_one_member_that_reaches_the_store_keeps_the_record():
+    with Replicas(nodes="a b c d", absent="d") as world:
+        world.settle()
+        renewer = next(n.name for n in world if n.address == world.record.members[-1])
+        world.lease_store.cut_off = set("abc") - {renewer}
+        world.cut("d")
+        world.start("d")
+        world.run_for(s=3 * TTL_S)
+        world.assert_undisturbed()
+
+
+def test_cluster_that_is_cut_off_from_the_store_admits_a_joiner():
+    with Replicas(absent="c") as world:
+        world.settle()
+        world.lease_store.cut_off = {"a", "b"}
+        world.run_for(s=2 * TTL_S)
+        world.start("c")
+        world.settle()
+        world.assert_undisturbed()
+
+
+@pytest.mark.parametrize("damage", ["deleted", "released", "garbage", "older cluster"])
+def test_cluster_restores_its_record_before_a_starting_process_claims_it(damage):
+    with Replicas(absent="c") as world:
+        world.settle()
+        old = world.lease_store.store.peek(RECORD)
+        world.crash("a b", silent=True)
+        world.move("a b")
+        world.settle()
+        if damage == "deleted":
+            world.lease_store.delete(RECORD)
+        else:
+            world.put(replace(old, holder={"released": "", "garbage": "{"}.get(damage, old.holder)))
+        world.start("c")
+        world.settle()
+        world.assert_undisturbed(founders=2)
+
+
+def test_cluster_outranks_one_that_started_while_its_record_was_missing():
+    with Replicas(nodes="a b c", absent="b c") as world:
+        world.run_for(s=2 * TTL_S)
+        world.pause("a", s=8)
+        world.lease_store.delete(RECORD)
+        world.start("b c")
+        world.run_for(s=15)
+        assert sorted(world.exits) == [("b", 12), ("c", 12)]
+        assert world.record.cluster_id == world["a"].view.cluster_id
+
+
+def test_clock_jumps_and_pauses_of_a_waiting_process_do_not_shorten_its_wait():
+    with Replicas(nodes="a b", absent="b") as world:
+        world.settle()
+        world.cut("b")
+        world.start("b")
+        world.lease_store.cut_off = {"a"}
+        world.run_for(s=2)
+        world.jump_clock("b", s=3600)
+        world.jump_wall_clock("b", s=86_400)
+        world.run_for(s=1)
+        world.pause("a b", s=60)
+        world.run_for(s=60)
+        world.lease_store.heal()
+        world.run_for(s=2 * TTL_S)
+        world.assert_undisturbed()
+
+
+def test_claim_of_a_process_that_dies_does_not_stop_the_cluster():
+    with Replicas(nodes="a b", absent="b") as world:
+        world.settle()
+        world.cut("b")
+        world.lease_store.cut_off = {"a"}
+        world.lease_store.loses_next["b"] = lambda: world.after(0, world.crash, "b")
+        world.start("b")
+        world.run_until(lambda: not world["b"].running)
+        world.lease_store.heal()
+        world.run_for(s=2 * TTL_S)
+        world.assert_undisturbed()
+
+
+def test_forced_bootstrap_replaces_the_record_of_a_dead_cluster():
+    with Replicas(nodes="a b", absent="b") as world:
+        world.settle()
+        world.cut("b")
+        world.start("b")
+        world.run_for(s=7)
+        world.crash("a", silent=True)
+        world["b"].call(world.system("b").cluster.bootstrap)
+        world.run_for(s=TTL_S)
+        world.assert_undisturbed(founders=2)
+
+
+# A replaced cluster stops
+
+
+@pytest.mark.parametrize("regains", ["store", "network", "both", "one member's store"])
+def test_replaced_cluster_stops_although_it_is_larger(regains):
+    with Replicas(nodes="a b c d", absent="d") as world:
+        world.settle()
+        leader = next(n.name for n in world if n.address == world["a"].view.leader.address)
+        world.cut("d")
+        world.lease_store.cut_off = set("abc")
+        world.start("d")
+        world.run_until(lambda: world["d"].view is not None)
+        world.run_for(s=1)
+        if regains == "one member's store":
+            world.lease_store.cut_off.remove(leader)
+        elif regains != "network":
+            world.lease_store.heal()
+        if regains in ("network", "both"):
+            world.heal_all()
+        world.run_for(s=12)
+        assert sorted(world.exits) == [("a", 12), ("b", 12), ("c", 12)]
+        assert world.record.cluster_id == world["d"].view.cluster_id
+
+
+def test_replaced_member_stops_when_it_resumes():
+    with Replicas(nodes="a b", absent="b") as world:
+        world.settle()
+        world.pause("a", s=25)
+        world.start("b")
+        world.run_for(s=25.2)
+        assert world.exits == [("a", 12)]
+        assert not world.record.is_stopped
+
+
+def test_member_that_leaves_during_a_partition_does_not_mark_the_cluster_as_stopped():
+    with Replicas(nodes="a b", settings={"protection": "none"}) as world:
+        world.settle()
+        world.cut("a")
+        world.lease_store.cut_off = {"b"}
+        world.run_for(s=8)
+        world.leave("a")
+        assert not world.record.is_stopped
+
+
+# Two replicas
+
+
+@pytest.mark.parametrize("then", ["stays away", "restarts", "is replaced"])
+@pytest.mark.parametrize("is_host_lost", [False, True])
+@pytest.mark.parametrize("victim", "ab")
+def test_two_replicas_survive_the_loss_of_either(victim, is_host_lost, then):
+    with Replicas(nodes="a b", settings=TWO, hosts=True) as world:
+        world.settle()
+        world.crash(victim, silent=is_host_lost)
+        if then != "stays away":
+            (world.start if then == "restarts" else world.move)(victim)
+        world.settle()
+        world.run_until(lambda: len(world.hosts) == 1, within_s=TTL_S + 5)
+        world.assert_undisturbed()
+
+
+@pytest.mark.parametrize("gap_s", [0.0, slow(3.0), slow(45.0)])
+@pytest.mark.parametrize("seed", [0, slow(1), slow(2)])
+def test_two_replicas_survive_alternating_losses(seed, gap_s):
+    with Replicas(seed, "a b", settings=TWO, hosts=True) as world:
+        world.settle()
+        for victim in "abab":
+            world.run_for(s=gap_s)
+            world.crash(victim, silent=True)
+            world.move(victim)
+            world.settle()
+        world.run_until(lambda: len(world.hosts) == 1, within_s=TTL_S + 5)
+        world.assert_undisturbed()
+
+
+@pytest.mark.parametrize("isolated", "ab")
+def test_of_two_partitioned_replicas_the_one_that_reaches_the_store_survives(isolated):
+    with Replicas(nodes="a b", settings=TWO, hosts=True) as world:
+        world.settle()
+        world.cut(isolated)
+        world.lease_store.cut_off = {isolated}
+        world.run_for(s=2 * TTL_S)
+        assert world.hosts == [next(iter(set("ab") - {isolated}))]
+        world.lease_store.heal()
+        world.run_for(s=TTL_S)
+        assert world.exits == [(isolated, 10)]
+
+
+# Random schedules
+
+
+def play(seed, *, may_isolate):
+    """Without `may_isolate`, no cluster is silent for a TTL, so no second one may ever start."""
+    rng = random.Random(seed)
+    names = list("abcd"[: rng.randint(1, 4)])
+    settings = rng.choice([TWO, {}])
+    with Replicas(seed, " ".join(names), settings=settings, into_cut="lost") as world:
+        store = world.lease_store
+        world.supervise()
+        for _ in range(10):
+            group = rng.sample(names, rng.randint(1, len(names)))
+            running = [name for name in group if world[name].running and not world[name].paused]
+            stopped = [n for n in group if not world[n].running and not world[n].is_due]
+            faults = ["crash", "leave", "start", "start", "cut", "heal", "outage", "pause", "skew"]
+            match rng.choice([*faults, *(["slow", "delete", "isolate"] * may_isolate)]):
+                case "crash":
+                    world.crash(running, silent=rng.random() < 0.5)
+                case "leave":
+                    for node in (world[name] for name in running if world[name].opened):
+                        node.loop.create_task(node.system.leave())
+                case "start":
+                    world.change_address(rng.sample(stopped, rng.randint(0, len(stopped))))
+                    world.start(stopped)
+                case "cut":
+                    world.cut(group, from_=[name for name in names if name not in group])
+                case "outage":
+                    store.down = True
+                    world.run_for(s=rng.choice([2, 20]))
+                    store.down = False
+                    world.run_for(s=6)
+                case "pause":
+                    world.pause(running, s=rng.choice([1, 25 if may_isolate else 2]))
+                case "skew":
+                    world.jump_wall_clock(group, s=rng.uniform(-1e5, 1e5))
+                    world.drift_clock(group, rate=rng.uniform(0.99, 1.01))
+                case "slow":
+                    store.is_late, store.loses = 0.3, 0.3
+                case "delete":
+                    store.delete(RECORD)
+                case "isolate":
+                    store.cut_off = set(group)
+                case _:
+                    world.heal_all()
+                    store.heal()
+            world.run_for(s=rng.choice([0.05, 1, 4, 20]))
+        world.heal_all()
+        store.heal()
+        world.run_for(s=26)  # pauses, late writes and leaves are over by then
+        world.start([node for node in world if not node.running and not node.is_due])
+        world.run_until(lambda: len(world.running) == len(names) and world.is_whole(), within_s=90)
+        exits = len(world.exits)
+        world.run_for(s=TTL_S)
+        assert len(world.exits) == exits
+        assert world.record.cluster_id == world[0].view.cluster_id
+        assert may_isolate or world.rivals == []
+
+
+@pytest.mark.parametrize("may_isolate", [False, True])
+@pytest.mark.parametrize("first", [0, slow(1000), slow(2000), slow(3000), slow(4000)])
+def test_random_faults_end_in_one_cluster(first, may_isolate, how_many):
+    for seed in range(first, first + how_many(short=3, long=200)):
+        play(seed, may_isolate=may_isolate)
