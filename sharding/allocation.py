@@ -9,9 +9,12 @@ Callers pass only nodes that may host shards.
 from __future__ import annotations
 
 import hashlib
+import math
 from collections.abc import Collection, Mapping
 
 from gossip.membership import NodeId
+
+COMPARISONS_MAX = 20_000  # of a node with a shard, in one step of the coordinator
 
 
 def least_shard(counts: Mapping[NodeId, int]) -> NodeId | None:
@@ -42,6 +45,9 @@ def evening_moves(shards: Mapping[NodeId, Collection[int]], limit: int) -> dict[
 
     The fullest node passes a shard to the emptiest until they differ by at most one.
     """
+    counts = [len(owned) for owned in shards.values()]
+    if not counts or max(counts) - min(counts) < 2:
+        return {}
     left = {node: sorted(owned) for node, owned in shards.items()}
     moves: dict[int, NodeId] = {}
     while len(left) > 1 and len(moves) < limit:
@@ -60,10 +66,35 @@ def rendezvous_moves(
     shards: Mapping[NodeId, Collection[int]], type_name: str, limit: int
 ) -> dict[int, NodeId]:
     """Plan up to `limit` moves to the nodes that the hash selects, as shard → destination."""
-    moves: dict[int, NodeId] = {}
-    for node, owned in sorted(shards.items()):
-        for shard in sorted(owned):
-            best = rendezvous(shards.keys(), type_name, shard)
-            if best is not None and best != node and len(moves) < limit:
-                moves[shard] = best
-    return moves
+    return RendezvousPlanner(type_name, comparisons_max=math.inf).moves(shards, limit)
+
+
+class RendezvousPlanner:
+    """Plans rebalancing rounds, and hashes each shard only once for the same set of nodes.
+
+    A round hashes about `comparisons_max` times at most, and leaves the other shards to later ones.
+    """
+
+    def __init__(self, type_name: str, comparisons_max: float = COMPARISONS_MAX) -> None:
+        self._type_name = type_name
+        self._comparisons_max = comparisons_max
+        self._nodes: frozenset[NodeId] = frozenset()
+        self._best: dict[int, NodeId | None] = {}
+
+    def moves(self, shards: Mapping[NodeId, Collection[int]], limit: int) -> dict[int, NodeId]:
+        """Plan up to `limit` moves to the nodes that the hash selects, as shard → destination."""
+        if self._nodes != shards.keys():
+            self._nodes, self._best = frozenset(shards), {}
+        moves: dict[int, NodeId] = {}
+        left = self._comparisons_max
+        for node in sorted(shards):
+            for shard in sorted(shards[node]):
+                if len(moves) >= limit:
+                    return moves
+                if shard not in self._best and left > 0:
+                    left -= len(shards)
+                    self._best[shard] = rendezvous(self._nodes, self._type_name, shard)
+                best = self._best.get(shard)
+                if best is not None and best != node:
+                    moves[shard] = best
+        return moves

@@ -52,10 +52,13 @@ from sharding.messages import (
 )
 from sharding.outbox import Outbox
 from sharding.settings import ShardingSettings, mapping
-from sharding.shard_map import Shard, ShardMap
+from sharding.shard_map import Shard as Shard
+from sharding.shard_map import ShardMap
+from sharding.waves import Waves
 
 DOWNED_CAUSES = (Cause.DOWNED, Cause.ORDERED)
 FORMER_MAX = 1024
+ALLOCATIONS_MAX, ALLOCATE_PAUSE_S = 1024, 0.001  # shards per step, and the pause until the next
 REFUSALS_AT_ONCE = 2  # immediate new terms per hosting period
 
 
@@ -107,7 +110,10 @@ class CoordinatorMachine:
         self._repeat_at = math.inf
         self._poll_at = math.inf
         self._term_at = math.inf  # when a new term begins
+        self._allocate_at = math.inf
         self._refusals = 0
+        self._waves = Waves(settings.shard_count)
+        self._rendezvous = allocation.RendezvousPlanner(type_name)
         self._out = Outbox(settings.retry_s)
         self._map = ShardMap(self.type_name, self.term, self._out, self.counters)
 
@@ -144,6 +150,10 @@ class CoordinatorMachine:
             self._end_waits(now)
             if now >= self._out.resend_at:
                 self._resend(now)
+            if now >= self._allocate_at:
+                self._allocate_wanted(now)
+            if now >= self._waves.due_at:
+                self._move_from_leavers(now)
             if now >= self._rebalance_at:
                 self._rebalance_at = now + self._settings.rebalance_interval_s
                 self._rebalance(now)
@@ -162,6 +172,8 @@ class CoordinatorMachine:
             self._out.resend_at,
             self._rebalance_at,
             self._repeat_at,
+            self._allocate_at,
+            self._waves.due_at,
             self._map.begins_end_at,
             self._term_at,
             min(self._lost.values(), default=math.inf),
@@ -221,6 +233,8 @@ class CoordinatorMachine:
         self._out.discard()
         self._map = ShardMap(self.type_name, self.term, self._out, self.counters)
         self._rebalance_at = self._poll_at = self._term_at = self._repeat_at = math.inf
+        self._allocate_at = math.inf
+        self._waves = Waves(self._settings.shard_count)
 
     def _members(self) -> list[Member]:
         """Return all members that are not down, even those whose record lacks the type so far."""
@@ -246,7 +260,7 @@ class CoordinatorMachine:
         """Resend the whole map, because updates may be lost. Wait while shards move. Regions that
         may not host are asked again, because their reports may have been reordered.
         """
-        if all(self._map.is_stable(shard) for shard, _ in self._map):
+        if not self._map.index.unstable:
             self._broadcast_homes(now)
             for node, region in self._regions.items():
                 if region.is_region and (region.leaving or not region.hosts):
@@ -265,7 +279,7 @@ class CoordinatorMachine:
             self._note_gone(before, now)
             return
         self._asked &= present
-        known = {*self._regions, *self._waiting, *(entry.node for _, entry in self._map)}
+        known = {*self._regions, *self._waiting, *self._map.index.homes}
         for node in sorted(known - present):
             self._gone(node, self._has_stopped(node), now)
         for node in sorted(node for node in self._lost if self._has_stopped(node)):
@@ -329,7 +343,7 @@ class CoordinatorMachine:
     def _note_silent(self, view: MembershipView, present: set[NodeId], now: float) -> None:
         """At level none nothing downs unreachable hosts, so start a timeout for them."""
         wait_s = self._settings.hand_over_timeout_s
-        owners = {entry.node for _, entry in self._map}
+        owners = set(self._map.index.homes)
         for node in sorted((view.unreachable & present & owners) - self._unproven):
             self._lost.setdefault(node, now + wait_s)
 
@@ -448,8 +462,12 @@ class CoordinatorMachine:
         if message.refused and is_current and sender in self._regions:
             self._regions[sender].leaving = True
             self._ask_report(sender, now)
+        had = len(self._map.index.at(sender))
         self._map.on_stopped(sender, message, now)
+        if len(self._map.index.at(sender)) < had:
+            self._waves.progressed()
         self._allocate_wanted(now)
+        self._move_from_leavers(now)
 
     def _on_want(self, sender: NodeId, message: WantHomes, now: float) -> None:
         region = self._regions.get(sender)
@@ -481,19 +499,22 @@ class CoordinatorMachine:
             member = view.by_id.get(node)
             is_well = member is not None and member.status is Status.UP
             if is_well and region.hosts and not region.leaving and node not in view.unreachable:
-                eligible[node] = 0
-        for _, entry in self._map:
-            node = entry.to or entry.node
-            if node in eligible:
-                eligible[node] += 1
+                eligible[node] = self._map.index.load[node]
         return eligible
 
     def _allocate_wanted(self, now: float) -> None:
-        """Allocate as many requested shards as is possible now."""
+        """Allocate as many requested shards as is possible in one step."""
+        self._allocate_at = math.inf
         if self.phase is not Phase.LEADING or not self._map.wanted:
             return
         eligible = self._eligible()
-        for shard, to in sorted(self._map.wanted.items()):
+        if not eligible:
+            return
+        count = min(ALLOCATIONS_MAX, allocation.COMPARISONS_MAX // len(eligible) + 1)
+        if len(self._map.wanted) > count:
+            self._allocate_at = now + ALLOCATE_PAUSE_S
+        for shard in sorted(self._map.wanted)[:count]:
+            to = self._map.wanted[shard]
             node = to if to in eligible else self._choose(shard, eligible)
             # Checked for each shard, because authority may expire during this loop.
             if node is None or not self._has_authority(now):
@@ -514,17 +535,14 @@ class CoordinatorMachine:
                 self.counters["sharding: rebalance put off"] += 1
             return
         settings = self._settings
-        owned: dict[NodeId, list[int]] = {node: [] for node in self._eligible()}
-        for shard, entry in self._map:
-            if entry.node in owned:
-                owned[entry.node].append(shard)
+        owned = {node: self._map.index.at(node) for node in self._eligible()}
         limit = allocation.round_limit(
             settings.shard_count,
             relative=settings.rebalance_relative_limit,
             absolute=settings.rebalance_absolute_limit,
         )
         if settings.allocation == "rendezvous":
-            moves = allocation.rendezvous_moves(owned, self.type_name, limit)
+            moves = self._rendezvous.moves(owned, limit)
         else:
             moves = allocation.evening_moves(owned, limit)
         for shard, to in moves.items():
@@ -536,19 +554,17 @@ class CoordinatorMachine:
             return False
         if any(member.status is not Status.UP for member in self._members()):
             return False
-        return all(self._map.is_stable(shard) for shard, _ in self._map)
+        return not self._map.index.unstable
 
     def _move_from_leavers(self, now: float) -> None:
-        leavers = {node for node, region in self._regions.items() if region.leaving}
-        # Even if no other node can host: messages are then buffered until one can.
-        if not leavers or self.phase is not Phase.LEADING:
+        if self.phase is not Phase.LEADING:
             return
-        for shard, entry in self._map:
-            if entry.node not in leavers or entry.losers:
-                continue
-            if entry.state is Shard.RUNNING:
+        leavers = sorted(node for node, region in self._regions.items() if region.leaving)
+        # Even if no other node can host: messages are then buffered until one can.
+        for shard in self._waves.take(leavers, self._map.index, now):
+            if self._map.is_stable(shard):
                 self._begin_move(shard, None, now)
-            elif entry.state is Shard.STARTING:
+            else:
                 self._map.hand_off(shard, now)  # a leaving region will not confirm the start
 
     def _begin_move(self, shard: int, to: NodeId | None, now: float) -> None:
@@ -569,8 +585,9 @@ class CoordinatorMachine:
     def _send_homes(
         self, nodes: list[NodeId], homes: tuple[Homes, ...], *, whole: bool = False
     ) -> None:
+        message = HomesAre(self.type_name, self.term, homes, whole)  # the driver encodes it once
         for node in nodes if homes or whole else ():
-            self._out.send(node, HomesAre(self.type_name, self.term, homes, whole))
+            self._out.send(node, message)
 
     def _resend(self, now: float) -> None:
         asked = sorted({*self._waiting, *self._asked})
@@ -601,13 +618,13 @@ class CoordinatorMachine:
                 f"term {self._number}: {names} have not reported and may be running shards: "
                 "nothing new is allocated until they report or are proven gone"
             )
-        moves = sum(entry.state is not Shard.RUNNING for _, entry in self._map)
-        text = f"term {self._number}: {len(self.shards())} shards are allocated"
+        moves = len(self._map.index.unstable)
+        text = f"term {self._number}: {len(self._map)} shards are allocated"
         if moves:
             text += f", {moves} of them moving"
         if self._lost:
             names = ", ".join(node.address for node in sorted(self._lost))
             text += f"; {names} may still run shards"
-        if self._map.wanted:
+        if self._map.wanted and self._allocate_at == math.inf:
             text += f"; {len(self._map.wanted)} wait: no eligible member is up and reachable"
         return text

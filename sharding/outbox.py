@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import math
-from dataclasses import replace
+from typing import Any
 
 from gossip.effects import Publish, Send
 from gossip.membership import NodeId
-from sharding.messages import BeginHandOff, HandOff, HostShards
+from sharding.messages import BeginHandOff, HandOff, HostShards, Term
 
 _Command = HostShards | BeginHandOff | HandOff
 
@@ -20,18 +20,23 @@ class Outbox:
         self.step = 1
         self.resend_at = math.inf
         self._effects: list[object] = []
-        self._commands: dict[tuple[NodeId, _Command], tuple[int, set[int]]] = {}
+        self._commands: dict[tuple[Any, ...], tuple[int, set[int]]] = {}
 
     def send(self, to: NodeId, message: object) -> None:
-        """Queue a message, or merge it into an earlier command that differs only in its shards."""
-        if not isinstance(message, _Command):
-            self._effects.append(Send(to, message))
-            return
-        key = (to, replace(message, shards=()))
-        _, shards = self._commands.setdefault(key, (len(self._effects), set()))
-        if not shards:
+        """Queue a message."""
+        self._effects.append(Send(to, message))
+
+    def command(
+        self, to: NodeId, kind: type[_Command], about: tuple[str, Term], shard: int, *rest: object
+    ) -> None:
+        """Queue `kind(*about, (shard,), *rest)`, merged with the same for other shards."""
+        key = (to, kind, about, rest)
+        known = self._commands.get(key)
+        if known is None:
+            self._commands[key] = (len(self._effects), {shard})
             self._effects.append(None)  # filled in by `flush`
-        shards.update(message.shards)
+        else:
+            known[1].add(shard)
 
     def publish(self, event: object) -> None:
         """Queue an event for local subscribers."""
@@ -50,8 +55,8 @@ class Outbox:
     def flush(self) -> list[object]:
         """End the step and return its effects."""
         effects, self._effects = self._effects, []
-        for (to, command), (at, shards) in self._commands.items():
-            effects[at] = Send(to, replace(command, shards=tuple(sorted(shards))))
+        for (to, kind, about, rest), (at, shards) in self._commands.items():
+            effects[at] = Send(to, kind(*about, tuple(sorted(shards)), *rest))
         self._commands.clear()
         self.step += 1
         return effects

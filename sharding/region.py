@@ -98,6 +98,7 @@ class RegionMachine:
         self._orders: dict[int, int] = {}  # shard → number of its latest command in this term
         self._refused: dict[int, int] = {}  # shard → number of its latest refused command
         self._drains: dict[int, _Drain] = {}
+        self._draining: dict[int, int] = {}  # shard → number of its latest pending drain
         self._drain_number = 0
         self._others: frozenset[NodeId] = frozenset()  # members that are up and reachable
         self._unreachable: frozenset[NodeId] = frozenset()
@@ -122,6 +123,7 @@ class RegionMachine:
                 self._on_wanted(event.shards, now)
             case ShardsClosed():
                 self._on_closed(event.shards)
+                self._postpone_giving_up(now)
             case RouteDrained():
                 self._on_drained(event.number)
             case EvacuateRequested():
@@ -304,7 +306,7 @@ class RegionMachine:
             case BeginHandOff():
                 self._on_begin(sender, message)
             case HandOff():
-                self._on_hand_off(sender, message)
+                self._on_hand_off(sender, message, now)
             case _:
                 self.counters["sharding: not for a region"] += 1
 
@@ -313,6 +315,7 @@ class RegionMachine:
         if term > self.accepted:
             self.accepted = term
             self._drains.clear()
+            self._draining.clear()
             self._orders.clear()
             self._refused.clear()
             for shard in self._moving:
@@ -403,7 +406,8 @@ class RegionMachine:
             )
             self._send(sender, answer)
         if not is_out:
-            wanted = tuple(shard for shard in message.shards if shard not in refused)
+            skipped = set(refused)
+            wanted = tuple(shard for shard in message.shards if shard not in skipped)
             self._open(sender, message, wanted)
 
     def _open(self, sender: NodeId, message: HostShards, shards: tuple[int, ...]) -> None:
@@ -441,21 +445,23 @@ class RegionMachine:
         """Buffer messages for these shards, and confirm once in-flight ones have arrived."""
         shards = tuple(filter(self._is_shard, message.shards))
         elsewhere = tuple(s for s in shards if s not in self._owned and s not in self._moving)
-        homes = {self._homes[s] for s in elsewhere if s in self._homes}
+        homes: dict[NodeId, list[int]] = {}
+        for shard in filter(self._homes.__contains__, elsewhere):
+            homes.setdefault(self._homes[shard], []).append(shard)
         self._moving.update(elsewhere)
         if elsewhere:
             self._route(elsewhere, None)
-        waiting = {s for drain in self._drains.values() for s in drain.shards}
-        begun = tuple(s for s in shards if s not in elsewhere and s not in waiting)
+        fresh = set(elsewhere)
+        begun = tuple(s for s in shards if s not in fresh and s not in self._draining)
         if not homes or len(self._drains) >= DRAINS_MAX:
             begun = (*begun, *elsewhere)
-            homes = set()
+            homes = {}
         if begun:
             self._send(sender, HandOffBegun(self.type_name, message.term, begun))
         for home in sorted(homes):
             self._drain_number += 1
-            at_home = tuple(s for s in elsewhere if self._homes.get(s) == home)
-            self._drains[self._drain_number] = _Drain(message.term, at_home)
+            self._drains[self._drain_number] = _Drain(message.term, tuple(homes[home]))
+            self._draining.update(dict.fromkeys(homes[home], self._drain_number))
             self._out.append(DrainRoute(self.type_name, self._drain_number, home))
         nowhere = tuple(s for s in elsewhere if s not in self._homes) if homes else ()
         if nowhere:
@@ -464,14 +470,24 @@ class RegionMachine:
     def _on_drained(self, number: int) -> None:
         drain = self._drains.pop(number, None)
         if drain is not None:
+            for shard in drain.shards:
+                if self._draining.get(shard) == number:
+                    del self._draining[shard]
             self._send(drain.term.node, HandOffBegun(self.type_name, drain.term, drain.shards))
 
-    def _on_hand_off(self, sender: NodeId, message: HandOff) -> None:
+    def _on_hand_off(self, sender: NodeId, message: HandOff, now: float) -> None:
         """Stop the shards' entities. Idempotent."""
         shards = self._not_superseded(message.shards, message.number)
         absent = tuple(shard for shard in shards if shard not in self._owned)
         self._send_stopped(sender, message.term, absent)
+        if any(s in self._owned and not self._owned[s].stopping for s in shards):
+            self._postpone_giving_up(now)
         self._close(tuple(s for s in shards if s in self._owned), at_once=message.at_once)
+
+    def _postpone_giving_up(self, now: float) -> None:
+        """A leaving node keeps waiting for the coordinator while its shards move in waves."""
+        if self._give_up_at < math.inf:
+            self._give_up_at = now + self._settings.leave_timeout_s
 
     def _close(self, shards: tuple[int, ...], *, at_once: bool = False) -> None:
         if at_once:

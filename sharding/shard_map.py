@@ -22,6 +22,7 @@ from sharding.messages import (
     Term,
 )
 from sharding.outbox import Outbox
+from sharding.shard_index import ShardIndex
 
 
 class Shard(enum.Enum):
@@ -49,13 +50,19 @@ class Allocation:
 
 
 class ShardMap:
-    """Where each shard is in `term`. `wanted` maps unallocated shards to a preferred home."""
+    """Where each shard is in `term`. `wanted` maps unallocated shards to a preferred home.
+
+    Every change of an allocation ends with `_changed`, which keeps `index` current. A message about
+    a few shards then costs the same however many shards there are.
+    """
 
     def __init__(self, type_name: str, term: Term, out: Outbox, counters: Counter[str]) -> None:
         self.wanted: dict[int, NodeId | None] = {}
+        self.index = ShardIndex()
         self.begins_end_at = math.inf  # when `end_begins` is due
         self._type_name = type_name
         self._term = term
+        self._about = (type_name, term)
         self._out = out
         self._counters = counters
         self._shards: dict[int, Allocation] = {}
@@ -63,6 +70,9 @@ class ShardMap:
 
     def __iter__(self) -> Iterator[tuple[int, Allocation]]:
         return iter(list(self._shards.items()))
+
+    def __len__(self) -> int:
+        return len(self._shards)
 
     def is_stable(self, shard: int) -> bool:
         """Return whether the shard is running and has no other claimant."""
@@ -98,6 +108,7 @@ class ShardMap:
         assert shard not in self._shards, f"shard {shard} is already allocated"
         del self.wanted[shard]
         self._shards[shard] = Allocation(Shard.STARTING, node, self._term, self._out.step, now)
+        self._changed(shard)
         self._command(shard, self._shards[shard])
         self._out.expect_reply(now)
 
@@ -108,6 +119,7 @@ class ShardMap:
         entry = self._shards[shard]
         entry.state, entry.to, entry.silent = Shard.BEGINNING, to, regions
         entry.begun_at = entry.sent_at = now
+        self._changed(shard)
         self._command(shard, entry)
         self._out.expect_reply(now)
         self.begins_end_at = min(self.begins_end_at, now + timeout_s)
@@ -119,7 +131,8 @@ class ShardMap:
         messages.
         """
         self.begins_end_at = math.inf
-        for shard, entry in self:
+        for shard in list(self.index.unstable):
+            entry = self._shards[shard]
             if entry.state is not Shard.BEGINNING:
                 continue
             end_at = entry.begun_at + timeout_s
@@ -134,6 +147,7 @@ class ShardMap:
         """Make the shard's home stop it."""
         entry = self._shards[shard]
         entry.state, entry.sent_at, entry.order = Shard.STOPPING, now, self._out.step
+        self._changed(shard)
         self._command(shard, entry)
         self._out.expect_reply(now)
 
@@ -154,6 +168,7 @@ class ShardMap:
                 entry.losers.add(sender)
         else:
             return
+        self._changed(shard)
         entry = self._shards[shard]
         self._abort_losers(shard, entry)
         if entry.state is Shard.STOPPING:
@@ -167,6 +182,7 @@ class ShardMap:
         for shard in message.shards:
             if self.awaits_start(shard, sender, message.number):
                 self._shards[shard].state = Shard.RUNNING
+                self._changed(shard)
                 started.append(shard)
                 if self.is_stable(shard):
                     self._announce.add(shard)
@@ -197,6 +213,7 @@ class ShardMap:
                 self.hand_off(shard, now)
             elif sender in entry.losers:
                 entry.losers.discard(sender)
+                self._changed(shard)
                 if not entry.losers and entry.state is Shard.RUNNING:
                     self._announce.add(shard)
 
@@ -204,7 +221,9 @@ class ShardMap:
         """Free the node's shards and stop waiting for its replies."""
         for shard, entry in self:
             entry.silent.discard(node)
-            entry.losers.discard(node)
+            if node in entry.losers:
+                entry.losers.discard(node)
+                self._changed(shard)
             if entry.node == node:
                 self._deallocate(shard, entry, now)
                 continue
@@ -215,12 +234,13 @@ class ShardMap:
 
     def resend(self, now: float) -> bool:
         """Repeat commands unanswered for `retry_s`. Return whether any is outstanding."""
-        for shard, entry in self:
+        for shard in self.index.unstable:
+            entry = self._shards[shard]
             if now >= entry.sent_at + self._out.retry_s:
                 entry.sent_at = now
                 self._command(shard, entry)
                 self._abort_losers(shard, entry)
-        return not all(map(self.is_stable, self._shards))
+        return bool(self.index.unstable)
 
     def _deallocate(self, shard: int, entry: Allocation, now: float) -> None:
         """Take the shard from its home. Any other claimant must stop before it is free."""
@@ -234,19 +254,25 @@ class ShardMap:
         else:
             del self._shards[shard]
             self.want((shard,), entry.to)
+        self._changed(shard)
+
+    def _changed(self, shard: int) -> None:
+        self.index.remove(shard)
+        if (entry := self._shards.get(shard)) is not None:
+            is_movable = not entry.losers and entry.state in (Shard.RUNNING, Shard.STARTING)
+            is_stable = is_movable and entry.state is Shard.RUNNING
+            self.index.add(shard, entry.node, entry.to, is_movable=is_movable, is_stable=is_stable)
 
     def _command(self, shard: int, entry: Allocation) -> None:
         """Send the command whose reply ends the shard's current state."""
-        about = (self._type_name, self._term, (shard,))
         if entry.state is Shard.STARTING:
-            self._out.send(entry.node, HostShards(*about, entry.order))
+            self._out.command(entry.node, HostShards, self._about, shard, entry.order)
         elif entry.state is Shard.STOPPING:
-            self._out.send(entry.node, HandOff(*about, entry.order))
+            self._out.command(entry.node, HandOff, self._about, shard, entry.order)
         elif entry.state is Shard.BEGINNING:
             for node in sorted(entry.silent):
-                self._out.send(node, BeginHandOff(*about))
+                self._out.command(node, BeginHandOff, self._about, shard)
 
     def _abort_losers(self, shard: int, entry: Allocation) -> None:
         for node in sorted(entry.losers):
-            abort = HandOff(self._type_name, self._term, (shard,), self._out.step, at_once=True)
-            self._out.send(node, abort)
+            self._out.command(node, HandOff, self._about, shard, self._out.step, True)  # at once

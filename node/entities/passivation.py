@@ -7,14 +7,18 @@ from collections import OrderedDict
 from collections.abc import Iterator
 
 from node.actors.authority import Authority
+from node.actors.cell import Cell
 from node.actors.runtime import Runtime
 from node.actors.supervision import PASSIVATED, StopCause, StopReason
 from node.entities.entity import Entity, LocalShard
+from node.entities.pacing import Pacer
 from sharding.settings import ShardingSettings
 
 SWEEPS = 8  # idle checks per `idle_s`
 SWEEP_MIN_S = 0.01
+CHECKS_PER_STEP = 16  # checking an entity is much cheaper than stopping it
 LOOKS, ROOM_PAUSE_S = 100, 0.05  # eviction candidates per batch, and the pause between batches
+_PASSIVATED = StopReason(StopCause.STOPPED, PASSIVATED)
 
 
 class Passivation:
@@ -33,6 +37,7 @@ class Passivation:
         self._is_exempt = False
         self._counts_any = False
         self._is_closed = False
+        self._pacer = Pacer(runtime)
         self._sweeper: asyncio.TimerHandle | None = None
         self._evictor: asyncio.TimerHandle | None = None
 
@@ -78,10 +83,14 @@ class Passivation:
         self._evictor = None
         self.evict()
 
-    def _passivate(self, entity: Entity) -> None:
+    def _passivate(self, entity: Entity) -> Cell | None:
+        """Return the cell that this stops, if any."""
         self.forget(entity)
-        if entity.cell is not None and not entity.cell.closed:
-            self._runtime.stop(entity.cell.ref, StopReason(StopCause.STOPPED, PASSIVATED))
+        cell = entity.cell
+        if cell is None or cell.closed:
+            return None
+        self._runtime.stop(cell.ref, _PASSIVATED)
+        return cell
 
     def _entities(self) -> Iterator[Entity]:
         for shard in filter(None, self._shards):
@@ -95,16 +104,21 @@ class Passivation:
 
     def _sweep(self) -> None:
         self.tick += 1
-        oldest = self.tick - SWEEPS
-        for entity in () if self._is_exempt else self._entities():
+        self._sweep_later()
+        if not self._is_exempt and not self._pacer.has_jobs:
+            self._pacer.add(self._stop_idle())
+
+    def _stop_idle(self) -> Iterator[Cell | None]:
+        for number, entity in enumerate(self._entities(), 1):
             if self._counts_any:
                 self._note_activity(entity)
-            if entity.used < oldest:
+            if entity.used < self.tick - SWEEPS and not entity.shard.closing:
                 if entity.is_busy:
                     entity.used = self.tick
                 else:
-                    self._passivate(entity)
-        self._sweep_later()
+                    yield self._passivate(entity)
+            if number % CHECKS_PER_STEP == 0:
+                yield None
 
     def _note_activity(self, entity: Entity) -> None:
         """Count the messages that reached the entity since the last sweep, but were not routed."""
@@ -117,5 +131,6 @@ class Passivation:
     def close(self) -> None:
         """Cancel the timers."""
         self._is_closed = True
+        self._pacer.close()
         for timer in filter(None, (self._sweeper, self._evictor)):
             timer.cancel()

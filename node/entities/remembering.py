@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 RETRY_S, RETRY_MAX_S = 0.25, 5.0
+REQUESTS_MAX = 32
+"""Concurrent loads and updates. More would time out in the store's queue."""
 LOOK_S = 5.0
 """The interval between checks for data loss in the store."""
 
@@ -39,6 +41,26 @@ class _Writes:
         self.task: asyncio.Task[None] | None = None
 
 
+class _Troubles:
+    """Descriptions of problems, by kind and shard. Every ask that times out reads them."""
+
+    def __init__(self) -> None:
+        self._by_kind: dict[str, dict[int, tuple[int, str]]] = {}  # newest last
+        self._count = 0
+
+    def add(self, kind: str, shard: int, words: str) -> None:
+        self.remove(kind, shard)
+        self._count += 1
+        self._by_kind.setdefault(kind, {})[shard] = (self._count, words)
+
+    def remove(self, kind: str, shard: int) -> str:
+        return self._by_kind.get(kind, {}).pop(shard, (0, ""))[1]
+
+    def newest(self) -> tuple[str, ...]:
+        last = [next(reversed(each.values())) for each in self._by_kind.values() if each]
+        return tuple(dict.fromkeys(words for _, words in sorted(last, reverse=True)))
+
+
 class Remembering:
     """One type's client of an `EntityStore`."""
 
@@ -51,17 +73,16 @@ class Remembering:
         self._living: dict[int, set[str]] = {}  # the ids that the store should have, by shard
         self._losses: int | None = None  # the store's loss count at the last check
         self._watcher: asyncio.Task[None] | None = None
-        self._settling: set[asyncio.Task[None]] = set()
+        self._settling: list[tuple[int, Callable[[], None]]] = []
+        self._settler: asyncio.Task[None] | None = None
+        self._requests = asyncio.Semaphore(REQUESTS_MAX)
         self._refused: dict[int, dict[str, None]] = {}  # live ids that the full store rejected
-        self._troubles: dict[tuple[str, int], str] = {}  # newest last
+        self._troubles = _Troubles()
 
     @property
     def troubles(self) -> tuple[str, ...]:
         """The newest description of each kind of problem, most recent first."""
-        by_kind: dict[str, str] = {}
-        for (kind, _), words in reversed(self._troubles.items()):
-            by_kind.setdefault(kind, words)
-        return tuple(dict.fromkeys(by_kind.values()))
+        return self._troubles.newest()
 
     def load(self, shard: int, then: Callable[[frozenset[str]], None]) -> None:
         """Load a shard's ids and pass them to `then`, unless `forget` is called first."""
@@ -88,14 +109,14 @@ class Remembering:
 
     def settled(self, shard: int, then: Callable[[], None]) -> None:
         """Call `then` after a check for data loss, once the shard's writes have completed."""
-        task = self._runtime.loop.create_task(self._settle(shard, then))
-        self._settling.add(task)
-        task.add_done_callback(self._settling.discard)
+        self._settling.append((shard, then))
+        if self._settler is None:
+            self._settler = self._runtime.loop.create_task(self._settle())
 
     def close(self) -> None:
         """Cancel all requests."""
         writers = (writes.task for writes in self._writes.values())
-        for task in (*self._loads.values(), *writers, *self._settling, self._watcher):
+        for task in (*self._loads.values(), *writers, self._settler, self._watcher):
             if task is not None:
                 task.cancel()
         self._loads.clear()
@@ -138,7 +159,7 @@ class Remembering:
         self._runtime.log(words, path, level=logging.ERROR, store=store)
         for shard in [shard for shard, living in self._living.items() if living]:
             self._writes_of(shard).lost = True
-            self._troubles["lost", shard] = f"{words}: {store}"
+            self._troubles.add("lost", shard, f"{words}: {store}")
 
     def _writes_of(self, shard: int) -> _Writes:
         """Return a shard's pending writes, and make sure that a task performs them."""
@@ -147,14 +168,22 @@ class Remembering:
             writes.task = self._runtime.loop.create_task(self._write(shard, writes))
         return writes
 
-    async def _settle(self, shard: int, then: Callable[[], None]) -> None:
-        await self._check_for_loss()
-        writes = self._writes.get(shard)
-        if writes is None:
-            self._given_up(shard)
-            self._runtime.isolate(then)
-        else:
-            writes.settled.append(then)
+    async def _settle(self) -> None:
+        """Release shards in batches that share one check for data loss."""
+        await asyncio.sleep(0)  # an eager task must not finish before it is assigned
+        try:
+            while self._settling:
+                batch, self._settling = self._settling, []
+                await self._check_for_loss()
+                for shard, then in batch:
+                    writes = self._writes.get(shard)
+                    if writes is None:
+                        self._given_up(shard)
+                        self._runtime.isolate(then)
+                    else:
+                        writes.settled.append(then)
+        finally:
+            self._settler = None
 
     async def _write(self, shard: int, writes: _Writes) -> None:
         while writes.wanted or writes.lost:
@@ -165,7 +194,7 @@ class Remembering:
                 wanted = dict.fromkeys(sorted(self._living[shard]), True) | wanted
             await self._write_all(shard, wanted)
             if lost and not writes.lost:
-                self._troubles.pop(("lost", shard), None)
+                self._troubles.remove("lost", shard)
             for callback in then:
                 self._runtime.isolate(callback)
         del self._writes[shard]
@@ -177,7 +206,7 @@ class Remembering:
     def _given_up(self, shard: int) -> None:
         self._living.pop(shard, None)
         self._refused.pop(shard, None)
-        self._troubles.pop(("full", shard), None)
+        self._troubles.remove("full", shard)
 
     async def _write_all(self, shard: int, wanted: dict[str, bool]) -> None:
         remove = [entity_id for entity_id, lives in wanted.items() if not lives]
@@ -195,7 +224,7 @@ class Remembering:
             self._is_full(shard, error, len(left))
         self._refused[shard] = refused
         if not refused:
-            self._troubles.pop(("full", shard), None)
+            self._troubles.remove("full", shard)
 
     async def _add_what_fits(self, shard: int, ids: Sequence[str], part: int) -> Sequence[str]:
         """Add ids in ever smaller batches, starting at `part`; return those that do not fit."""
@@ -226,7 +255,8 @@ class Remembering:
         try:
             while True:
                 try:
-                    return await request()
+                    async with self._requests:
+                        return await request()
                 except asyncio.CancelledError as error:
                     if _is_cancelled():
                         raise
@@ -237,7 +267,7 @@ class Remembering:
                 await asyncio.sleep(pause_s)
                 pause_s = min(2 * pause_s, RETRY_MAX_S)
         finally:
-            self._troubles.pop((what, shard), None)
+            self._troubles.remove(what, shard)
 
     def _is_full(self, shard: int, error: EntityStoreFullError, count: int) -> None:
         """Report ids that were not stored. Their entities run, but do not restart after a move."""
@@ -245,8 +275,7 @@ class Remembering:
             return
         self._runtime.count("sharding: entities not remembered", count)
         words = "the entity store is full; the newest entities will not be restarted elsewhere"
-        self._troubles.pop(("full", shard), None)
-        self._troubles["full", shard] = f"{words}: {error}"
+        self._troubles.add("full", shard, f"{words}: {error}")
         path = f"/sharding/{self._type_name}"
         self._runtime.log(words, path, shard=shard, count=count, why=str(error))
 
@@ -256,10 +285,10 @@ class Remembering:
         is_known = isinstance(error, EntityStoreUnavailableError)
         why = str(error) if is_known else f"{type(error).__name__}: {error}"
         words = f"the entity store is unavailable: {why}"
-        if self._troubles.pop((what, shard), None) != words and not is_known:
+        if self._troubles.remove(what, shard) != words and not is_known:
             text = "the entity store raised an unexpected exception; retrying"
             self._runtime.log(text, path, shard=shard, exc_info=error)
-        self._troubles[what, shard] = words
+        self._troubles.add(what, shard, words)
         self._runtime.log(f"the entity store cannot be {what} now", path, shard=shard, why=why)
 
 

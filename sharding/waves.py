@@ -1,0 +1,52 @@
+"""Choose which shards of the leaving nodes move next.
+
+A shard's messages are buffered from the start of its move, and a node stops its entities one after
+another. If all its shards began to move together, the last would be unavailable for the whole
+leave. They therefore move in waves, and the others keep serving.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from itertools import islice
+
+from gossip.membership import NodeId
+from sharding.shard_index import ShardIndex
+
+WAVE_MIN = 16
+WAVE_PARTS = 32  # a wave is this part of all shards, and at least `WAVE_MIN`
+STALL_S = 0.5
+
+
+class Waves:
+    """If no shard stops for `STALL_S`, the entities are waiting for something other than the
+    processor, and the wave doubles. `due_at` is when `take` must be called again."""
+
+    def __init__(self, shard_count: int) -> None:
+        self.due_at = math.inf
+        self._size = max(WAVE_MIN, shard_count // WAVE_PARTS)
+
+    def progressed(self) -> None:
+        """Note that a leaving node has stopped a shard. `take` must follow."""
+        self.due_at = math.inf
+
+    def take(self, leavers: Sequence[NodeId], index: ShardIndex, now: float) -> list[int]:
+        """Return the shards that must begin to move now."""
+        is_stalled, is_done = now >= self.due_at, True
+        shards: list[int] = []
+        for node in leavers:
+            movable = index.movable(node)
+            moving = len(index.at(node)) - len(movable)
+            count = 0
+            if is_stalled:
+                count = max(moving, self._size)
+            elif moving <= self._size // 2:  # fewer and larger commands than one for each stop
+                count = self._size - moving
+            shards += islice(movable, count)
+            is_done &= len(movable) <= count
+        if is_done:
+            self.due_at = math.inf
+        elif is_stalled or self.due_at == math.inf:
+            self.due_at = now + STALL_S
+        return shards
