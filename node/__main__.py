@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 
-from node.cli.entry import main
+from node.cli import main
 
 if __name__ == "__main__":
     sys.exit(main())

@@ -1,5 +1,21 @@
 """The command line: `python -m node` and its subcommands."""
 
+from __future__ import annotations
+
+import os
+import signal
+from collections.abc import Sequence
+
 from node.aliases import old_names
 
 __getattr__ = old_names(__name__)
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Run the command line and return the exit code. argparse may raise `SystemExit`."""
+    if os.getpid() == 1:
+        # The kernel discards a signal that PID 1 does not handle, and the imports take a while.
+        signal.signal(signal.SIGTERM, lambda number, _: os._exit(128 + number))
+    from node.cli.entry import main as run
+
+    return run(argv)

@@ -90,7 +90,8 @@ async def run_member(settings: Settings, signals: Signals, guard_fd: int | None 
     `guard_fd` is the pipe on which the member reports its leases to the supervisor.
     """
     try:
-        return await _run_member(settings, signals, guard_fd)
+        with signals.watching():
+            return await _run_member(settings, signals, guard_fd)
     except SettingsError as error:
         return fail(error, USAGE)
     except NoSeedError as error:

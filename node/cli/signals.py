@@ -6,9 +6,15 @@ import asyncio
 import contextlib
 import os
 import signal
+import socket
+import threading
+import time
 from collections.abc import Callable, Iterator
 from types import FrameType
 from typing import Any, Self
+
+HANDLED = (signal.SIGTERM, signal.SIGINT)
+NUDGE_S = 0.05
 
 
 class InterruptedBySignalError(BaseException):
@@ -23,19 +29,63 @@ class Signals:
 
     def __init__(self) -> None:
         self.first: signal.Signals | None = None
+        self._calls = 0
         self._interrupting = False
         self._loop: asyncio.AbstractEventLoop | None = None
         self._act: Callable[[], None] | None = None
         self._before: dict[signal.Signals, Any] = {}
 
     def __enter__(self) -> Self:
-        for number in (signal.SIGTERM, signal.SIGINT):
+        for number in HANDLED:
             self._before[number] = signal.signal(number, self._on_signal)
         return self
 
     def __exit__(self, *exception: object) -> None:
         for number, handler in self._before.items():
             signal.signal(number, signal.SIG_DFL if handler is None else handler)
+
+    @contextlib.contextmanager
+    def watching(self) -> Iterator[None]:
+        """Make sure that the handler runs for each signal. Enter it inside the running loop.
+
+        Python runs a handler in the main thread, between two bytecodes. If the signal arrives just
+        before a blocking call, or in another thread, the handler would wait for the end of that
+        call. A thread therefore interrupts the call until the handler has run.
+        """
+        reader, writer = socket.socketpair()
+        with reader, writer:
+            writer.setblocking(False)
+            urgent = signal.signal(signal.SIGURG, lambda number, frame: None)
+            loop_fd = signal.set_wakeup_fd(writer.fileno(), warn_on_full_buffer=False)
+            done = threading.Event()
+            thread = threading.Thread(target=self._watch, args=(reader, loop_fd, done), daemon=True)
+            thread.start()
+            try:
+                yield
+            finally:
+                if (current := signal.set_wakeup_fd(loop_fd)) != writer.fileno():
+                    signal.set_wakeup_fd(current)  # the application has installed its own
+                done.set()
+                writer.shutdown(socket.SHUT_WR)
+                thread.join()
+                signal.signal(signal.SIGURG, signal.SIG_DFL if urgent is None else urgent)
+
+    def _watch(self, reader: socket.socket, loop_fd: int, done: threading.Event) -> None:
+        main, expected_calls = threading.main_thread().ident or 0, self._calls
+        while numbers := reader.recv(256):
+            if loop_fd >= 0:
+                with contextlib.suppress(OSError):
+                    os.write(loop_fd, numbers)
+            if not any(number in HANDLED for number in numbers):
+                continue
+            expected_calls += 1
+            # Signals may merge, or reach a handler of the application, so the wait is limited.
+            until = time.monotonic() + 100 * NUDGE_S
+            while not done.wait(NUDGE_S) and self._calls < expected_calls:
+                if time.monotonic() > until:
+                    break
+                signal.pthread_kill(main, signal.SIGURG)
+            expected_calls = min(expected_calls, self._calls)
 
     def then(self, loop: asyncio.AbstractEventLoop, act: Callable[[], None]) -> None:
         """Call `act` in `loop` on the first signal, or now if it has already arrived."""
@@ -60,6 +110,7 @@ class Signals:
                 raise InterruptedBySignalError
 
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        self._calls += 1
         if self.first is not None:
             os._exit(128 + number)
         self.first = signal.Signals(number)
