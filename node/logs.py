@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import json
 import logging
+import os
+import stat
 import sys
 import time
 from typing import TextIO
 
 from lease.redaction import redact_store_urls
+from node.log_writer import BackgroundHandler
 
 LEVELS = ("debug", "info", "warning", "error")
 
@@ -18,13 +21,40 @@ _STANDARD_FIELDS = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asc
 def configure_logging(form: str, level: str, stream: TextIO | None = None) -> None:
     """Send all log records to `stream` (stderr) as `text` or `json`, from `level` upwards.
 
-    Replaces the handlers of the root logger.
+    Replaces the handlers of the root logger. A pipe, socket or terminal is written by a thread, so
+    a slow reader costs log lines and never blocks the caller.
     """
-    handler = logging.StreamHandler(sys.stderr if stream is None else stream)
+    handler = _handler_for(sys.stderr if stream is None else stream)
     handler.setFormatter(JsonFormatter() if form == "json" else TextFormatter())
     root = logging.getLogger()
     root.handlers[:] = [handler]
     root.setLevel(level.upper())
+
+
+def _handler_for(stream: TextIO) -> logging.Handler:
+    try:
+        fd = stream.fileno()
+        has_reader = not stat.S_ISREG(os.fstat(fd).st_mode)
+    except (AttributeError, OSError, ValueError):  # a stream in memory
+        has_reader = False
+    return BackgroundHandler(fd) if has_reader else logging.StreamHandler(stream)
+
+
+def _background_handlers() -> list[BackgroundHandler]:
+    return [each for each in logging.getLogger().handlers if isinstance(each, BackgroundHandler)]
+
+
+def dropped_lines() -> int:
+    """Return how many log lines this process has dropped because their reader was too slow."""
+    return sum(handler.dropped for handler in _background_handlers())
+
+
+def print_error(line: str) -> None:
+    """Print a line to stderr, in order with the log and without blocking on it."""
+    for handler in _background_handlers():
+        handler.write_line(line)
+        return
+    sys.stderr.write(f"{line}\n")
 
 
 def wall_time(seconds_since_epoch: float) -> str:

@@ -5,6 +5,7 @@ A user error is reported as one line on stderr. A traceback always indicates a b
 
 from __future__ import annotations
 
+import logging
 import os
 import sys
 from collections.abc import Sequence
@@ -63,6 +64,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     except SettingsError as error:
         return fail(error, USAGE)
     configure_logging(settings.log, settings.log_level)
+    logging.captureWarnings(True)  # they would write to stderr directly
     if processes is not None:
         return supervise_members(arguments, settings, processes, restarts=restarts)
     return run_process(settings, new_loop, guard_fd)

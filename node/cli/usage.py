@@ -10,6 +10,7 @@ from lease.redaction import redact_store_urls, redact_text
 from node.exit_codes import (
     USAGE,
 )
+from node.logs import print_error
 
 
 class Parser(argparse.ArgumentParser):
@@ -22,5 +23,5 @@ class Parser(argparse.ArgumentParser):
 
 def fail(what: object, exit_code: int) -> int:
     """Print an error, with store credentials redacted, and return `exit_code`."""
-    print(f"tenure: {redact_store_urls(str(what))}", file=sys.stderr)
+    print_error(f"tenure: {redact_store_urls(str(what))}")
     return exit_code

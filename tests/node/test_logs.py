@@ -5,11 +5,13 @@ from __future__ import annotations
 import io
 import json
 import logging
+import os
 from collections.abc import Iterator
 
 import pytest
 
-from node.logs import configure_logging
+from node.log_writer import PENDING_BYTES_MAX
+from node.logs import configure_logging, dropped_lines, print_error
 
 
 @pytest.fixture(autouse=True)
@@ -75,3 +77,20 @@ def test_extra_field_cannot_overwrite_the_event() -> None:
 def test_the_level_is_a_threshold() -> None:
     assert "too much" not in logged("text")
     assert "too much" in logged("text", "debug")
+
+
+def test_a_reader_that_stalls_costs_counted_lines_and_never_blocks() -> None:
+    read_fd, write_fd = os.pipe()
+    with open(read_fd) as reader, open(write_fd, "w") as stream:
+        configure_logging("json", "info", stream)
+        count = 2 * PENDING_BYTES_MAX // 10_000
+        for number in range(count):
+            logging.getLogger("app").info("x" * 10_000, extra={"number": number})
+        dropped = dropped_lines()
+        assert 0 < dropped < count
+        lines = [json.loads(reader.readline()) for _ in range(count - dropped + 1)]
+        numbers = [line["number"] for line in lines[:-1]]
+        assert numbers == sorted(set(numbers))
+        assert lines[-1]["count"] == dropped
+        print_error("tenure: the end")
+        assert reader.readline() == "tenure: the end\n"

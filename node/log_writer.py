@@ -1,0 +1,109 @@
+"""Write log lines to a pipe, socket or terminal without ever waiting for its reader."""
+
+from __future__ import annotations
+
+import logging
+import os
+import select
+import threading
+from collections import deque
+
+PENDING_BYTES_MAX = 4 * 1024 * 1024
+STALLED_S = 1.0
+
+
+class BackgroundHandler(logging.Handler):
+    """Formats records in the caller's thread, and writes them to `fd` in a thread of its own.
+
+    Lines that exceed `pending_bytes_max` are dropped and counted in `dropped`. Once the reader has
+    caught up, a line reports how many are missing.
+    """
+
+    def __init__(self, fd: int, pending_bytes_max: int = PENDING_BYTES_MAX) -> None:
+        super().__init__()
+        self.dropped = 0
+        self._reported = 0
+        self._fd = fd
+        self._pending_bytes_max = pending_bytes_max
+        self._pid = 0
+
+    def _start(self) -> None:
+        """Start the thread. A forked child needs its own, and must not repeat pending lines."""
+        self._pid = os.getpid()
+        self._lines: deque[bytes] = deque()
+        self._pending_bytes = 0
+        self._changed = threading.Condition()
+        threading.Thread(target=self._run, name="tenure log writer", daemon=True).start()
+
+    def emit(self, record: logging.LogRecord) -> None:
+        """Queue a record."""
+        try:
+            self.write_line(self.format(record))
+        except Exception:  # noqa: BLE001 - the contract of a handler
+            self.handleError(record)
+
+    def write_line(self, text: str) -> None:
+        """Queue a line as it is."""
+        if self._pid != os.getpid():
+            self._start()
+        line = f"{text}\n".encode(errors="backslashreplace")
+        with self._changed:
+            if self._lines and self._pending_bytes + len(line) > self._pending_bytes_max:
+                self.dropped += 1
+            else:
+                self._append(line)
+
+    def _append(self, line: bytes) -> None:
+        self._lines.append(line)
+        self._pending_bytes += len(line)
+        self._changed.notify_all()
+
+    def flush(self) -> None:
+        """Wait for the pending lines, unless the reader takes none for `STALLED_S`."""
+        if self._pid == os.getpid():
+            with self._changed:
+                while self._lines and self._changed.wait(STALLED_S):
+                    pass
+
+    def _run(self) -> None:
+        while True:
+            with self._changed:
+                self._changed.wait_for(lambda: self._lines)
+                count, data = self._next_batch()
+            is_written = self._write(data)
+            with self._changed:
+                for _ in range(count):
+                    self._lines.popleft()
+                self._pending_bytes -= len(data)
+                if not is_written:
+                    self._reported = self.dropped = self.dropped + count
+                elif not self._lines and self.dropped > self._reported:
+                    self._report_dropped()
+                self._changed.notify_all()
+
+    def _next_batch(self) -> tuple[int, bytes]:
+        """Join as many lines as a pipe writes atomically: other processes may share it."""
+        batch: list[bytes] = []
+        size = 0
+        for line in self._lines:
+            size += len(line)
+            if batch and size > select.PIPE_BUF:
+                break
+            batch.append(line)
+        return len(batch), b"".join(batch)
+
+    def _write(self, data: bytes) -> bool:
+        while data:
+            try:
+                data = data[os.write(self._fd, data) :]
+            except BlockingIOError:  # another user of the descriptor has made it non-blocking
+                select.select([], [self._fd], [])
+            except OSError:
+                return False
+        return True
+
+    def _report_dropped(self) -> None:
+        text = "dropped log lines because their reader was too slow"
+        record = logging.LogRecord(__name__, logging.WARNING, "", 0, text, None, None)
+        vars(record)["count"], self._reported = self.dropped - self._reported, self.dropped
+        self._append(f"{self.format(record)}\n".encode())
