@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, fields
@@ -10,6 +11,7 @@ from urllib.parse import parse_qsl, unquote
 
 from lease.credentials import SecretFile, TlsFiles
 from lease.memory import MemoryStore
+from lease.paths import expand_home
 from lease.postgresql_dsn import is_postgresql
 from lease.redaction import redact_error, redact_url
 from lease.sqlite import SqliteStore
@@ -100,7 +102,7 @@ def store_kind(scheme: str) -> str:
 
 
 def sqlite_path(url: str) -> str:
-    """Return the path in an `sqlite:` URL. Raises ValueError if there is none."""
+    """Return the path in an `sqlite:` URL. Raises ValueError if it is missing or ambiguous."""
     rest = url.partition(":")[2]
     if "?" in rest or "#" in rest:
         raise ValueError(f"{shown(url)}: sqlite takes a file and no parameters")
@@ -112,9 +114,20 @@ def sqlite_path(url: str) -> str:
                 f"or sqlite:{rest[2:]} for the relative one"
             )
         path = "/" + rest.lstrip("/")
+        if rest.startswith(("///./", "///../", "///~/")):
+            raise ValueError(
+                f"{url!r} is ambiguous, because three slashes start an absolute path here: write "
+                f"sqlite:{rest[3:]} for that path, or sqlite:///{os.path.normpath(path)} for the "
+                f"file that release 0.1 used"
+            )
+    if path.lstrip("/") == ":memory:" and not rest.startswith("////"):
+        raise ValueError(
+            f"{url!r} is ambiguous, because sqlite: always names a file here: write memory: for a "
+            f"store in memory, or sqlite:///{os.path.abspath(path)} for a file of that name"
+        )
     if not path.strip("/"):
         raise ValueError(f"{url!r} names no file: write sqlite:///var/lib/app/leases.db")
-    return path
+    return expand_home(path)
 
 
 def etcd_place(url: str) -> EtcdPlace:

@@ -6,19 +6,23 @@ converts types; `Settings` validates the values.
 
 from __future__ import annotations
 
+import os
 import re
 import types
 from collections.abc import Iterable, Mapping
+from typing import Any
 
 from node.errors import SettingsError
 from node.settings.model import (
+    DEFAULT_PORT,
     Settings,
     check_type,
+    invalid,
     setting_types,
     settings_from,
     unknown_setting,
-    wrong_type,
 )
+from node.settings.spellings import from_text, split_list
 
 ENVIRONMENT_PREFIX = "TENURE_"
 
@@ -38,7 +42,8 @@ SECTIONS = {"lease.url": "lease", "downing.strategy": "downing"}
 
 NO_DEFAULTS: Mapping[str, object] = types.MappingProxyType({})
 
-_TRUTH = {"1": True, "true": True, "yes": True, "0": False, "false": False, "no": False}
+# Running without one of these, although it is set, could duplicate a singleton or misplace data.
+_SAFETY = ("protection", "downing", "lease", "store", "journal", "keys", "cluster_key")
 
 
 def load_settings(
@@ -63,6 +68,36 @@ def load_settings(
     return settings_from(**values)
 
 
+def settings_from_environment(
+    config: str | os.PathLike[str] | None = None, **values: Any
+) -> Settings:
+    """Load settings as `python -m node` does, with keyword arguments in place of flags.
+
+    Keyword arguments override the `TENURE_*` variables, which override the TOML file `config`
+    (default: `TENURE_CONFIG`). The port defaults to 25520. Raises `SettingsError`.
+    """
+    path = os.fspath(config or os.environ.get("TENURE_CONFIG", "")) or None
+    kinds = setting_types()
+    merged: dict[str, object] = {"port": DEFAULT_PORT}
+    if path is not None:
+        merged |= _from_toml(path, kinds)
+    return settings_from(**merged | _from_environment(os.environ, kinds) | values)
+
+
+def ignored_variables(settings: Settings, environ: Mapping[str, str]) -> list[str]:
+    """List the variables that ask for a protection or a store which `settings` do not have."""
+    defaults = Settings()
+    ignored = []
+    for name in _SAFETY:
+        wanted = from_text(name, environ.get(environment_name(name), ""), str)
+        used = getattr(settings, name, None)
+        # A path or URL has many spellings, so only its absence counts.
+        is_comparable = name == "protection" or used == getattr(defaults, name, None)
+        if wanted and is_comparable and wanted != (used or "none"):
+            ignored.append(environment_name(name))
+    return ignored
+
+
 def service_variables(environ: Mapping[str, str]) -> list[str]:
     """List the `TENURE_*` variables that Kubernetes set for a Service; they are not settings."""
     return sorted(
@@ -80,10 +115,9 @@ def _from_flags(flags: Mapping[str, object], kinds: Mapping[str, type]) -> dict[
             continue
         if name not in kinds:
             raise unknown_setting(flag_name(name), name, flag_name)
-        if isinstance(value, str):
-            values[name] = _from_text(flag_name(name), value, kinds[name])
-        else:
-            values[name] = check_type(flag_name(name), value, kinds[name])
+        values[name] = _converted(flag_name(name), name, value, kinds[name])
+        if isinstance(value, list):
+            values[name] = _split_repeated(name, value)
     return values
 
 
@@ -98,7 +132,7 @@ def _from_environment(environ: Mapping[str, str], kinds: Mapping[str, type]) -> 
             word = variable.removeprefix(ENVIRONMENT_PREFIX).lower()
             raise unknown_setting(f"environment variable {variable}", word, environment_name)
         name = known[variable]
-        values[name] = _from_text(f"environment variable {variable}", text, kinds[name])
+        values[name] = _converted(f"environment variable {variable}", name, text, kinds[name])
     return values
 
 
@@ -106,25 +140,33 @@ def _from_toml(path: str, kinds: Mapping[str, type]) -> dict[str, object]:
     import tomllib  # lazy: most members have no file
 
     try:
-        with open(path, "rb") as file:
-            document = tomllib.load(file)
+        with open(os.path.expanduser(path), encoding="utf-8-sig") as file:
+            document = tomllib.loads(file.read())
     except OSError as error:
         raise SettingsError(
             f"config={path!r} cannot be read ({error.strerror}): pass a readable TOML file"
         ) from error
-    except (ValueError, RecursionError) as error:  # bad syntax, encoding, number or nesting
+    except UnicodeError as error:
+        raise SettingsError(
+            f"config={path!r} is not valid TOML ({error}): save the file as UTF-8"
+        ) from error
+    except (ValueError, RecursionError) as error:  # bad syntax, number or nesting
         raise SettingsError(
             f"config={path!r} is not valid TOML ({error}): write one `key = value` per line"
         ) from error
     values: dict[str, object] = {}
     for key, value in _flattened(document, ""):
         where = f"{path}: {key}"
-        name = SECTIONS.get(key, key.replace(".", "_"))
+        name = SECTIONS.get(key, key.replace(".", "_").replace("-", "_"))
         if name not in kinds:
             raise unknown_setting(where, name, str)
         if name in values:
             raise SettingsError(f"{where} is set twice, at top level and in a table: remove one")
-        values[name] = check_type(where, value, kinds[name])
+        # TOML has its own lists and integers, so a string in their place is a mistake.
+        is_native = kinds[name] is tuple or (kinds[name] is int and "bytes" not in name)
+        if is_native:
+            check_type(where, value, kinds[name])
+        values[name] = _converted(where, name, value, kinds[name])
     return values
 
 
@@ -148,19 +190,24 @@ def _flattened(table: Mapping[str, object], prefix: str) -> Iterable[tuple[str, 
             yield f"{prefix}{key}", value
 
 
-def _from_text(where: str, text: str, kind: type) -> object:
-    """Convert `text` to `kind`. Lists are comma-separated."""
-    if kind is tuple:
-        return tuple(part.strip() for part in text.split(",") if part.strip())
-    if kind is str:
-        return text
-    if kind is bool and text.lower() in _TRUTH:
-        return _TRUTH[text.lower()]
+def _converted(where: str, name: str, value: object, kind: type) -> object:
+    """Read a text as `kind`, or check the type of another value."""
+    if not isinstance(value, str):
+        return check_type(where, value, kind)
     try:
-        if kind is int:
-            return int(text)
-        if kind is float:
-            return float(text)
-    except ValueError:
-        pass
-    raise wrong_type(where, text, kind)
+        return check_type(where, from_text(name, value, kind), kind)
+    except SettingsError:
+        raise
+    except ValueError as error:
+        raise invalid(where, value, str(error)) from None
+
+
+def _split_repeated(name: str, values: list[str]) -> tuple[str, ...]:
+    """Split each use of a repeatable flag. Quoting a role keeps its spaces."""
+    found: list[str] = []
+    for value in values:
+        try:
+            found += split_list(value, at_spaces=name != "roles") or [value]
+        except ValueError as error:
+            raise invalid(flag_name(name), value, str(error)) from None
+    return tuple(found)

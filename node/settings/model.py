@@ -18,6 +18,7 @@ from downing.settings import PRESETS as DOWNING_PRESETS
 from downing.settings import DowningSettings
 from downing.strategies import Strategy, parse
 from gossip.settings import PRESETS, GossipSettings, preset
+from lease.paths import expand_home
 from lease.redaction import redact_error, redact_text, redact_url
 from node.addresses import is_host, is_wildcard, parse_address, share_ports, without_brackets
 from node.errors import SettingsError
@@ -151,6 +152,12 @@ class Settings:
         for key in (*paths, "app", "http", "store", "lease", "protection"):
             if getattr(self, key) == "":
                 raise SettingsError(f"{key}='' is empty: set a value, or omit {key}")
+        for key in paths:
+            if (path := getattr(self, key)) is not None:
+                try:
+                    object.__setattr__(self, key, expand_home(path))
+                except ValueError as error:
+                    raise SettingsError(f"{key}={error}") from None
 
     def _apply_preset(self) -> None:
         """Derive the times that the preset `fast` shortens, unless they are set explicitly."""

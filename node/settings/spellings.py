@@ -1,0 +1,80 @@
+"""Read values as people write them in flags, environment variables and TOML strings."""
+
+from __future__ import annotations
+
+import json
+import re
+
+CHOICES = frozenset({"log", "log_level", "preset", "protection", "crash_evidence", "discovery"})
+
+_TRUTH = {
+    **dict.fromkeys(("1", "true", "yes", "on"), True),
+    **dict.fromkeys(("0", "false", "no", "off"), False),
+}
+_SECONDS = {"ms": 0.001, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600}
+_SECONDS |= {"second": 1, "seconds": 1, "minute": 60, "minutes": 60, "hour": 3600, "hours": 3600}
+_BYTES = {"b": 1, "kb": 10**3, "mb": 10**6, "gb": 10**9}
+_BYTES |= {"kib": 1 << 10, "mib": 1 << 20, "gib": 1 << 30, "ki": 1 << 10, "mi": 1 << 20}
+_BYTES |= {"gi": 1 << 30}
+_QUANTITY = re.compile(r"(\d{1,20}(?:\.\d{0,20})?|\.\d{1,20}) *([a-z]+) *")
+_IPV6 = re.compile(r"\[[0-9A-Fa-f.]*:[0-9A-Fa-f.]*:")
+
+
+def from_text(name: str, text: str, kind: type) -> object:
+    """Convert `text` to the type of the setting `name`.
+
+    Raises `ValueError` with the expected form as its message.
+    """
+    if kind is str:
+        return _choice(text) if name in CHOICES else text.rstrip("\r\n")
+    word = _unquoted(text).lower()
+    if kind is tuple:
+        return split_list(text)
+    if kind is bool:
+        if word not in _TRUTH:
+            raise ValueError("true or false")
+        return _TRUTH[word]
+    try:
+        return kind(word)
+    except ValueError:
+        pass
+    if kind is float:
+        return _quantity(word, _SECONDS, "a number of seconds, or a duration such as 500ms or 2m")
+    if "bytes" in name:
+        return int(_quantity(word, _BYTES, "an integer, or a size such as 64KiB or 8MB"))
+    raise ValueError("an integer")
+
+
+def split_list(text: str, *, at_spaces: bool = True) -> tuple[str, ...]:
+    """Split a JSON array, or a text at its commas, or else at its spaces."""
+    text = _unquoted(text)
+    if text.startswith("[") and not _IPV6.match(text):
+        try:
+            items = json.loads(text)
+        except (ValueError, RecursionError):
+            items = None
+        if not isinstance(items, list) or not all(isinstance(item, str) for item in items):
+            raise ValueError('a JSON array of strings, such as ["one", "two"], or one,two')
+        return tuple(items)
+    parts = text.split(",") if "," in text or not at_spaces else text.split()
+    return tuple(_unquoted(part) for part in parts if part.strip())
+
+
+def _choice(text: str) -> str:
+    word = _unquoted(text).lower()
+    return "warning" if word == "warn" else word
+
+
+def _unquoted(text: str) -> str:
+    """Remove surrounding space, and the quotes that an env file passes on."""
+    text = text.strip()
+    is_quoted = len(text) > 1 and text[0] in "\"'" and text.find(text[0], 1) == len(text) - 1
+    return text[1:-1].strip() if is_quoted else text
+
+
+def _quantity(word: str, units: dict[str, float] | dict[str, int], expected: str) -> float:
+    """Add up numbers with units, as in `1m30s`."""
+    parts = _QUANTITY.findall(word)
+    if not parts or _QUANTITY.sub("", word) or any(unit not in units for _, unit in parts):
+        raise ValueError(expected)
+    return sum(float(number) * units[unit] for number, unit in parts)
