@@ -66,17 +66,17 @@ from node.actors.supervision import (
     Supervision,
     decide,
     describe,
-    failure_text,
+    failure_for_asker,
     times_failed,
 )
 from node.errors import (
     MAY_BE_DONE,
-    ActorFailedError,
     AuthorityLostError,
     MailboxFullError,
     MessageError,
     TenureError,
 )
+from node.serialization.domain_errors import DomainError
 from node.serialization.schema import CHECKS
 
 if TYPE_CHECKING:
@@ -679,13 +679,20 @@ class Cell:
 
     def fail_message(self, error: Exception) -> None:
         """Fail the current ask and report the error, without applying supervision."""
+        is_expected = isinstance(error, DomainError) and self._has_asker()
         self._fail_ask(error)
-        self.runtime.actor_failed(self, error, type(self._message()).__name__, "resume")
+        if is_expected:
+            self.runtime.count("domain errors")
+        else:
+            self.runtime.actor_failed(self, error, type(self._message()).__name__, "resume")
+
+    def _has_asker(self) -> bool:
+        return self._asker is not None
 
     def _fail_ask(self, error: BaseException) -> None:
         asker, self._asker = self._asker, None
         if asker is not None:
-            asker.fail(ActorFailedError(type(error).__name__, failure_text(error)))
+            asker.fail(failure_for_asker(error))
 
     def forward(self, refs: Iterable[ActorRef[Any]], message: object | None) -> None:
         """Forward the current message, or `message` instead, with its sender and asker."""
@@ -846,6 +853,9 @@ class Cell:
     def _fail(self, error: BaseException, message: object, during: str = "") -> None:
         if self._is_loss(error):
             self._lose(during)
+            return
+        if isinstance(error, DomainError) and self.state is _RUNNING and not during:
+            self.fail_message(error)
             return
         self._fail_ask(error)
         started, stopping = self.state is State.RUNNING, self._stop_reason is not None

@@ -11,6 +11,8 @@ from collections import deque
 from dataclasses import dataclass
 
 from lease.redaction import redact_store_urls
+from node.errors import ActorFailedError, TenureError
+from node.serialization.domain_errors import DomainError, for_asker
 
 SECONDS_MAX = 1e9
 
@@ -212,6 +214,13 @@ def failure_text(error: BaseException) -> str:
         raise
     except BaseException:  # noqa: BLE001 - the original error is the one to report
         return "(str() of the error failed)"
+
+
+def failure_for_asker(error: BaseException) -> TenureError:
+    """Return the error that an ask raises when its handler has raised `error`."""
+    if isinstance(error, DomainError):
+        return for_asker(error)
+    return ActorFailedError(type(error).__name__, failure_text(error))
 
 
 def restart_delay_s(policy: Restart, failed_at: deque[float], now: float) -> float | None:

@@ -30,8 +30,8 @@ from node.actors.mailbox import (
 )
 from node.actors.pipe import Pipe
 from node.actors.ref import ActorRef
-from node.actors.supervision import StopCause, StopReason, describe, failure_text
-from node.errors import ActorFailedError, TenureError
+from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
+from node.errors import TenureError
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.receipts import Receipts
 from node.persistence.records import encode_event
@@ -40,6 +40,7 @@ from node.persistence.reminders import Entry, ReminderBook
 from node.persistence.snapshots import add_snapshot
 from node.persistence.transaction import AWAIT_AFTER_PERSIST, Transaction, frozen
 from node.persistence.writer import StreamWriter
+from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, wire_name
 from node.serialization.schema import ANSWERS, CHECKS
 
@@ -222,7 +223,7 @@ class PersistentCell(Cell):
         self.runtime.actor_failed(self, error, "recovery", "stop")
         for item in self.mailbox or ():
             if isinstance(item, Delivery) and item.asker is not None:
-                item.asker.fail(_failure(error))
+                item.asker.fail(failure_for_asker(error))
         self._begin_stop(self._stop_reason or StopReason(StopCause.FAILED, describe(error)))
 
     def _replace(self, why: str, delay_s: float = 0.0) -> None:
@@ -432,11 +433,18 @@ class PersistentCell(Cell):
         self._asker = None
         is_dirty = self._roll_back(transaction)
         if transaction.asker is not None:
-            transaction.fail(_failure(error))
+            transaction.fail(failure_for_asker(error))
             self.writer.submit(transaction)
-        super()._fail(error, message, during)
+        if transaction.asker is not None and isinstance(error, DomainError):
+            self.runtime.count("domain errors")
+        else:
+            super()._fail(error, message, during)
         if is_dirty and self.state is _RUNNING:
             self._replace("its handler failed after persist()")
+
+    def _has_asker(self) -> bool:
+        transaction = self.transaction
+        return self._asker is not None and (transaction is None or transaction.asker is not None)
 
     def _stopped_early(self, why: Why = Why.STOPPED_EARLY) -> None:
         transaction = self.transaction
@@ -631,10 +639,6 @@ class PersistentCell(Cell):
 @functools.lru_cache(maxsize=4096)
 def _is_async(handler: object) -> bool:
     return inspect.iscoroutinefunction(handler)
-
-
-def _failure(error: BaseException) -> ActorFailedError:
-    return ActorFailedError(type(error).__name__, failure_text(error))
 
 
 def _nothing() -> None:

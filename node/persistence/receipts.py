@@ -23,7 +23,9 @@ from node.persistence import records
 from node.persistence.client import JournalClient
 from node.persistence.errors import IdempotencyKeyError
 from node.persistence.transaction import Transaction
+from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, wire_name
+from node.serialization.models import is_model
 
 KEY_MAX = 256
 LOOKAHEAD = 1000  # mailbox items whose keys are looked up together
@@ -66,6 +68,10 @@ def _canonical(value: Any) -> object:
     if dataclasses.is_dataclass(value):
         pairs = [(each, getattr(value, each.name)) for each in dataclasses.fields(value)]
         return sorted((each.name, _canonical(v)) for each, v in pairs if not _is_default(each, v))
+    if is_model(type(value)):
+        defaults = {name: info.default for name, info in type(value).model_fields.items()}
+        given = [(k, v) for k, v in value if k in value.model_fields_set or v != defaults[k]]
+        return sorted((name, _canonical(item)) for name, item in given)
     if isinstance(value, dict):
         return sorted(ascii((_canonical(key), _canonical(item))) for key, item in value.items())
     if isinstance(value, set | frozenset):
@@ -142,7 +148,7 @@ class Receipts:
                 )
             runtime.count("journal: repeated keys")
             transaction.answer(records.decode_answer(type(message), found.answer))
-        except ActorFailedError as stored:
+        except (ActorFailedError, DomainError) as stored:
             transaction.fail(stored)
         except TenureError as error:
             runtime.log("refused a message with an idempotency key", str(name), error=str(error))
@@ -157,6 +163,8 @@ class Receipts:
             answer = records.encode_answer(cls, transaction.reply)
         elif not transaction.size:
             return  # nothing took effect here, so a repeat may run the handler
+        elif isinstance(failure, DomainError):
+            answer = records.encode_domain_error(failure)
         elif isinstance(failure, ActorFailedError):
             answer = records.encode_failure(failure.type_name, failure.text)
         else:

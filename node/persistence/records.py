@@ -7,7 +7,8 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
 - A reminder is `[packed fields, interval in seconds or nil]`, with a kind like an event.
 - A snapshot is the packed state. Its shape is `[state_version, shape of the state]`.
 - A receipt's answer is `[0, shape, packed value]`, `[1, shape, packed fields, wire name]` for a
-  message in an untyped reply, or `[2, error type, error text]`.
+  message in an untyped reply, or `[2, error type, error text]`, which a `DomainError` extends
+  with the rest of its serialized form.
 """
 
 from __future__ import annotations
@@ -18,8 +19,9 @@ from typing import Any
 
 import msgpack
 
-from node.errors import ActorFailedError, MessageError
+from node.errors import MessageError
 from node.journal.store import Event, Kind
+from node.serialization.domain_errors import DomainError, decode_error, encode_error
 from node.serialization.messages import message_class, wire_name
 from node.serialization.payloads import message_from
 from node.serialization.schema import ANSWERS, Schema, ValueSchema, schema_of
@@ -152,13 +154,18 @@ def encode_failure(type_name: str, text: str) -> bytes:
     return _encode("the error", [_FAILURE, type_name, text.encode(errors="replace").decode()])
 
 
+def encode_domain_error(error: DomainError) -> bytes:
+    """Like `encode_failure`, but keep the class and its fields."""
+    return _encode("the error", [_FAILURE, *encode_error(error)])
+
+
 def decode_answer(cls: type, data: bytes) -> object:
-    """Return a stored reply. Raises the stored `ActorFailedError`, or `MessageError`."""
+    """Return a stored reply. Raises the stored error, or `MessageError`."""
     match unpack(data):
         case [0, bytes(shape), packed]:
             return Shape(shape).read_value(packed, ANSWERS[cls])
         case [1, bytes(shape), packed, str(name)]:
             return message_from(name, packed, Shape(shape))
-        case [2, str(type_name), str(text)]:
-            raise ActorFailedError(type_name, text)
+        case [2, str(type_name), str(text), *rest]:
+            raise decode_error([type_name, text, *rest])
     raise MessageError("the stored data is not a reply")

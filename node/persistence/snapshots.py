@@ -11,6 +11,7 @@ from node.errors import MessageError
 from node.journal.store import Snapshot
 from node.persistence import records
 from node.persistence.transaction import Transaction
+from node.serialization.models import is_model
 from node.serialization.schema import ValueSchema, value_schema
 
 if TYPE_CHECKING:
@@ -79,7 +80,8 @@ def _snapshots_of(cls: type[PersistentActor[Any]], state_type: type) -> Snapshot
     ]
     annotation = declared[0] if declared else Any
     if isinstance(annotation, TypeVar) or annotation is Any:
-        annotation = state_type if dataclasses.is_dataclass(state_type) else Any
+        is_record = dataclasses.is_dataclass(state_type) or is_model(state_type)
+        annotation = state_type if is_record else Any
     try:
         schema = value_schema(annotation, "state", module=cls.__module__)
         return Snapshots(schema, cls.state_version)
@@ -102,13 +104,19 @@ def _check_restorable(state: object) -> None:
             parts = [getattr(value, name) for name in names]
             if others := sorted(getattr(value, "__dict__", {}).keys() - names):
                 raise MessageError(f"{kind.__name__}.{others[0]} is not a field: annotate it")
+        elif is_model(kind):
+            model: Any = value
+            parts = [item for _, item in model]
+            if private := sorted(model.__pydantic_private__ or ()):
+                raise MessageError(f"{kind.__name__}.{private[0]} is private: make it a field")
         else:
             continue
         is_container = isinstance(value, dict | list | set)
         if is_container and kind not in (dict, list, set):
             raise MessageError(f"a {kind.__name__} would come back as a plain dict, list or set")
         params = getattr(kind, "__dataclass_params__", None)
-        if is_container or (params is not None and not params.frozen):
+        is_mutable_model = is_model(kind) and not model.model_config.get("frozen")
+        if is_container or is_mutable_model or (params is not None and not params.frozen):
             if id(value) in seen:
                 raise MessageError(f"one {kind.__name__} is in two places and would become two")
             seen.add(id(value))

@@ -12,6 +12,7 @@ from node.actors.mailbox import Delivery
 from node.errors import MailboxFullError, MessageError, TenureError
 from node.persistence.commits import Change
 from node.persistence.errors import PersistError
+from node.serialization.models import is_model
 from node.serialization.payloads import require_wire_name
 from node.serialization.schema import CHECKS
 
@@ -177,7 +178,7 @@ class Transaction(Change):
 
 
 def frozen(value: Any) -> Any:
-    """Copy the containers and dataclasses in a value, so that later events cannot change it."""
+    """Copy the containers and records in a value, so that later events cannot change it."""
     kind = type(value)
     if kind in _IMMUTABLE:
         return value
@@ -193,6 +194,12 @@ def frozen(value: Any) -> Any:
         return tuple.__new__(kind, map(frozen, value))
     if isinstance(value, list | set | bytearray):
         return copy.copy(value)
+    if is_model(kind):
+        model = copy.copy(value)
+        vars(model).update(frozen(vars(value)))
+        if value.model_extra:
+            model.model_extra.update(frozen(value.model_extra))
+        return model
     if not dataclasses.is_dataclass(kind):
         return value
     result = value if value.__dataclass_params__.frozen else copy.copy(value)

@@ -27,6 +27,7 @@ from node.remote.codec import (
     unpackable,
 )
 from node.remote.links import Links, takes_large
+from node.serialization.domain_errors import DomainError, decode_error, encode_error
 from node.serialization.messages import wire_name
 from node.serialization.payloads import (
     message_parts,
@@ -111,7 +112,9 @@ class Replies:
 
     def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None:
         """Fail an ask."""
-        if isinstance(error, ActorFailedError):
+        if isinstance(error, DomainError):
+            body = [_FAILED, *encode_error(error)]
+        elif isinstance(error, ActorFailedError):
             body = [_FAILED, printable(error.type_name), printable(error.text)]
         else:
             code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
@@ -135,9 +138,9 @@ def read_failure(body: list[Any]) -> TenureError:
     """Return the error that a failure envelope describes. Raises `MessageError`."""
     if [type(value) for value in body[:3]] != [int, str, str]:
         raise MessageError("a failure without code, type and text")
-    code, type_name, text = body[:3]
+    code, _, text = body[:3]
     if code == _FAILED:
-        return ActorFailedError(type_name, text)
+        return decode_error(body[1:])
     if code == _MAILBOX_FULL:
         return MailboxFullError(text)
     if code == _AUTHORITY_LOST:

@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from typing import Any, Generic, Protocol, TypeVar
 
 from node.errors import MessageError
-from node.serialization.fields import SMALL, Convert, Extension, FieldKind, Large, wrong
+from node.serialization.fields import SMALL, Convert, Extension, Field, FieldKind, Large, wrong
 from node.serialization.messages import Ask
+from node.serialization.models import is_model, model_builder, model_fields
 
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
@@ -59,18 +60,10 @@ def is_named_tuple(cls: type) -> bool:
     return issubclass(cls, tuple) and hasattr(cls, "_field_defaults")
 
 
-@dataclass(frozen=True, slots=True)
-class Field:
-    """One field of a dataclass or named tuple."""
-
-    name: str
-    has_default: bool
-    default: Callable[[], object]
-    by_keyword: bool
-
-
 def fields_of(cls: type) -> list[Field]:
-    """Return the fields of a dataclass or named tuple, in order."""
+    """Return the fields of a dataclass, named tuple or pydantic model, in order."""
+    if is_model(cls):
+        return model_fields(cls)
     if is_named_tuple(cls):
         shape: Any = cls
         defaults: dict[str, object] = shape._field_defaults
@@ -128,15 +121,16 @@ def generate(cls: type[T], fields: list[tuple[Field, FieldKind]]) -> Schema[T]:
         namespace |= {f"check{i}": kind.check, f"unpack{i}": kind.unpack}
         namespace |= {f"pack{i}": kind.pack, f"large{i}": kind.pack_large}
         unless = "" if kind.inline is None else f"if not ({kind.inline.format(v=f'v{i}')}): "
-        check += [f"  v{i} = o.{field.name}", f"  {unless}check{i}(v{i}, d)"]
+        read = field.read or f"o.{field.name}"
+        check += [f"  v{i} = {read}", f"  {unless}check{i}(v{i}, d)"]
         unpack.append(f"  {unless}v{i} = unpack{i}(v{i}, d)")
-        for value, into in ((f"o.{field.name}", packed_large), (f"v{i}", packed_checked)):
+        for value, into in ((read, packed_large), (f"v{i}", packed_checked)):
             into.append(
                 _packed(value, kind.pack, kind.inline_pack, f"pack{i}")
                 if kind.pack_large is None
                 else _packed(value, kind.pack_large, kind.inline_large, f"large{i}")
             )
-        packed.append(_packed(f"o.{field.name}", kind.pack, kind.inline_pack, f"pack{i}"))
+        packed.append(_packed(read, kind.pack, kind.inline_pack, f"pack{i}"))
     builder = _fast_builder(cls, [field.name for field, _ in fields], namespace)
     unpack += builder or [f"  return build([{values}])"]
     pack = [f"def pack(o, d=0): return [{', '.join(packed)}]", "pack_large = pack"]
@@ -168,6 +162,8 @@ def _packed(value: str, pack: Convert | None, inline: str | None, function: str)
 
 def _build(cls: type[T], fields: list[Field]) -> Callable[[list[Any]], T]:
     """Return a function that calls the constructor with a list of all field values."""
+    if is_model(cls):
+        return model_builder(cls, [field.name for field in fields])
     keywords = [field.name for field in fields if field.by_keyword]
     order = [i for i, field in enumerate(fields) if not field.by_keyword]
     named = [i for i, field in enumerate(fields) if field.by_keyword]

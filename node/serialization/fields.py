@@ -84,6 +84,17 @@ class FieldKind:
         return self.pack_large if large and self.pack_large is not None else self.pack
 
 
+@dataclass(frozen=True, slots=True)
+class Field:
+    """One field of a class. `read` is an expression over the object `o`, if it is no attribute."""
+
+    name: str
+    has_default: bool
+    default: Callable[[], object]
+    by_keyword: bool
+    read: str | None = None
+
+
 def wrong(where: str, expected: str, value: object) -> NoReturn:
     """Raise a `MessageError` that names the expected and the actual type."""
     got = type(value).__name__

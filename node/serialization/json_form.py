@@ -12,6 +12,7 @@ from typing import Any
 
 from node.errors import MessageError
 from node.serialization import scalars
+from node.serialization.models import FIELDS_SET
 from node.serialization.shapes import Shape, concrete
 
 TYPE_KEY = "$type"  # not an identifier, so no field has this name
@@ -49,11 +50,15 @@ def _convert(value: Any, declared: Any) -> object:
         case "class":
             fields = zip(written.field_names, value, written.parts, strict=True)
             tag = {TYPE_KEY: written.tag} if is_tagged else {}
-            return tag | {name: _convert(item, part) for name, item, part in fields}
+            return tag | {
+                name: _convert(item, part) for name, item, part in fields if name != FIELDS_SET
+            }
         case "fixed":
             return [_convert(*pair) for pair in zip(value, written.parts, strict=True)]
         case "list" | "tuple" | "set" | "frozenset":
             return [_convert(item, written.parts[0]) for item in value]
+        case "keys":
+            return {key: _convert(item, written.choices[key]) for key, item in value.items()}
         case "map" | "pairs":
             return _convert_dict(value, written)
     unpack, show = _EXTENSIONS[written.form]

@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 import dataclasses
+import logging
 import re
 import sys
-from collections.abc import Callable, Mapping
-from typing import Any, Generic, TypeVar, dataclass_transform, get_args, get_origin
+from collections.abc import Callable, Collection, Mapping
+from typing import Any, Generic, TypeVar, cast, dataclass_transform, get_args, get_origin
 
-from node.errors import MessageError
+from node.errors import MessageError, TenureError
+from node.serialization.models import is_model
+from node.serialization.typed_dicts import is_typed_dict
 
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
+
+logger = logging.getLogger(__name__)
 
 _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:/-]{0,127}")
 
@@ -32,6 +37,7 @@ class _Entry:
 
 _by_name: dict[str, _Entry] = {}
 _by_class: dict[type, _Entry] = {}
+_unchecked: list[type] = []
 KEYED: dict[type, str] = {}
 """The message classes that have an idempotency key, and the name of that field."""
 
@@ -40,7 +46,10 @@ KEYED: dict[type, str] = {}
 def message(
     name: str, *, entity_id: str | None = None, idempotency_key: str | None = None
 ) -> Callable[[type[T]], type[T]]:
-    """Make the class a frozen dataclass with slots, and register it under a wire name.
+    """Register a class under a wire name, and make it a frozen dataclass with slots.
+
+    A dataclass, named tuple or pydantic model stays as it is. A field whose type cannot be
+    serialized is logged as an error now, and raises `MessageError` when the message is sent.
 
     Other members identify the class by `name`, so keep it stable. `entity_id` names the field that
     holds the id of the target entity, for `Entities.tell`.
@@ -54,17 +63,13 @@ def message(
     """
     if not isinstance(name, str):
         raise MessageError(f"@message needs a wire name, got {name!r}: write @message('some.name')")
-    if not _NAME.fullmatch(name):
-        raise MessageError(
-            f"invalid wire name {name!r}: expected 1 to 128 letters, digits and _ . : / -, "
-            f"such as 'jobs.schedule'"
-        )
+    check_wire_name(name)
     scope = sys._getframe(1).f_locals
 
     def register(cls: type[T]) -> type[T]:
-        result = dataclasses.dataclass(frozen=True, slots=True)(cls)
+        result, field_names = _as_record(cls)
         for option, field in (("entity_id", entity_id), ("idempotency_key", idempotency_key)):
-            if field is not None and field not in vars(result)["__dataclass_fields__"]:
+            if field is not None and field not in field_names:
                 raise MessageError(
                     f"{_qualified(result)} has no field {field!r}: {option} must name the "
                     f"field that holds the {option.replace('_', ' ')}"
@@ -75,6 +80,10 @@ def message(
                 f"the wire name {name!r} is used by {_qualified(taken.cls)} and by "
                 f"{_qualified(result)}: change one of the names"
             )
+        if (known := wire_name(result)) not in (None, name):
+            raise MessageError(
+                f"{_qualified(result)} already has the wire name {known!r}: register it once"
+            )
         if taken is not None:
             _by_class.pop(taken.cls, None)
         local = "<locals>" in result.__qualname__
@@ -84,9 +93,60 @@ def message(
         _by_name[name] = _by_class[result] = entry
         if idempotency_key is not None:
             KEYED[result] = idempotency_key
-        return result
+        _unchecked.append(result)
+        report_unsupported(result)
+        return cast(type[T], result)
 
     return register
+
+
+def check_wire_name(name: str) -> None:
+    """Raise `MessageError` if `name` is not a valid wire name."""
+    if not isinstance(name, str) or not _NAME.fullmatch(name):
+        raise MessageError(
+            f"invalid wire name {name!r}: expected 1 to 128 letters, digits and _ . : / -, "
+            f"such as 'jobs.schedule'"
+        )
+
+
+def _as_record(cls: Any) -> tuple[Any, Collection[str]]:
+    """Return the class to register, and the names of its fields."""
+    if is_typed_dict(cls):
+        raise MessageError(
+            f"{_qualified(cls)} is a TypedDict, whose values are plain dicts that no handler can "
+            f"be selected for: use it as a field or a reply of a @message class"
+        )
+    if issubclass(cls, TenureError):
+        raise MessageError(
+            f"{_qualified(cls)} is an error, not a message: write "
+            f"class {cls.__name__}(DomainError, name=…) without @message"
+        )
+    if is_model(cls):
+        return cls, cls.model_fields
+    if issubclass(cls, tuple) and hasattr(cls, "_fields"):
+        return cls, cls._fields
+    if "__dataclass_fields__" not in vars(cls):
+        inherited = getattr(cls, "__dataclass_params__", None)  # a subclass cannot differ
+        cls = dataclasses.dataclass(frozen=inherited is None or inherited.frozen, slots=True)(cls)
+    return cls, cls.__dataclass_fields__
+
+
+def report_unsupported(only: type | None = None) -> None:
+    """Log an error for each new message class that cannot be serialized.
+
+    With `only`, check that class, and leave it for later if it names a type that is not defined
+    yet. This does not raise, because a program may define a class that it never sends.
+    """
+    from node.serialization.schema import check_types  # it imports this module
+
+    for cls in list(_unchecked) if only is None else [only]:
+        try:
+            check_types(cls)
+        except MessageError as error:
+            if only is not None and isinstance(error.__cause__, NameError):
+                continue
+            logger.error("a message class cannot be serialized", extra={"error": str(error)})
+        _unchecked.remove(cls)
 
 
 def message_class(name: str) -> type | None:

@@ -2,7 +2,7 @@
 
 An object is packed as a positional list of its fields, which `node.remote.codec` or
 `node.transport.wire` turns into bytes. This works for `@message` classes, control messages (plain
-frozen dataclasses) and named tuples. docs/messaging.md lists the supported field types.
+frozen dataclasses), named tuples and pydantic models. docs/messaging.md lists the field types.
 
 `unpack` reads by position: a missing trailing field takes its default and an extra one is ignored.
 Control messages evolve that way. `shapes` matches the fields of user messages by name.
@@ -16,6 +16,7 @@ import types
 import typing
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from itertools import takewhile
 from typing import (
     Annotated,
     Any,
@@ -35,11 +36,14 @@ from node.serialization.fields import (
     LARGE_BYTES_MIN,
     Convert,
     Extension,
+    Field,
     FieldKind,
     Large,
 )
 from node.serialization.messages import answer_annotation, defining_scope, wire_name
+from node.serialization.models import adapted_kind, holds_enum_values, is_model, model_annotations
 from node.serialization.scalars import SCALARS, enum_kind, literal_kind
+from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
 from node.serialization.unions import union_kind
 
 __all__ = [
@@ -97,6 +101,15 @@ def schema_of(cls: type[T]) -> Schema[T]:
         return _Compiler(defining_scope(cls)).schema(cls)
 
 
+def check_types(cls: type) -> None:
+    """Raise `MessageError` if a field or the reply of a class has an unsupported type."""
+    scope = defining_scope(cls)
+    compiler = _Compiler(scope, only_checks=True)
+    compiler.field_kinds(cls)
+    if (annotation := answer_annotation(cls)) is not None:
+        compiler.value_kind(annotation, f"answer to {cls.__name__}", cls.__module__)
+
+
 def answer_schema(cls: type) -> ValueSchema:
     """Return the schema of the reply to an `Ask` class, or of `Any` for other classes."""
     return ANSWERS[cls]
@@ -125,8 +138,7 @@ def value_schema(
 
     `where` prefixes error messages. String annotations are resolved in `module` and `scope`.
     """
-    holder = type("Holder", (), {"__annotations__": {"value": annotation}, "__module__": module})
-    kind = _Compiler(scope).kind(_hints(holder, scope, where)["value"], where)
+    kind = _Compiler(scope).value_kind(annotation, where, module)
     pack = _at_top(kind.pack)
     return ValueSchema(
         kind.name,
@@ -169,7 +181,10 @@ def _hints(
     cls: type, scope: Mapping[str, object] | None, where: str | None = None
 ) -> dict[str, Any]:
     try:
-        return typing.get_type_hints(cls, localns=dict(scope) if scope else None)
+        if is_model(cls):
+            return model_annotations(cls, dict(scope or {}))
+        localns = dict(scope) if scope else None
+        return typing.get_type_hints(cls, localns=localns, include_extras=is_typed_dict(cls))
     except Exception as error:
         raise MessageError(
             f"{where or cls.__qualname__}: an annotation cannot be resolved ({error}); define the "
@@ -178,26 +193,52 @@ def _hints(
 
 
 class _Compiler:
-    """Compiles one class and the classes in its fields; `scope` resolves names of local ones."""
+    """Compiles one class and the classes in its fields; `scope` resolves names of local ones.
 
-    def __init__(self, scope: Mapping[str, object] | None) -> None:
+    With `only_checks` it generates and caches nothing.
+    """
+
+    def __init__(self, scope: Mapping[str, object] | None, *, only_checks: bool = False) -> None:
         self._scope = scope
+        self._only_checks = only_checks
+        self._checked: set[type] = set()
         self._in_progress: list[type] = []
 
     def schema(self, cls: type[T]) -> Schema[T]:
         known = _compiled.get(cls)
         if known is not None:
             return known
-        self._in_progress.append(cls)
-        hints = _hints(cls, defining_scope(cls) or self._scope)
-        kinds = [
-            (field, self.kind(hints[field.name], f"{cls.__name__}.{field.name}"))
-            for field in fields_of(cls)
-        ]
-        self._in_progress.pop()
-        result = generate(cls, kinds)
-        _compiled[cls] = result
+        result = _compiled[cls] = generate(cls, self.field_kinds(cls))
         return result
+
+    def field_kinds(self, cls: type) -> list[tuple[Field, FieldKind]]:
+        self._in_progress.append(cls)
+        try:
+            hints = _hints(cls, defining_scope(cls) or self._scope)
+            return [
+                (field, self._field_kind(cls, field.name, hints[field.name]))
+                for field in fields_of(cls)
+            ]
+        finally:
+            self._in_progress.pop()
+
+    def _field_kind(self, cls: type, name: str, annotation: Any) -> FieldKind:
+        where = f"{cls.__name__}.{name}"
+        if not is_model(cls):
+            return self.kind(annotation, where)
+        try:
+            kind = self.kind(annotation, where)
+        except MessageError as error:
+            if isinstance(error.__cause__, NameError):
+                raise
+            return adapted_kind(cls, name, where)
+        return adapted_kind(cls, name, where) if holds_enum_values(cls, kind) else kind
+
+    def value_kind(self, annotation: Any, where: str, module: str) -> FieldKind:
+        holder = type(
+            "Holder", (), {"__annotations__": {"value": annotation}, "__module__": module}
+        )
+        return self.kind(_hints(holder, self._scope, where)["value"], where)
 
     def kind(self, annotation: Any, where: str) -> FieldKind:
         annotation = _underlying(annotation)
@@ -226,7 +267,7 @@ class _Compiler:
         raise MessageError(
             f"{where}: {text} cannot be serialized; use str, int, float, bool, bytes, None, list, "
             f"dict, tuple, set, Enum, Literal, datetime, date, timedelta, UUID, Decimal, ActorRef, "
-            f"a dataclass or named tuple of these, or a union"
+            f"a dataclass, named tuple, TypedDict or pydantic model of these, or a union"
         )
 
     def _container(self, origin: type, args: tuple[Any, ...], where: str) -> FieldKind | None:
@@ -255,13 +296,29 @@ class _Compiler:
             return fields.extension_kind(cls, where)
         if issubclass(cls, enum.Enum):
             return enum_kind(cls, where)
-        if dataclasses.is_dataclass(cls) or is_named_tuple(cls):
+        if dataclasses.is_dataclass(cls) or is_named_tuple(cls) or is_model(cls):
             return self._nested(cls, where)
-        return None
+        return self._typed_dict(cls, where) if is_typed_dict(cls) else None
+
+    def _typed_dict(self, cls: type, where: str) -> FieldKind:
+        if cls in takewhile(is_typed_dict, reversed(self._in_progress)):
+            raise MessageError(f"{where}: {cls.__name__} contains itself; make it a dataclass")
+        self._in_progress.append(cls)
+        try:
+            hints = _hints(cls, self._scope)
+            keys = {key: unqualified(cls, key, hint) for key, hint in hints.items()}
+            kinds = {key: self.kind(of, f"{cls.__name__}.{key}") for key, (of, _) in keys.items()}
+        finally:
+            self._in_progress.pop()
+        required = frozenset(key for key, (_, is_required) in keys.items() if is_required)
+        return typed_dict_kind(cls.__name__, kinds, required, where)
 
     def _nested(self, cls: type, where: str) -> FieldKind:
         name = wire_name(cls)
-        if cls in self._in_progress:  # a recursive class: its functions do not exist yet
+        if self._only_checks and cls not in self._checked:
+            self._checked.add(cls)
+            self.field_kinds(cls)
+        if self._only_checks or cls in self._in_progress:  # its functions do not exist yet
             return fields.class_kind(
                 cls,
                 name,

@@ -15,6 +15,7 @@ may be stored, so the meaning of format 1 never changes. A type is one of:
 - an index into `definitions`;
 - `["list" | "tuple" | "set" | "frozenset", item]` or `["fixed", item, ...]`;
 - `["map" | "pairs", key, value]`: a dict, packed as a map or as a list of pairs;
+- `["keys", [key, type], ...]`: a `TypedDict`, packed as a map;
 - `["union", member, ...]`, whose members differ in their msgpack type;
 - `["tagged", [tag, member], ...]`, whose values are packed as `[tag, value]`;
 - `["literal", [packed value, type], ...]`.
@@ -39,6 +40,7 @@ from node.errors import MessageError
 from node.serialization import scalars
 from node.serialization.fields import DEPTH_MAX, Extension, FieldKind, too_deep
 from node.serialization.messages import wire_name
+from node.serialization.models import FIELDS_SET
 from node.serialization.schema import ValueSchema, schema_of
 
 T = TypeVar("T")
@@ -111,6 +113,11 @@ class _Describer:
         form = kind.form
         if form in ("class", "enum"):
             return self.index_of(kind.types[0])
+        if form == "adapted":
+            return "any"
+        if form == "keys":
+            keys = zip(kind.values, kind.parts, strict=True)
+            return [form, *([key, self.type_of(part)] for (key, _), part in keys)]
         if form == "tagged":
             return [form, *([part.tag, self.type_of(part)] for part in kind.parts)]
         if form == "literal":
@@ -253,6 +260,8 @@ def _parse_type(raw: Any, definitions: list[_Definition], depth: int) -> _Type:
             return _Type("fixed", (list,), tuple(map(parse, items)))
         case ["map" | "pairs" as form, key, value]:
             return _Type(form, (dict if form == "map" else list,), (parse(key), parse(value)))
+        case ["keys", *members]:
+            return _Type("keys", (dict,), choices={_text(key): parse(of) for key, of in members})
         case ["union", *members]:
             parsed = [parse(member, "union") for member in members]
             parsed.sort(key=lambda member: member.form != "float")  # others get the int first
@@ -338,7 +347,7 @@ def _collection_levels(written: _Type, known: dict[_Type, float]) -> float:
         known[written] = math.inf  # the result if the type contains itself
         parts = written.parts if written.choices is None else written.choices.values()
         inner = max((_collection_levels(part, known) for part in parts), default=0)
-        if written.form in ("class", "fixed", "tagged", "pairs") and inner:
+        if written.form in ("class", "fixed", "tagged", "pairs", "keys") and inner:
             inner += 1  # a list of fixed length wraps the parts
         known[written] = inner + (written.form in ("list", "tuple", "set", "frozenset", *_DICTS))
     return known[written]
@@ -364,6 +373,8 @@ def concrete(value: Any, written: _Type, where: str) -> tuple[Any, Any, bool]:
 
 def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:
     """Convert a value of the writer's type `written` to the local type `kind`."""
+    if kind.form == "adapted" and written is _ANY:
+        return kind.unpack(value, depth)
     value, written, is_tagged = concrete(value, written, where)
     form = written.form
     if form in _SCALARS:
@@ -380,7 +391,9 @@ def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -
     if form == "class":
         cls = _local_class(written, kind, where, is_tagged=is_tagged)
         return _read_class(value, written, cls, depth + 1)
-    if form in _DICTS:
+    if form in ("keys", "map") and (found := _members(kind, "keys")):
+        return _read_keys(value, written, found[0], where, depth)
+    if form in _DICTS or form == "keys":
         return _read_dict(value, written, kind, where, depth)
     return _read_sequence(value, written, kind, where, depth)
 
@@ -437,14 +450,37 @@ def _read_dict(value: Any, written: _Type, kind: FieldKind, where: str, depth: i
     local = found[0]
     key_kind, item_kind = local.parts or (local, local)
     pairs = []
-    for pair in value.items() if written.form == "map" else value:
+    for pair in value if written.form == "pairs" else value.items():
         if type(pair) not in (list, tuple) or len(pair) != 2:
             _corrupt(where)
-        key = _read(pair[0], written.parts[0], key_kind, f"{where} key", depth + 1)
-        pairs.append((key, _read(pair[1], written.parts[1], item_kind, f"{where}[*]", depth + 1)))
+        key_type, item_type = item_types(written, pair[0], where)
+        key = _read(pair[0], key_type, key_kind, f"{where} key", depth + 1)
+        pairs.append((key, _read(pair[1], item_type, item_kind, f"{where}[*]", depth + 1)))
     result = _collect(dict, pairs, where)
     if local.form == "any":
         local.check(dict.fromkeys(result), depth)  # a plain dict allows only some types of key
+    return result
+
+
+def item_types(written: _Type, key: object, where: str) -> tuple[_Type, ...]:
+    """Return the types of a key and its value in a dict of the writer."""
+    if written.choices is None:
+        return written.parts
+    return _NAMED["str"], written.choices.get(key) or _corrupt(where)
+
+
+def _read_keys(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> object:
+    """Read a `TypedDict`. Dropping an unknown key could hide a rename, so it is refused."""
+    kinds = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
+    result = {
+        key: _read(
+            item, item_types(written, key, where)[1], kinds[key], f"{where}.{key}", depth + 1
+        )
+        if key in kinds
+        else item
+        for key, item in value.items()
+    }
+    kind.check(result, depth)
     return result
 
 
@@ -512,9 +548,9 @@ def _match_fields(written: _Definition, cls: type) -> list[int | None]:
                 f"({', '.join(written.field_names)[:300]}); give the field a default, or declare "
                 f"a rename in __former_fields__"
             )
-        elif local.name not in written.former:
+        elif local.name not in written.former and local.name != FIELDS_SET:
             defaulted.append(local.name)
-    unknown = [name for name in unused if name not in former]
+    unknown = [name for name in unused if name not in former and name != FIELDS_SET]
     if unknown and defaulted:
         # An undeclared rename would silently replace the writer's value with the default.
         raise MessageError(
@@ -532,7 +568,7 @@ def _match_fields(written: _Definition, cls: type) -> list[int | None]:
 
 def _retyped(where: str, written: _Type, kind: FieldKind) -> MessageError:
     sent = (written.tag or written.name) if isinstance(written, _Definition) else written.form
-    sent = {"map": "dict", "pairs": "dict", "fixed": "tuple"}.get(sent, sent)
+    sent = {"map": "dict", "keys": "dict", "pairs": "dict", "fixed": "tuple"}.get(sent, sent)
     return MessageError(f"{where}: expected {kind.name}, got {sent[:100]}")
 
 

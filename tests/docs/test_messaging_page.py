@@ -24,6 +24,10 @@ def test_first_example_returns_the_remaining_stock(examples):
     assert asyncio.run(examples.buy()) == 7
 
 
+def test_domain_error_is_caught_by_class(examples):
+    assert asyncio.run(examples.buy_too_much()) == 10
+
+
 def test_full_mailbox_raises(examples):
     assert "the mailbox is full (2 messages)" in asyncio.run(examples.bounded())
 

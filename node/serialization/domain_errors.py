@@ -1,0 +1,173 @@
+"""`DomainError`, and its serialized form.
+
+The form is `[type name, text, wire names, shape, fields]`: the wire names of the class and its
+bases, and the fields as msgpack. It starts like a plain failure, which is all that release 0.1
+reads.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import inspect
+import typing
+from typing import Any, ClassVar, dataclass_transform
+
+import msgpack
+
+from node.errors import ActorFailedError, MessageError, TenureError
+from node.serialization.messages import check_wire_name
+from node.serialization.schema import schema_of
+from node.serialization.shapes import SHAPES, Shape
+
+ENCODED_BYTES_MAX = 32 * 1024
+TEXT_MAX = 2_000
+_FORM = [str, str, list, bytes, bytes]
+
+_by_name: dict[str, type[DomainError]] = {}
+
+
+@dataclass_transform(eq_default=False, field_specifiers=(dataclasses.field,))
+class DomainError(TenureError):
+    """Base class of the errors that a handler raises to decline a request.
+
+    The asker gets an error of the same class, also on another member, and the actor continues with
+    its state. Annotated attributes are fields, as in a dataclass, and take the types of message
+    fields except refs. `name` is the wire name; the default is the module and name of the class.
+
+        class OutOfStock(DomainError, name="shop.out_of_stock"):
+            item: str
+            left: int
+
+    An asker that has not imported the class gets its nearest known base class.
+    """
+
+    _wire_name: ClassVar[str] = ""
+    _shows_fields: ClassVar[bool] = False
+
+    def __init_subclass__(cls, name: str | None = None, **kwargs: Any) -> None:
+        super().__init_subclass__(**kwargs)
+        if name is not None:
+            check_wire_name(name)
+        cls._wire_name = name or _qualified(cls)
+        taken = _by_name.get(cls._wire_name)
+        if taken is not None and _qualified(taken) != _qualified(cls):
+            raise MessageError(
+                f"the wire name {name!r} is used by {_qualified(taken)} and by {_qualified(cls)}: "
+                f"change one of the names"
+            )
+        if "__init__" in vars(cls):
+            cls._shows_fields = False
+        if inspect.get_annotations(cls):
+            declared = dataclasses.dataclass(eq=False, repr=False, init=False)(cls)
+            if "__init__" not in vars(cls) and _field_names(declared):
+                dataclasses.dataclass(eq=False, repr=False)(cls)
+                cls._shows_fields = True
+        _by_name[cls._wire_name] = cls
+
+    if typing.TYPE_CHECKING:
+
+        def __init__(self, *args: object) -> None: ...
+
+    def __str__(self) -> str:
+        if not self._shows_fields:
+            return super().__str__()
+        return ", ".join(f"{name}={getattr(self, name)!r}" for name in _field_names(type(self)))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _without_constructor, (type(self), self.args), vars(self)
+
+
+def _without_constructor(cls: type[DomainError], args: tuple[object, ...]) -> DomainError:
+    error = cls.__new__(cls)
+    error.args = args
+    return error
+
+
+def _qualified(cls: type) -> str:
+    return f"{cls.__module__}.{cls.__qualname__}"
+
+
+def _field_names(cls: Any) -> list[str]:
+    return [each.name for each in dataclasses.fields(cls)] if dataclasses.is_dataclass(cls) else []
+
+
+@functools.cache
+def _record_of(cls: Any) -> Any:
+    """Return a plain dataclass with the error's fields, which has a schema and a shape."""
+    try:
+        hints = typing.get_type_hints(cls)
+    except NameError as error:
+        raise MessageError(
+            f"{cls.__qualname__}: an annotation cannot be resolved ({error}); define the type at "
+            f"module level"
+        ) from error
+    fields = [
+        (
+            each.name,
+            hints[each.name],
+            dataclasses.field(default=each.default, default_factory=each.default_factory),
+        )
+        for each in (dataclasses.fields(cls) if dataclasses.is_dataclass(cls) else ())
+    ]
+    namespace = {"__former_fields__": getattr(cls, "__former_fields__", {})}
+    return dataclasses.make_dataclass(cls.__name__, fields, namespace=namespace, kw_only=True)
+
+
+def encode_error(error: DomainError) -> list[Any]:
+    """Return the serialized form. Raises `MessageError` if a field cannot be sent."""
+    if "_received" in vars(error):
+        return list(vars(error)["_received"])
+    cls: Any = type(error)
+    record, names = _record_of(cls), _field_names(cls)
+    if others := [name for name in vars(error) if name not in names and name[0] != "_"]:
+        raise MessageError(f"{cls.__name__}.{others[0]} is not a field: annotate it in the class")
+    schema = schema_of(record)
+    try:
+        fields = record(**{name: getattr(error, name) for name in names})
+        schema.check(fields)
+        data = msgpack.packb(schema.pack(fields))
+        text = str(error)[:TEXT_MAX].encode(errors="replace").decode()
+    except MessageError:
+        raise
+    except Exception as cause:
+        raise MessageError(f"{cls.__name__} cannot be serialized ({cause})") from cause
+    if (size := len(data) + len(SHAPES[record])) > ENCODED_BYTES_MAX:
+        raise MessageError(
+            f"{cls.__name__} has {size} bytes, and the limit of an error is {ENCODED_BYTES_MAX}; "
+            f"return large data as a reply"
+        )
+    bases = [name for base in cls.__mro__ if (name := vars(base).get("_wire_name"))]
+    return [cls.__name__, text, bases, SHAPES[record], data]
+
+
+def decode_error(form: list[Any]) -> TenureError:
+    """Rebuild an error without calling its constructor. `form` starts with two strings."""
+    type_name, text = form[:2]
+    if list(map(type, form[:5])) != _FORM:
+        return ActorFailedError(type_name, text)
+    names, shape, data = form[2:5]
+    error = DomainError(f"{type_name}: {text}")
+    for name in names:
+        cls: Any = _by_name.get(name) if type(name) is str else None
+        if cls is None:
+            continue
+        try:
+            fields = Shape(shape).read(msgpack.unpackb(data, strict_map_key=False), _record_of(cls))
+            error = _without_constructor(cls, (text,))
+        except (ValueError, TypeError, RecursionError, msgpack.UnpackException):
+            continue  # the class has changed incompatibly
+        vars(error).update(vars(fields))
+        if name == names[0]:
+            return error
+        break
+    vars(error)["_received"] = form[:5]  # if it is raised again, the next asker may know the class
+    return error
+
+
+def for_asker(error: DomainError) -> TenureError:
+    """Return a copy for the asker, which is the same wherever the actor runs."""
+    try:
+        return decode_error(encode_error(error))
+    except MessageError as refusal:
+        return ActorFailedError("MessageError", str(refusal))
