@@ -34,6 +34,7 @@ if TYPE_CHECKING:
         StopCause,
         StopReason,
     )
+    from node.embedding import embed, terminate_process
     from node.entities.api import Entities
     from node.entities.ref import EntityRef
     from node.entity_stores.store import EntityStore
@@ -51,6 +52,7 @@ if TYPE_CHECKING:
         JoinRefusedError,
         LinkFullError,
         MailboxFullError,
+        MemberEndedError,
         MessageError,
         NoSeedError,
         SendTimeoutError,
@@ -64,7 +66,9 @@ if TYPE_CHECKING:
     from node.journal.store import Journal
     from node.persistence.actor import PersistentActor, Reminders
     from node.persistence.errors import IdempotencyKeyError, PersistError, RecoveryError
+    from node.serialization.domain_errors import DomainError
     from node.serialization.messages import Ask, message
+    from node.settings.loader import settings_from_environment
     from node.settings.model import Settings
     from node.system.actor_system import ActorSystem
 
@@ -86,6 +90,7 @@ _HOMES = {
         "JoinRefusedError",
         "LinkFullError",
         "MailboxFullError",
+        "MemberEndedError",
         "MessageError",
         "NoSeedError",
         "SendTimeoutError",
@@ -111,6 +116,9 @@ _HOMES = {
         "RoundRobin",
         "Router",
     ),
+    "node.serialization.domain_errors": ("DomainError",),
+    "node.embedding": ("embed", "terminate_process"),
+    "node.settings.loader": ("settings_from_environment",),
     "node.settings.model": ("Settings",),
     "node.entities.api": ("Entities",),
     "node.actors.supervision": (
@@ -146,6 +154,7 @@ __all__ = [
     "Context",
     "DeadActorError",
     "DeadLetter",
+    "DomainError",
     "Entities",
     "EntityRef",
     "EntityStore",
@@ -160,6 +169,7 @@ __all__ = [
     "LinkFullError",
     "LoopBlocked",
     "MailboxFullError",
+    "MemberEndedError",
     "MessageError",
     "NoSeedError",
     "PersistError",
@@ -184,8 +194,11 @@ __all__ = [
     "Why",
     "WrongProcessError",
     "WrongThreadError",
+    "embed",
     "message",
     "on",
+    "settings_from_environment",
+    "terminate_process",
 ]
 
 

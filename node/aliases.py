@@ -86,7 +86,7 @@ MOVED = {
 # Names that were renamed or left an unmoved module: "old module.name" -> "module.name".
 RENAMED = {
     "authority.LOSSES_MAX": "actors.driving.CANCELS_MAX",
-    "cli.Door": "cli.member.HttpServer",
+    "cli.Door": "management.server.HttpServer",
     "cli.LEFT_IN_ORDER": "exit_codes.OK",
     "cli.REFUSED_AT_JOIN": "exit_codes.REFUSED_AT_JOIN",
     "cli.WRONG_USAGE": "exit_codes.USAGE",

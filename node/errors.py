@@ -19,6 +19,10 @@ class JoinRefusedError(TenureError):
     """The cluster refused the join. The message gives both values of a setting that differs."""
 
 
+class MemberEndedError(TenureError, RuntimeError):
+    """This member has left or was downed, and cannot join again. The message gives the reason."""
+
+
 class MessageError(TenureError, TypeError):
     """A message class or field value cannot be serialized."""
 

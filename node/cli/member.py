@@ -9,11 +9,9 @@ import importlib
 import logging
 import os
 import resource
-import sys
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from node.addresses import parse_address
 from node.cli.application import ApplicationError, load_application, set_up
 from node.cli.signals import InterruptedBySignalError, Signals
 from node.cli.usage import fail
@@ -27,7 +25,7 @@ from node.exit_codes import (
     USAGE,
 )
 from node.management.auth import read_token
-from node.management.server import Management, reserve, start_management
+from node.management.server import HttpServer
 from node.settings.loader import service_variables
 from node.settings.model import Settings
 from node.tuning import tune_process
@@ -80,7 +78,6 @@ def end_left_over_tasks(loop: asyncio.AbstractEventLoop, code: int) -> None:
         names = ", ".join(sorted(repr(task.get_coro()) for task in running))
         logger.error("application tasks ignore cancellation", extra={"tasks": names})
         logging.shutdown()
-        sys.stderr.flush()
         os._exit(code)
 
 
@@ -131,7 +128,7 @@ async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> 
     if settings.app is not None:
         with signals.interrupting():
             application = load_application(settings.app)
-    if settings.http_token_file is not None:
+    if settings.http is None and settings.http_token_file is not None:
         read_token("http_token_file", settings.http_token_file)
     http = None if settings.http is None else HttpServer(settings)
     if report is not None:
@@ -167,30 +164,6 @@ async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> 
     if signals.first is not None and not leaving:
         leave()  # the setup swallowed the cancellation
     return system
-
-
-class HttpServer:
-    """A member's HTTP server. The constructor binds its port, before any other socket."""
-
-    def __init__(self, settings: Settings) -> None:
-        self._token_file = settings.http_token_file
-        self._listener = reserve(*parse_address("http", settings.http or ""))
-        self._serving: asyncio.Task[Management] | None = None
-
-    def open(self, system: ActorSystem) -> None:
-        """Start serving in the background, so that importing aiohttp does not delay the join."""
-        self._serving = asyncio.get_running_loop().create_task(
-            start_management(system, self._listener, token_file=self._token_file)
-        )
-
-    async def close(self) -> None:
-        """Stop serving and close the socket. Idempotent; re-raises a failure to start."""
-        serving, self._serving = self._serving, None
-        try:
-            if serving is not None:
-                await (await serving).close()
-        finally:
-            self._listener.close()
 
 
 def loop_factory(name: str) -> Callable[[], asyncio.AbstractEventLoop]:

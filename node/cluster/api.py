@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, Any
 
 from downing.events import DownRequested
 from downing.strategies import LeaseMajority
-from gossip.events import BootstrapRequested
+from gossip.events import BootstrapRequested, Exit
 from gossip.membership import MembershipView, NodeId, Status
 from node.actors.supervision import times_failed
 from node.control.core import NodeCore
 from node.entities.api import Sharding
-from node.errors import BootstrapRefusedError
+from node.errors import BootstrapRefusedError, JoinRefusedError, MemberEndedError
+from node.exit_codes import REFUSED_AT_JOIN
 from node.logs import wall_time
 from node.singletons.api import Singletons
 from node.singletons.host import SingletonHost
@@ -61,6 +62,7 @@ class Cluster:
         self._clock = runtime.clock
         self._wall_clock = wall_clock
         self._feed = feed
+        self._exit: Exit | None = None
         self._waiters: list[tuple[Callable[[MembershipView], bool], asyncio.Future[None]]] = []
 
     @property
@@ -76,7 +78,10 @@ class Cluster:
     async def up(self, members: int = 1, *, timeout_s: float = 30.0) -> MembershipView:
         """Wait until this member is up and sees at least `members` members up.
 
-        Raises `TimeoutError` with a description of what is missing.
+        Raises:
+            JoinRefusedError: The cluster refused this member.
+            MemberEndedError: This member has left or was downed.
+            TimeoutError: The time is up. The message says what is missing.
         """
 
         def enough(view: MembershipView) -> bool:
@@ -103,6 +108,7 @@ class Cluster:
         Raises:
             BootstrapRefusedError: This member has a cluster, or a running one has just replied.
         """
+        self._check_not_ended()
         refusal = self._core.gossip.bootstrap_refusal(self._clock())
         if refusal is not None:
             raise BootstrapRefusedError(f"cannot bootstrap: {refusal}")
@@ -119,6 +125,7 @@ class Cluster:
             TimeoutError: The member is not down within `timeout_s`.
         """
         self._runtime.check_thread()
+        self._check_not_ended()
         view = self.view
         member = next((m for m in view.members if m.id.address == address), None) if view else None
         if member is None:
@@ -135,6 +142,7 @@ class Cluster:
             raise TimeoutError(f"{address} is not down after {timeout_s:g} s: {explain}") from None
 
     async def _wait(self, wanted: Callable[[MembershipView], bool], timeout_s: float) -> None:
+        self._check_not_ended()
         if self.view is not None and wanted(self.view):
             return
         self._runtime.check_thread()
@@ -145,6 +153,21 @@ class Cluster:
                 await waiter
         finally:
             self._waiters = [item for item in self._waiters if item[1] is not waiter]
+        self._check_not_ended()
+
+    def _check_not_ended(self) -> None:
+        if self._exit is None:
+            return
+        if self._exit.code == REFUSED_AT_JOIN:
+            raise JoinRefusedError(self._exit.reason)
+        raise MemberEndedError(f"this member has ended ({self._exit.reason}); start a new system")
+
+    def ended(self, exit_: Exit) -> None:
+        """Fail the callers that wait, and all later ones. For internal use."""
+        self._exit = self._exit or exit_
+        for _, waiter in self._waiters:
+            if not waiter.done():
+                waiter.set_result(None)
 
     def view_changed(self, view: MembershipView) -> None:
         """Wake the callers that wait for this view. For internal use."""

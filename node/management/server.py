@@ -9,11 +9,14 @@ import logging
 import socket
 from typing import TYPE_CHECKING
 
+from node.addresses import parse_address
 from node.errors import AddressInUseError, SettingsError
+from node.management.auth import read_token
 
 if TYPE_CHECKING:
     from aiohttp import web
 
+    from node.settings.model import Settings
     from node.system.actor_system import ActorSystem
 
 logger = logging.getLogger(__name__)
@@ -73,3 +76,29 @@ async def start_management(
     address = f"{host}:{port}"
     logger.info("serving http", extra={"address": address})
     return Management(address, runner)
+
+
+class HttpServer:
+    """A member's HTTP server. The constructor binds its port, before any other socket."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._token_file = settings.http_token_file
+        if self._token_file is not None:
+            read_token("http_token_file", self._token_file)
+        self._listener = reserve(*parse_address("http", settings.http or ""))
+        self._serving: asyncio.Task[Management] | None = None
+
+    def open(self, system: ActorSystem) -> None:
+        """Start serving in the background, so that importing aiohttp does not delay the join."""
+        self._serving = asyncio.get_running_loop().create_task(
+            start_management(system, self._listener, token_file=self._token_file)
+        )
+
+    async def close(self) -> None:
+        """Stop serving and close the socket. Idempotent; re-raises a failure to start."""
+        serving, self._serving = self._serving, None
+        try:
+            if serving is not None:
+                await (await serving).close()
+        finally:
+            self._listener.close()

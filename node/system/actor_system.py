@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import os
 import socket
 from collections import Counter
@@ -22,6 +23,9 @@ from node.control.driver import Daemon
 from node.environment.interface import Environment
 from node.errors import SettingsError
 from node.leases.registry import Leases
+from node.logs import dropped_lines
+from node.serialization.messages import report_unsupported
+from node.settings.loader import ignored_variables
 from node.settings.model import Settings, settings_from
 from node.system import health
 from node.system.assembly import ClusterNode, build_environment, build_runtime
@@ -34,6 +38,8 @@ if TYPE_CHECKING:
     from node.journal.store import Journal
     from node.leases.crash_guard import Report
     from node.persistence.reader import JournalReader
+
+logger = logging.getLogger(__name__)
 
 T = TypeVar("T")
 
@@ -103,7 +109,15 @@ class ActorSystem:
         if self._terminated is not None:
             raise RuntimeError("this system was opened before; create a new one")
         self._terminated = asyncio.get_running_loop().create_future()
+        self._terminated.add_done_callback(self._ended)
         settings = self.settings
+        report_unsupported()
+        if self._environment is None and (ignored := ignored_variables(settings, os.environ)):
+            logger.warning(
+                "environment variables are set but ignored; to use them, create the system from "
+                "node.settings_from_environment()",
+                extra={"variables": " ".join(ignored)},
+            )
         environment = self._environment = self._environment or await build_environment(settings)
         leases = self._leases = Leases(settings, environment, self._lease_owner, self._report)
         persistence = self._persistence = LazyPersistence(
@@ -147,7 +161,15 @@ class ActorSystem:
             raise
 
     def _exited(self, exit_: Exit) -> None:
+        if exit_.code:
+            logger.error("member ended", extra={"reason": exit_.reason, "exit_code": exit_.code})
+        self.cluster.ended(exit_)
         _opened(self._shutdown).exited(exit_)
+
+    def _ended(self, terminated: asyncio.Future[Terminated]) -> None:
+        if self._node is not None and not terminated.cancelled():
+            ended = terminated.result()
+            self.cluster.ended(Exit(ended.exit_code, ended.reason))
 
     def _lease_owner(self) -> str:
         if self._node is not None:
@@ -278,6 +300,7 @@ class ActorSystem:
         if self._node is not None:
             counts.update(health.counters(self._node))
         counts["event handler failures"] += self.events.failures
+        counts["log lines dropped"] += dropped_lines()
         return counts
 
     def ready(self) -> tuple[bool, str]:

@@ -19,7 +19,7 @@ INTERNAL = {
     Actor: set(),
     ActorRef: {"dispatch", "link", "names", "route", "silence", "target"},
     ActorSystem: {"daemon", "runtime"},
-    Cluster: {"view_changed"},
+    Cluster: {"ended", "view_changed"},
     Context: set(),
     Entities: set(),
     Sharding: {"close"},

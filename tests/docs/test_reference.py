@@ -17,14 +17,13 @@ from node.settings.loader import flag_name
 from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import test_public_api as api
-from tests.docs.pages import block, load, markers, output_of, page, section, type_check
+from tests.docs.pages import block, blocks, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
     "README.md": ["actor", "cluster"],
     "docs/getting-started.md": ["counter", "app"],
-    "docs/configuration.md": ["embedding"],
     "docs/observability.md": ["events"],
 }
 
@@ -135,7 +134,10 @@ def test_the_event_example_prints_what_is_shown() -> None:
 
 def test_the_embedding_example_configures_the_process() -> None:
     report = "import gc, logging; print(logging.root.level, gc.get_freeze_count() > 0)"
-    assert output_of(block("docs/configuration.md", "embedding") + report) == "20 True\n"
+    assert (
+        output_of(blocks("docs/embedding.md", "python")[-1] + "prepare_process()\n" + report)
+        == "20 True\n"
+    )
 
 
 def test_the_cluster_example_shares_its_actors() -> None:
