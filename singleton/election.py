@@ -40,6 +40,11 @@ def hosted(member: Member, type_name: str) -> Hosted | None:
     return _hosted(member.types).get(type_name)
 
 
+def hosted_types(member: Member) -> Collection[str]:
+    """The names of the types in the member's record."""
+    return _hosted(member.types).keys()
+
+
 @functools.lru_cache(maxsize=1024)
 def _hosted(types: tuple[str, ...]) -> Mapping[str, Hosted]:
     return dict(_read(label) for label in types if label.startswith(_PREFIX))

@@ -112,19 +112,7 @@ class Replies:
 
     def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None:
         """Fail an ask."""
-        if isinstance(error, DomainError):
-            body = [_FAILED, *encode_error(error)]
-        elif isinstance(error, ActorFailedError):
-            body = [_FAILED, printable(error.type_name), printable(error.text)]
-        else:
-            code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
-            if isinstance(error, MailboxFullError):
-                code = _MAILBOX_FULL
-            elif isinstance(error, AuthorityLostError):
-                code = _AUTHORITY_LOST
-            elif isinstance(error, MessageError):
-                code = _INVALID
-            body = [code, "", printable(str(error))]
+        body = failure_body(error)
         if not self._links.post(node, Envelope(Kind.FAIL, TEMP, 0, None, corr, "", body, 0)):
             self.dropped(node, Unreadable("fail", body))
 
@@ -132,6 +120,22 @@ class Replies:
         """Report a reply that was not sent as a dead letter."""
         lost = Delivery(reply, None, None, TEMP)
         self._runtime.dead_letter(lost, f"{node.address}{TEMP}", Why.NOT_SENT)
+
+
+def failure_body(error: TenureError) -> list[Any]:
+    """Return the body of the failure envelope for an error."""
+    if isinstance(error, DomainError):
+        return [_FAILED, *encode_error(error)]
+    if isinstance(error, ActorFailedError):
+        return [_FAILED, printable(error.type_name), printable(error.text)]
+    code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
+    if isinstance(error, MailboxFullError):
+        code = _MAILBOX_FULL
+    elif isinstance(error, AuthorityLostError):
+        code = _AUTHORITY_LOST
+    elif isinstance(error, MessageError):
+        code = _INVALID
+    return [code, "", printable(str(error))]
 
 
 def read_failure(body: list[Any]) -> TenureError:

@@ -43,6 +43,8 @@ def _convert(value: Any, declared: Any) -> object:
             return value
         case "float":
             return value if math.isfinite(value) else _NOT_FINITE[repr(value)]
+        case "ref":
+            return value.address
         case "bytes":
             return base64.b64encode(value).decode()
         case "enum":

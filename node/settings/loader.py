@@ -59,13 +59,16 @@ def load_settings(
     and those in `service_variables` are ignored. `defaults` override only the defaults of
     `Settings`. Raises `SettingsError` for an unknown key, an invalid value or an unreadable file.
     """
+    return settings_from(**{**defaults, **load_values(flags, environ, toml_path)})
+
+
+def load_values(
+    flags: Mapping[str, object], environ: Mapping[str, str], toml_path: str | None
+) -> dict[str, Any]:
+    """Return the values that the sources set, with their types checked but not their ranges."""
     kinds = setting_types()
-    values = dict(defaults)
-    if toml_path is not None:
-        values.update(_from_toml(toml_path, kinds))
-    values.update(_from_environment(environ, kinds))
-    values.update(_from_flags(flags, kinds))
-    return settings_from(**values)
+    values = {} if toml_path is None else _from_toml(toml_path, kinds)
+    return values | _from_environment(environ, kinds) | _from_flags(flags, kinds)
 
 
 def settings_from_environment(
