@@ -99,7 +99,7 @@ class BootstrapRefusedError(TenureError):
 
 
 class NoSeedError(TenureError):
-    """No seed's name resolves to an address."""
+    """Raised by release 0.1 if no seed name resolved. The lookup is now repeated instead."""
 
 
 class EntityStoreUnavailableError(TenureError):

@@ -103,7 +103,7 @@ class ActorSystem:
         `before_close` is called after all actors have stopped and before the sockets close. Stop
         the process's other services there: peers take a closed port to mean that it runs nothing.
 
-        Raises `AddressInUseError`, `NoSeedError`, `SettingsError`, or the exception from
+        Raises `AddressInUseError`, `SettingsError`, or the exception from
         `before_join`. No socket stays bound in that case.
         """
         if self._terminated is not None:

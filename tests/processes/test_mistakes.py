@@ -57,8 +57,14 @@ def test_http_port_in_use_exits_with_5_before_joining(members: Members) -> None:
         assert member.seen("member_up") == []
 
 
-def test_unresolvable_seed_exits_with_4(members: Members) -> None:
-    ends_with(members, 4, "no-such-host.invalid", "--seed", seeds=["no-such-host.invalid:25520"])
+def test_unresolvable_seed_is_retried_and_reported(members: Members) -> None:
+    member = members.start("x", port=free_port(), seeds=["no-such-host.invalid:25520"])
+    (looking, *_) = members.wait("an explanation", lambda: member.seen("looking"))
+    assert "no-such-host.invalid" in looking.detail
+    assert "--seed" in looking.detail
+    members.end(member, signal.SIGTERM)
+    assert members.wait_end(member) == 0, member.log()
+    assert not member.seen("founded")
 
 
 def test_one_seed_that_resolves_is_enough(members: Members) -> None:
