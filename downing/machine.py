@@ -556,9 +556,7 @@ class DowningMachine:
         proposal = self._ask_strategy(self._lost, now)
         worst = self._ask_strategy(self._lost | unknown, now) if unknown else proposal
         by_lease, has_base = proposal.kind.asks_lease, self._contact.base is not None
-        # A voter without a base cannot decide, and exits so that it does not block those that can.
-        me = self._view.by_id.get(self.self_id)
-        joint = by_lease or (self._survives_in_base(known) if has_base else not (me and me.counts))
+        joint = self._may_get_lease() if by_lease else self._may_win_vote(known)
         loses = (self.self_id in worst.downed and not by_lease) or not joint
         if self._stability.has_lost(loses, now):
             self._lose(worst, joint, unknown)
@@ -578,9 +576,22 @@ class DowningMachine:
             delay_s = by_store.minority_delay_s if self._proposal.delay == "minority" else 0.0
             self._arbiter.ask(self._stability.stable_at + delay_s, now)
 
+    def _may_win_vote(self, present: Collection[NodeId]) -> bool:
+        """A voter without a base cannot decide, and exits so that it does not block others."""
+        if self._contact.base is None:
+            me = self._view.by_id.get(self.self_id)
+            return not (me and me.counts)
+        return self._survives_in_base(present)
+
     def _survives_in_base(self, present: Collection[NodeId]) -> bool:
         assert self.strategy is not None
         return self.strategy.survives(self._contact.base or (), present)
+
+    def _may_get_lease(self) -> bool:
+        """Only a voter that leads and has a base requests it. Other sides would wait forever."""
+        if self._leads and self._contact.base is None:
+            return False
+        return any(m.counts and m.id not in self._lost for m in self._view.members)
 
     def _lose(self, verdict: Proposal, joint: bool, unknown: frozenset[NodeId]) -> None:
         if self.self_id not in verdict.downed and not joint:

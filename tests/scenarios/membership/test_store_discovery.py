@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from gossip.events import ClusterFounded
+from gossip.membership import Status
 from node import Settings
 from node.discovery.lookup import recorded_members
 from node.discovery.record import decode
@@ -377,6 +378,23 @@ def test_two_replicas_survive_alternating_losses(seed, gap_s):
             world.settle()
         world.run_until(lambda: len(world.hosts) == 1, within_s=TTL_S + 5)
         world.assert_undisturbed()
+
+
+@pytest.mark.parametrize("downing", ["lease-majority", "keep-majority"])
+@pytest.mark.parametrize("status", [Status.JOINING, Status.UP])
+def test_replica_whose_peer_is_lost_during_its_join_ends_in_a_working_cluster(status, downing):
+    with Replicas(
+        nodes="a b", absent="b", settings=TWO | {"downing": downing}, hosts=True
+    ) as world:
+        world.settle()
+        world.supervise()
+        world.start("b")
+        world.run_until(
+            lambda: (view := world["b"].view) and view.by_id[view.self_id].status is status
+        )
+        world.cut("a", severed=True)
+        world.crash("a", silent=True)
+        world.run_until(lambda: world.hosts == ["b"], within_s=4 * TTL_S)
 
 
 @pytest.mark.parametrize("isolated", "ab")
