@@ -369,9 +369,12 @@ class Admission:
         A cluster that the other has replaced in the lease store stops whatever its size.
         """
         state = self._state
-        if self._asked.pop(sender[:2], None) != message.nonce:
+        # The reply to a question for a virtual address comes from the process's own address.
+        asked = next((a for a, nonce in self._asked.items() if nonce == message.nonce), None)
+        if asked is None:
             state.counters["island-answer-unasked"] += 1
             return False
+        del self._asked[asked]
         if message.cluster_name != state.cluster_name:
             state.counters["other-cluster-name"] += 1
             return False

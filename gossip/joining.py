@@ -152,8 +152,10 @@ class Joiner:
         for address in addresses:
             peer = NodeId(*address, 0)
             state.send(peer, self._request())
-            if address[0] == state.self_id.host and self._bootstrap.knows(address):
-                # Only our own host's kernel can prove that no process listens there.
+            # Only our own kernel can prove that no process listens there. Behind a port mapping,
+            # the host that we advertise is another one.
+            is_local = address[0] == state.self_id.host and not state.me.is_mapped
+            if is_local and self._bootstrap.knows(address):
                 state.out.append(Dial(peer, attempt=0))
 
     def _ask_all(self, now: float) -> None:
@@ -236,11 +238,13 @@ class Joiner:
 
     def _welcomed(self, sender: NodeId, message: Welcome, now: float) -> None:
         state = self._state
-        ours = any(member.id == state.self_id for member in message.view.members)
-        was_asked = self._bootstrap.knows(sender[:2]) or sender[:2] in self._guides
-        # A valid welcome always follows the echo of a challenge.
-        admitted = ours and self._confirmed is not None
-        if not admitted or message.cluster_id == 0 or not was_asked:
+        members = {member.id for member in message.view.members}
+        # A valid welcome always follows the echo of a challenge. Its sender may be unknown to us,
+        # because a seed can be a virtual address that leads to any member.
+        challenger = None if self._confirmed is None else self._confirmed[0]
+        is_known = self._bootstrap.knows(sender[:2]) or sender[:2] in self._guides
+        was_asked = challenger is not None and (is_known or challenger in members)
+        if state.self_id not in members or message.cluster_id == 0 or not was_asked:
             state.counters["welcome-ignored"] += 1
             return
         self._joined(message.cluster_id)

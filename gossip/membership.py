@@ -14,6 +14,9 @@ NUMBER_MAX = 1 << 62
 members, so that they never disagree about what to accept.
 """
 
+MAPPED_NET_NS = 1 << 61
+"""The lowest `Member.net_ns` of a process behind a port mapping. Real ones have 32 bits."""
+
 
 class NodeId(NamedTuple):
     """One run of a process. `uid` is 64 random bits per start; 0 matches any process there."""
@@ -74,7 +77,8 @@ class Member:
     The leader writes `status`, `cause` and `up_number` (the order of promotion; 0 before it). The
     process writes all other fields under a growing `record_version`, and also its `incarnation` and
     the status `LEAVING`. `public_key` is its 32-byte CURVE key, empty without keys; it never
-    changes for one `id`.
+    changes for one `id`. A process behind a port mapping has a `net_ns` that no other shares, so
+    that a member of any release takes its refused ports for those of another host.
     """
 
     id: NodeId
@@ -100,6 +104,11 @@ class Member:
     def age_key(self) -> tuple[int, NodeId]:
         """Sorts the oldest first. The id breaks ties between the sides of a partition."""
         return (self.up_number, self.id)
+
+    @property
+    def is_mapped(self) -> bool:
+        """True if its address leads through a port mapping, which can fail while it runs."""
+        return self.net_ns >= MAPPED_NET_NS
 
     @property
     def counts(self) -> bool:
@@ -175,6 +184,11 @@ class MembershipView:
     def reachable(self) -> Iterable[Member]:
         """Return the reachable members, sorted by address."""
         return (member for member in self.members if member.id not in self.unreachable)
+
+
+def mapped_net_ns(node: NodeId) -> int:
+    """Return the `Member.net_ns` of a process behind a port mapping."""
+    return MAPPED_NET_NS + node.uid % MAPPED_NET_NS
 
 
 def with_progress(own: Member, other: Member) -> Member:

@@ -1,0 +1,95 @@
+"""Joining and crash evidence with virtual addresses and port mappings."""
+
+from __future__ import annotations
+
+import random
+from dataclasses import replace
+
+import pytest
+
+from gossip.events import Dial, Dialled, DialOutcome, IslandMet, Started
+from gossip.machine import GossipMachine
+from gossip.membership import Cause, Member, NodeId, mapped_net_ns
+from gossip.settings import GossipSettings
+from tests.gossip import cluster as harness
+
+VIRTUAL = "v"
+
+
+class Balanced(harness.Cluster):
+    """The address of `v` leads to a random one of `backends`."""
+
+    backends = ""
+
+    def _send(self, name, sender, head, to, messages):
+        if to.host == harness._host(VIRTUAL):
+            to = to._replace(host=harness._host(self.rng.choice(self.backends.split())))
+        super()._send(name, sender, head, to, messages)
+
+
+@pytest.mark.parametrize("backends", ["a", "a b", "a b c"])
+@pytest.mark.parametrize("seed", range(3))
+def test_a_joiner_is_welcomed_through_a_virtual_seed(backends, seed):
+    cluster = Balanced(seed)
+    cluster.backends = backends
+    for name in "ab":
+        cluster.start(name, "a")
+    cluster.run_until(cluster.all_up("a b"), within_s=10)
+    joiner = cluster.start("c", VIRTUAL)
+    cluster.run_until(cluster.all_up("a b c"), within_s=20)
+    cluster.run(30)
+    assert len(cluster.clusters()) == 1
+    assert not joiner.machine.counters.get("welcome-ignored")
+    assert not joiner.machine.counters.get("island-answer-unasked")
+
+
+def test_processes_behind_a_virtual_seed_never_bootstrap():
+    cluster = Balanced()
+    cluster.backends = "a b"
+    for name in "ab":
+        cluster.start(name, VIRTUAL)
+    cluster.run(60)
+    assert not cluster.clusters()
+
+
+def test_a_second_cluster_is_found_through_a_virtual_seed():
+    cluster = Balanced()
+    cluster.backends = "a"
+    cluster.start("a", "a")
+    cluster.start("b", "a")
+    cluster.run_until(cluster.all_up("a b"), within_s=10)
+    second = cluster.start("c", VIRTUAL, found=True)
+    cluster.run_until(lambda: second.exit is not None, within_s=30)
+    assert any(isinstance(fact, IslandMet) for fact in second.facts)
+
+
+@pytest.mark.parametrize("is_mapped", [False, True])
+def test_only_an_unmapped_process_bootstraps_past_a_refusing_seed_on_its_host(is_mapped):
+    me = NodeId("10.0.0.1", 2, 7)
+    record = Member(me, net_ns=mapped_net_ns(me) if is_mapped else 1)
+    machine = GossipMachine(
+        record, cluster_name="t", settings=GossipSettings(), rng=random.Random(1)
+    )
+    for effect in machine.handle(Started(((me.host, 1), me[:2])), 0.0):
+        if isinstance(effect, Dial):
+            machine.handle(Dialled(effect.peer, effect.attempt, DialOutcome.REFUSED, None), 0.01)
+    assert bool(machine.cluster_id) is not is_mapped
+
+
+@pytest.mark.parametrize("mapped", ["", "b", "a b"])
+def test_refused_ports_prove_no_crash_behind_a_mapping(mapped, monkeypatch):
+    """Both share a kernel and a network namespace, but cannot watch each other's process."""
+
+    def record(**fields):
+        member = Member(**fields)
+        net_ns = mapped_net_ns(member.id) if member.name in mapped.split() else member.net_ns
+        return replace(member, pid_ns=member.pid, net_ns=net_ns)
+
+    monkeypatch.setattr(harness, "Member", record)
+    cluster = harness.Cluster()
+    a, b = (cluster.start(name, "a", same_kernel=True) for name in "ab")
+    cluster.run_until(cluster.all_up("a b"), within_s=10)
+    cluster.crash("b")  # the forwarder's death looks the same
+    cluster.run(10)
+    assert a.view.gone.get(b.id) is (None if mapped else Cause.CRASHED)
+    assert (b.id in a.view.unreachable) is bool(mapped)
