@@ -12,6 +12,7 @@ from typing import TextIO
 
 from lease.redaction import redact_store_urls
 from node.log_writer import BackgroundHandler
+from node.member_names import LOGGED
 
 LEVELS = ("debug", "info", "warning", "error")
 
@@ -64,12 +65,19 @@ def wall_time(seconds_since_epoch: float) -> str:
 
 
 def extra_fields(record: logging.LogRecord) -> dict[str, object]:
-    """Return the record's `extra` fields in order, with store credentials redacted."""
-    return {
+    """Return the record's `extra` fields in order, with store credentials redacted.
+
+    The added field `names` lists the named members that the record mentions by address.
+    """
+    fields = {
         key: redact_store_urls(value) if isinstance(value, str) else value
         for key, value in vars(record).items()
         if key not in _STANDARD_FIELDS
     }
+    texts = (value for value in (record.getMessage(), *fields.values()) if isinstance(value, str))
+    if names := LOGGED.mentioned(texts):
+        fields.setdefault("names", names)
+    return fields
 
 
 class TextFormatter(logging.Formatter):

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from rich.console import Console
 from rich.table import Table
 from rich.text import Text
+
+from node.member_names import MemberNames
 
 
 def print_status(
@@ -19,6 +21,10 @@ def print_status(
     journal: dict[str, Any] | None = None,
 ) -> None:
     """Print the output of `status`, in colour on a terminal."""
+    names = MemberNames()
+    for row in sorted(cluster["members"], key=lambda row: row["status"] != "down"):
+        names.learn(row["address"], row["uid"], row["name"])
+    named = names.beside
     members = [
         (
             row["address"],
@@ -33,18 +39,30 @@ def print_status(
     ]
     console = Console(width=None if sys.stdout.isatty() else 120)
     headings = ("address", "name", "status", "reachable", "up order", "roles", "")
-    console.print(_table(_title(cluster), headings, members))
+    console.print(_table(named(_title(cluster)), headings, members))
     for link in cluster["links"]:
-        console.print(Text(f"{link['observer']} cannot reach {link['subject']}", "yellow"))
+        console.print(Text(named(f"{link['observer']} cannot reach {link['subject']}"), "yellow"))
     for line, colour in _downing_lines(cluster):
-        console.print(Text(line, colour))
-    for table in _tables(singletons, shards, leases):
+        console.print(Text(named(line), colour))
+    for table in _tables(*(_with_names(rows, named) for rows in (singletons, shards, leases))):
         if table.row_count:
             console.print(table)
     if journal is not None:
         console.print(_journal_line(journal), soft_wrap=True)
     if not cluster["converged"]:
-        console.print(Text(cluster["explain"], "yellow"))
+        console.print(Text(named(cluster["explain"]), "yellow"))
+
+
+def _with_names(rows: list[dict[str, Any]], named: Callable[[str], str]) -> list[dict[str, Any]]:
+    """Return the rows with each member's name beside its address."""
+    found = [dict(row) for row in rows]
+    for row in found:
+        for key in ("host", "coordinator", "holder", "explain"):
+            if row.get(key):
+                row[key] = named(row[key])
+        if "counts" in row:
+            row["counts"] = {named(node): count for node, count in row["counts"].items()}
+    return found
 
 
 def _journal_line(journal: dict[str, Any]) -> Text:
@@ -114,7 +132,7 @@ def _tables(
 
 
 def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[object]]) -> Table:
-    table = Table(*headings, title=title, title_justify="left", title_style="bold")
+    table = Table(*headings, title=Text(title, "bold"), title_justify="left")
     for row in rows:
         table.add_row(*(cell if isinstance(cell, Text) else Text(str(cell)) for cell in row))
     return table

@@ -12,6 +12,7 @@ from gossip import events as gossip
 from gossip.membership import Cause, NodeId, Status
 from node.actors.runtime import Runtime
 from node.cluster.api import instance_id
+from node.member_names import LOGGED
 from node.settings.model import Settings
 from node.system.history import History
 from sharding.events import RegionNotAdmitted, ShardsMoved, ShardsNotProven, TermBegan
@@ -35,6 +36,8 @@ class EventLog:
 
     def record(self, event: object) -> None:
         """Record an event, if it is of a kind that operators see."""
+        if isinstance(event, gossip.MemberChanged) and event.before is None:
+            _learn_name(event.member.id, event.member.name)
         for record in (self._membership, self._downing, self._singleton, self._sharding):
             record(event)
 
@@ -46,6 +49,7 @@ class EventLog:
     def bound(self, data_port: int) -> None:
         """Record that both lanes are listening."""
         address = self._runtime.here.address
+        _learn_name(self._runtime.here, self._settings.name)
         _log(INFO, "bound", address=address, data_port=data_port)
         self.write("bound", f"{address} {data_port}")
 
@@ -203,6 +207,10 @@ class EventLog:
 
 def _log(level: int, text: str, /, **fields: object) -> None:
     logger.log(level, text, extra=fields)
+
+
+def _learn_name(node: NodeId, name: str) -> None:
+    LOGGED.learn(node.address, f"{node.uid:016x}", name)
 
 
 def _named(node: NodeId) -> str:

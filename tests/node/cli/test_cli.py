@@ -400,8 +400,9 @@ async def test_status_shows_members_singletons_and_downing(
     second = next(row for row in rows if "127.0.0.1:25521" in row and "joining" in row)
     assert "no" in second
     assert "unresponsive" in first
-    assert "127.0.0.1:25520 cannot reach 127.0.0.1:25521" in text
-    assert any("counter" in row and "running" in row for row in rows)
+    assert "127.0.0.1:25520 (a) cannot reach 127.0.0.1:25521" in text
+    assert "as seen by 127.0.0.1:25520 (a)" in text
+    assert any({"counter", "running", "(a)"} <= set(row) for row in rows)
     assert "127.0.0.1:25521 blocks convergence" in text
     for line in (
         "downing keep-majority, waits, decides in 3.2 s: unreachable: 127.0.0.1:25521",
