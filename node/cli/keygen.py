@@ -12,17 +12,25 @@ from node.exit_codes import (
 )
 
 KEYGEN = "keygen"
-KEYGEN_TEXT = "create a member's key directory, for --keys"
+KEYGEN_TEXT = "create a cluster key file (--cluster-key) or a member's key directory (--keys)"
 
 
 def make_keys(argv: Sequence[str]) -> int:
-    """Create a key directory, print the next steps and return the exit code."""
+    """Create keys, print the next steps and return the exit code."""
     parser = Parser(
         prog=f"python -m node {KEYGEN}",
         description=f"{KEYGEN_TEXT.capitalize()}. Existing files are never overwritten.",
         allow_abbrev=False,
     )
-    parser.add_argument("directory", metavar="DIR", help="created if it does not exist")
+    target = parser.add_mutually_exclusive_group(required=True)
+    target.add_argument(
+        "directory", metavar="DIR", nargs="?", help="key directory; created if it does not exist"
+    )
+    target.add_argument(
+        "--cluster-key",
+        metavar="FILE",
+        help="create one key for all members instead; with -, only print a new secret",
+    )
     parser.add_argument(
         "--address",
         metavar="HOST:PORT",
@@ -31,6 +39,10 @@ def make_keys(argv: Sequence[str]) -> int:
     )
     parser.add_argument("--name", metavar="NAME", default="", help="a label for the key")
     parsed = parser.parse_args(argv)
+    if parsed.cluster_key is not None:
+        if parsed.address or parsed.name:
+            return fail("a cluster key is valid at any address: omit --address and --name", USAGE)
+        return _make_cluster_key(parsed.cluster_key)
     from node.transport import keys
 
     try:
@@ -50,4 +62,22 @@ def make_keys(argv: Sequence[str]) -> int:
     )
     if not parsed.address:
         print("note: without --address, append HOST:PORT to the line to use this member as a seed.")
+    return 0
+
+
+def _make_cluster_key(path: str) -> int:
+    from node.transport import cluster_key
+
+    if path == "-":
+        print(cluster_key.new_secret())
+        return 0
+    try:
+        key = cluster_key.generate_file(path)
+    except SettingsError as error:
+        return fail(error, USAGE)
+    print(
+        f"created {path}; its public key is {key.pair.public.hex()}\n"
+        f"next: copy it to every member, and start each with --cluster-key {path}. Any process "
+        "that can read it\ncan join the cluster."
+    )
     return 0

@@ -20,6 +20,7 @@ from node.discovery.state_dir import check_state_dir as check_state_dir
 from node.discovery.state_dir import state_key
 from node.environment.interface import Environment, HostFacts, ProcessWatch, StateStore
 from node.environment.process_poll import PollingWatch
+from node.transport.zeromq.binding import Bind
 from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 
 log = logging.getLogger(__name__)
@@ -158,6 +159,10 @@ def real_environment(
     data_port: int = 0,
     insecure: bool = False,
     keys: str | Path | None = None,
+    cluster_key: str | Path | None = None,
+    bind_host: str | None = None,
+    bind_port: int | None = None,
+    bind_data_port: int | None = None,
     frame_bytes_max: int = FRAME_BYTES_MAX,
     limits: TransportLimits | None = None,
     state_dir: str | Path | None = None,
@@ -166,16 +171,21 @@ def real_environment(
     """Build the environment of a node on this machine, without binding any socket.
 
     Without `port` the system is local and has no transport. Without `state_dir` the member list is
-    kept in memory. `keys` is the node's key directory. Raises `SettingsError` for an invalid host
-    or port, an unwritable state directory or unusable keys.
+    kept in memory. `keys` is the node's key directory and `cluster_key` its cluster key file.
+    Raises `SettingsError` for an invalid host or port, an unwritable state directory or unusable
+    keys.
     """
     transport = None
     if port is not None:
-        directory = None
+        directory = shared = None
         if keys is not None:
             from node.transport.keys import KeyDirectory
 
             directory = KeyDirectory(keys)
+        if cluster_key is not None:
+            from node.transport.cluster_key import ClusterKey
+
+            shared = ClusterKey(cluster_key)
         transport = ZmqTransport(
             host,
             port,
@@ -183,6 +193,8 @@ def real_environment(
             loop=loop,
             insecure=insecure,
             keys=directory,
+            cluster_key=shared,
+            bind=Bind(bind_host, bind_port, bind_data_port),
             frame_bytes_max=frame_bytes_max,
             limits=limits,
         )

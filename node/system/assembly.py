@@ -29,7 +29,7 @@ from gossip.events import (
     Started,
 )
 from gossip.machine import GossipMachine
-from gossip.membership import Cause, Member, MembershipView, NodeId, Status
+from gossip.membership import Cause, Member, MembershipView, NodeId, Status, mapped_net_ns
 from node.actors.ask import LocalAsk
 from node.actors.runtime import Runtime
 from node.actors.spawning import is_persistent
@@ -221,7 +221,7 @@ class ClusterNode:
             data_port=transport.data_port,
             public_key=transport.public_key,
             boot_id=host.boot_id,
-            net_ns=host.net_ns,
+            net_ns=mapped_net_ns(self_id) if transport.is_mapped else host.net_ns,
             pid_ns=host.pid_ns,
             pid=host.pid,
             start_ticks=host.start_ticks,

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 
-from gossip.membership import Status
+from gossip.membership import MembershipView, Status
 from node.leases.registry import Leases
 from node.system.assembly import ClusterNode
 
@@ -36,6 +37,8 @@ def readiness(node: ClusterNode, leases: Leases) -> tuple[bool, str]:
     me = view.by_id.get(view.self_id)
     if me is None or me.status is not Status.UP:
         return False, f"not up yet: {state['explain']}"
+    if refusal := _refusal(view, node.transport.refusals()):
+        return False, refusal
     contact = state["downing"]["contact"]
     if contact is not None and contact["asked"] and not contact["held"]:
         return True, f"up, but singletons and entities are suspended: {contact['explain']}"
@@ -48,3 +51,12 @@ def readiness(node: ClusterNode, leases: Leases) -> tuple[bool, str]:
     if view.suspects and (why := node.core.gossip.explain(node.runtime.clock())) != "converged":
         return True, f"up, but {why}"
     return True, "up"
+
+
+def _refusal(view: MembershipView, refusals: Mapping[str, str]) -> str:
+    """Explain the refusals if most peers refuse this member. Those of fewer are their fault."""
+    peers = [m.id.address for m in view.members if m.id != view.self_id and m.status < Status.DOWN]
+    refusing = [address for address in peers if address in refusals]
+    if 2 * len(refusing) <= len(peers):
+        return ""
+    return f"{len(refusing)} of {len(peers)} peers refuse this member: {refusals[refusing[0]]}"

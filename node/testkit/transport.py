@@ -63,6 +63,7 @@ class SimTransport:
         self.control_port = control_port
         self.data_port = data_port
         self.public_key = b""
+        self.is_mapped = False
         self.incoming: dict[Link, None] = {}
         self.ended = False
         self.control_dropped_count = 0
@@ -121,6 +122,10 @@ class SimTransport:
 
     def dial_faults(self) -> dict[str, str]:
         """Return no faults; there is no authentication."""
+        return {}
+
+    def refusals(self) -> dict[str, str]:
+        """Return no refusals; there is no authentication."""
         return {}
 
     def send_control(self, to: NodeId, payload: bytes) -> None:

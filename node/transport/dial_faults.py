@@ -58,9 +58,16 @@ class DialFaults:
         return {address: why for address, (why, _) in self._faults.items()}
 
 
-def handshake_fault(event: int, value: int, address: str, own_key: bytes) -> str | None:
-    """Describe a failed handshake from its monitor event. Return None if it may be transient."""
+def handshake_fault(
+    event: int, value: int, address: str, own_key: bytes, fingerprints: str = ""
+) -> str | None:
+    """Describe a failed handshake from its monitor event. Return None if it may be transient.
+
+    `fingerprints` identifies this node's cluster keys, if it has any.
+    """
     if event == zmq.EVENT_HANDSHAKE_FAILED_AUTH:
+        if fingerprints:
+            return f"refused: key not trusted by {address}: {_no_shared_key(fingerprints)}"
         return (
             f"refused: key not trusted by {address}: add {own_key.hex()} to the trusted file there"
         )
@@ -69,18 +76,29 @@ def handshake_fault(event: int, value: int, address: str, own_key: bytes) -> str
     if value == zmq.PROTOCOL_ERROR_ZMTP_MECHANISM_MISMATCH:
         if own_key:
             return (
-                f"refused: {address} has no keys but this node does: use --keys on all nodes or "
+                f"refused: {address} has no keys but this node does: use keys on all nodes or "
                 "on none"
             )
-        return f"refused: {address} requires keys but this node has none: use --keys"
+        return (
+            f"refused: {address} requires keys but this node has none: use --keys or --cluster-key"
+        )
     return f"refused: the handshake with {address} failed (ZMTP error {value:#x})"
 
 
-def broken_off(address: str, own_key: bytes) -> str:
+def broken_off(address: str, own_key: bytes, fingerprints: str = "") -> str:
     """Describe the likely causes when a peer keeps closing the connection in the handshake."""
+    if fingerprints:
+        return f"refused: {address} aborts every handshake: {_no_shared_key(fingerprints)}"
     if own_key:
         return (
             f"refused: {address} aborts every handshake: it has no keys, or its key differs from "
             "the one in this node's trusted file"
         )
     return f"refused: {address} aborts every handshake: it may require keys but this node has none"
+
+
+def _no_shared_key(fingerprints: str) -> str:
+    return (
+        f"its cluster key differs from this node's ({fingerprints}), or it has none; give all "
+        "members the same --cluster-key file"
+    )

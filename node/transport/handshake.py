@@ -25,7 +25,8 @@ class Hello(NamedTuple):
 
     `meant_uid` is the uid of the receiver, or 0 for any process at the address. `link_number`
     increases with each connection that a process opens, which identifies the newer of two.
-    `version_min` to `version_max` are the sender's protocol versions.
+    `version_min` to `version_max` are the sender's protocol versions. `credentials` is empty
+    unless the sender has a cluster key; `shared_keys` describes it.
     """
 
     sender: NodeId
@@ -35,6 +36,7 @@ class Hello(NamedTuple):
     link_number: int
     version_min: int
     version_max: int
+    credentials: bytes = b""
 
 
 class HelloRefusal(NamedTuple):
@@ -57,6 +59,7 @@ def pack_hello(hello: Hello) -> bytes:
             hello.meant_uid,
             hello.link_number,
             hello.version_max,
+            *([hello.credentials] if hello.credentials else []),
         ]
     )
     return MAGIC + packed
@@ -89,7 +92,10 @@ def unpack_hello(frame: bytes, versions: tuple[int, int], lane: Lane) -> Hello |
             f"the peer speaks versions {lowest} to {highest}, this node {versions[0]} to "
             f"{versions[1]}",
         )
-    return _check_fields(fields[:8], lane, lowest, highest)
+    hello = _check_fields(fields[:8], lane, lowest, highest)
+    if isinstance(hello, Hello) and len(fields) > 9 and type(fields[9]) is bytes:
+        return hello._replace(credentials=fields[9])
+    return hello
 
 
 def _check_fields(

@@ -143,9 +143,10 @@ class Transport(Protocol):
     and a process with another uid drops everything on it. No peer can make a method raise.
     """
 
-    host: str
+    host: str  # the address and the ports are the advertised ones
     control_port: int
     data_port: int
+    is_mapped: bool  # after `bind`: connections may pass through a port mapping or a proxy
     versions: tuple[int, int]  # oldest and newest supported protocol version
     public_key: bytes  # empty without keys
 
@@ -170,12 +171,15 @@ class Transport(Protocol):
         """Forget a former member, so that another process at its address may use another key."""
 
     def key_of(self, peer: NodeId) -> bytes:
-        """Return the key that `peer` authenticated with, or empty bytes if there is none."""
+        """Return the key that the record of `peer` must have, or empty bytes if there is none."""
 
     def dial_faults(self) -> dict[str, str]:
         """Return, by `host:port`, the connection refusals that an operator must fix. A successful
         connection clears its entry.
         """
+
+    def refusals(self) -> dict[str, str]:
+        """Return the dial faults of the addresses at which a running process refuses this node."""
 
     def send_control(self, to: NodeId, payload: bytes) -> None:
         """Queue a msgpack message, to be sent in one frame with the others of this iteration."""

@@ -1,6 +1,6 @@
 """Create, read and reload the key directory (`--keys DIR`).
 
-- `secret` holds this node's secret key, with mode 0600.
+- `secret` holds this node's secret key, with mode 0600, or 0440 in a mounted Secret.
 - `public` holds the line that other nodes add to their `trusted` file.
 - `trusted` holds one line per key that may connect: `KEY [HOST:PORT] [name…]`.
 
@@ -56,6 +56,26 @@ class TrustedKey(NamedTuple):
     name: str = ""
 
 
+class FileWatch:
+    """Detects changes of a file by polling, through any symbolic links."""
+
+    def __init__(self, path: Path) -> None:
+        """Create it before the file is first read."""
+        self._path = path
+        self._reported = self._seen = _stamp(path)
+
+    def has_settled(self) -> bool:
+        """Return True once per change, when two consecutive calls find the file the same.
+
+        The wait is for an editor that is still writing.
+        """
+        before, self._seen = self._seen, _stamp(self._path)
+        if self._seen == self._reported or self._seen != before:
+            return False
+        self._reported = self._seen
+        return True
+
+
 class KeyDirectory:
     """This node's key `pair`, and the `trusted` keys as last read."""
 
@@ -64,8 +84,7 @@ class KeyDirectory:
         self._directory = Path(directory)
         self.pair = _read_pair(self._directory)
         self._path = self._directory / TRUSTED_FILE
-        self._read_at = _stamp(self._path)
-        self._seen = self._read_at
+        self._watch = FileWatch(self._path)
         self.trusted = _read_trusted(self._path)
 
     @property
@@ -76,17 +95,10 @@ class KeyDirectory:
     def reread(self) -> bool:
         """Reload `trusted` if it has changed, and return whether it was reloaded.
 
-        The file must be unchanged in two consecutive calls, because an editor may still be writing.
         A missing or invalid file is logged once, and the previous list stays in effect.
         """
-        stamp = _stamp(self._path)
-        if stamp == self._read_at:
-            self._seen = stamp
+        if not self._watch.has_settled():
             return False
-        if stamp != self._seen:
-            self._seen = stamp
-            return False
-        self._read_at = stamp
         try:
             trusted = _read_trusted(self._path)
         except SettingsError as error:
@@ -197,14 +209,27 @@ def parse_trusted(text: str) -> tuple[TrustedKey, ...]:
     return tuple(found)
 
 
+def read_secret_file(path: Path, *, missing: str = "") -> str:
+    """Return the text of a file that only its owner, and possibly its group, can read.
+
+    The group may read a file that this process cannot change, such as a mounted Secret. `missing`
+    is the text of the `SettingsError` if there is no file.
+    """
+    text, found = _read(path, missing)
+    mode = stat.S_IMODE(found.st_mode)
+    is_writable = found.st_uid == os.geteuid() and mode & stat.S_IWUSR
+    if mode & (0o077 if is_writable else 0o037):
+        raise SettingsError(
+            f"{path} has mode {mode:04o}, so other users can access it: run `chmod 600 {path}`, or "
+            "mount its Secret with `defaultMode: 0440` and an fsGroup; replace the key if it may "
+            "have leaked"
+        )
+    return text
+
+
 def _read_pair(directory: Path) -> KeyPair:
     path = directory / SECRET_FILE
-    text, mode = _read(path)
-    if mode & 0o077:
-        raise SettingsError(
-            f"{path} has mode {mode:04o}, so other users can access it: run `chmod 600 {path}`, "
-            "or generate new keys if it may have leaked"
-        )
+    text = read_secret_file(path)
     lines = [line.split("#")[0].strip() for line in text.splitlines()]
     keys = [line for line in lines if line]
     if len(keys) != 1 or not _KEY.fullmatch(keys[0]):
@@ -232,7 +257,8 @@ def _check_public(path: Path, public: bytes) -> None:
 
 
 def _read_trusted(path: Path) -> tuple[TrustedKey, ...]:
-    text, mode = _read(path)
+    text, found = _read(path)
+    mode = stat.S_IMODE(found.st_mode)
     if mode & 0o022:
         raise SettingsError(
             f"{path} has mode {mode:04o}, so other users can add keys to it: review it, then run "
@@ -252,25 +278,33 @@ def _read_trusted(path: Path) -> tuple[TrustedKey, ...]:
     return trusted
 
 
-def _read(path: Path) -> tuple[str, int]:
-    """Return the text and the mode bits of a small file."""
+def _read(path: Path, missing: str = "") -> tuple[str, os.stat_result]:
+    """Return the text and the metadata of a small file."""
     try:
-        with path.open("rb") as file:
+        # Without O_NONBLOCK, opening a FIFO would block the event loop.
+        with open(path, "rb", opener=lambda name, how: os.open(name, how | os.O_NONBLOCK)) as file:
             found = os.fstat(file.fileno())
+            if not stat.S_ISREG(found.st_mode):
+                raise SettingsError(f"{path} is not a key file: it is not a regular file")
             packed = file.read(FILE_BYTES_MAX + 1)
         if len(packed) > FILE_BYTES_MAX:
             raise SettingsError(f"{path} is not a key file: it exceeds {FILE_BYTES_MAX} bytes")
-        return packed.decode(), stat.S_IMODE(found.st_mode)
+        return packed.decode(), found
     except FileNotFoundError as error:
         raise SettingsError(
-            f"keys: {path} does not exist: create a key directory with `python -m node keygen DIR`"
+            missing
+            or f"keys: {path} does not exist: create a key directory with "
+            "`python -m node keygen DIR`"
         ) from error
+    except SettingsError:
+        raise
     except UnicodeDecodeError as error:
         raise SettingsError(f"{path} is not a key file: it is not UTF-8 text") from error
     except (OSError, ValueError) as error:
         what = getattr(error, "strerror", None) or error
         raise SettingsError(
-            f"cannot read {path} ({what}): make it readable for this node's user"
+            f"cannot read {path} ({what}): it must be a file that this node's user or group "
+            "can read"
         ) from error
 
 

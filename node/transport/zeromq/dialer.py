@@ -8,6 +8,7 @@ from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
+from typing import TYPE_CHECKING
 
 import zmq
 
@@ -16,6 +17,9 @@ from node.addresses import endpoint
 from node.transport.zeromq.auth import ZAP_DOMAIN
 from node.transport.zeromq.limits import LinkTiming
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED, SocketMonitor
+
+if TYPE_CHECKING:
+    from node.transport.shared_keys import DialKeys
 
 _ADDRESSES_MAX = 4096
 _EVENTS = (
@@ -61,7 +65,7 @@ class Dialer:
         self,
         number: str,
         port: int,
-        key: bytes,
+        keys: DialKeys | None,
         has_heartbeat: bool,
         on_event: Callable[[Wire, int, int], None],
     ) -> Wire | None:
@@ -75,8 +79,10 @@ class Dialer:
                 socket.setsockopt(option, value)
             socket.setsockopt(zmq.IPV6, int(":" in number))
             socket.setsockopt_string(zmq.ZAP_DOMAIN, ZAP_DOMAIN)  # require ZMTP 3
-            if key:
-                socket.setsockopt(zmq.CURVE_SERVERKEY, key)
+            if keys is not None:
+                socket.setsockopt(zmq.CURVE_PUBLICKEY, keys.own.public)
+                socket.setsockopt(zmq.CURVE_SECRETKEY, keys.own.secret)
+                socket.setsockopt(zmq.CURVE_SERVERKEY, keys.server)
             if has_heartbeat:
                 timing = self._timing
                 socket.setsockopt(zmq.HEARTBEAT_IVL, int(timing.heartbeat_interval_s * 1000))

@@ -26,11 +26,18 @@ class HandshakeTracker:
     - "foreign": it did not speak ZMTP 3, like an HTTP client.
 
     A connection that the peer closes before its handshake is not reported: it is a liveness probe.
+    Nor is one that expects another key while `is_rotating()`: its peer then tries the next key.
     """
 
     def __init__(
-        self, half_open_max: int, refuse: Callable[[str, str], None], *, has_keys: bool
+        self,
+        half_open_max: int,
+        refuse: Callable[[str, str], None],
+        *,
+        has_keys: bool,
+        is_rotating: Callable[[], bool] = lambda: False,
     ) -> None:
+        self._is_rotating = is_rotating
         self._half_open_max = half_open_max
         self._refuse = refuse
         self._silent_bytes = SILENT_BYTES_CURVE if has_keys else SILENT_BYTES
@@ -64,6 +71,8 @@ class HandshakeTracker:
         elif event & HANDSHAKE_FAILED:
             # libzmq reports the disconnect directly after the failure.
             self._handshake_failed = True
+            if value == zmq.PROTOCOL_ERROR_ZMTP_CRYPTOGRAPHIC and self._is_rotating():
+                return
             # The authenticator has already counted an untrusted key.
             if value not in _CLOSED_BY_PEER and event != zmq.EVENT_HANDSHAKE_FAILED_AUTH:
                 self._refuse("handshake", f"failed with {_failure(event, value)}")
@@ -91,4 +100,6 @@ def _failure(event: int, value: int) -> str:
         return "a timeout" if value == errno.EAGAIN else os.strerror(value)
     if value == zmq.PROTOCOL_ERROR_ZMTP_MECHANISM_MISMATCH:
         return "another security mechanism: one of the two nodes has keys, the other has none"
+    if value == zmq.PROTOCOL_ERROR_ZMTP_CRYPTOGRAPHIC:
+        return "the wrong key for this node: the peer's cluster key or trusted file differs"
     return f"ZMTP error {value:#x}"

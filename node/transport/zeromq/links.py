@@ -16,11 +16,12 @@ This is the hot path: one send per frame, one callback per turn, and no work per
 from __future__ import annotations
 
 import asyncio
+import errno
 import math
 import time
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Generic, TypeVar
+from typing import TYPE_CHECKING, Generic, TypeVar
 
 import zmq
 
@@ -30,6 +31,9 @@ from node.transport.outbox import Frame, Outbox
 from node.transport.zeromq.dialer import Backoff, Dialer, Wire
 from node.transport.zeromq.limits import LinkTiming as LinkTiming
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED
+
+if TYPE_CHECKING:
+    from node.transport.shared_keys import DialKeys
 
 STALE_ATTEMPT_S = 0.25
 """A dial that is this old is restarted when a Hello arrives from its address."""
@@ -54,11 +58,14 @@ class _Link(Generic[Queue]):
         "blocked",
         "dialled_at",
         "dirty",
+        "failure",
         "give_up",
+        "greet",
+        "greeting",
         "held",
         "hello",
         "is_sparse",
-        "key",
+        "keys",
         "next_wire",
         "number",
         "on_hold",
@@ -69,18 +76,23 @@ class _Link(Generic[Queue]):
         "resolving",
         "sent_at",
         "socket",
+        "untried",
         "up",
         "wire",
     )
 
     outbox: Queue
+    greet: Callable[[], bytes]  # encodes the Hello of the established connection
 
     def __init__(self, peer: NodeId, port: int) -> None:
         self.peer = peer
         self.address = (peer.host, port)
         self.held: Frame | None = None  # built, but not yet accepted by the socket
         self.hello: bytes | None = None  # not yet sent
-        self.key = b""  # the key that the peer must prove, if any
+        self.greeting = b""  # the latest Hello
+        self.keys: DialKeys | None = None  # of the current attempt or connection
+        self.untried: list[DialKeys] = []  # to try at once if this handshake is refused
+        self.failure: tuple[int, int] | None = None  # the clearest monitor event of those tried
         self.up = False  # the handshake is complete
         self.blocked = False  # the socket is full; its descriptor signals capacity
         self.on_hold = False  # blocked until `next_wire` takes over
@@ -104,9 +116,10 @@ class Links(Generic[Queue]):
     There are at most `links_max` links. At most `open_max` are established without being kept; None
     disables that limit and the closing of idle links.
 
-    - `hello(peer)` and `make_outbox(peer, wake)` build the Hello and the queue of a connection.
+    - `connected(peer, server_key)` returns the function that encodes a connection's Hello.
+    - `make_outbox(peer, wake)` builds the queue of a link.
     - `dropped(peer, item)` reports each unsent item, `lost(peer)` the end of an established link.
-    - `server_keys(peer)` returns the CURVE keys of which the peer must prove one.
+    - `dial_keys(peer)` returns the CURVE keys to try in turn.
     - `refused(peer, event, value)` reports a failed handshake; event 0 means that no key is known.
     """
 
@@ -118,9 +131,9 @@ class Links(Generic[Queue]):
         *,
         links_max: int,
         open_max: int | None,
-        server_keys: Callable[[NodeId], tuple[bytes, ...]] | None,
+        dial_keys: Callable[[NodeId], list[DialKeys]] | None,
         refused: Callable[[NodeId, int, int], None],
-        hello: Callable[[NodeId], bytes],
+        connected: Callable[[NodeId, bytes], Callable[[], bytes]],
         make_outbox: Callable[[NodeId, Callable[[], None]], Queue],
         dropped: Callable[[NodeId, object], None],
         lost: Callable[[NodeId], None],
@@ -130,9 +143,9 @@ class Links(Generic[Queue]):
         self._timing = timing
         self._links_max = links_max
         self._open_max = open_max
-        self._server_keys = server_keys
+        self._dial_keys = dial_keys
         self._refused = refused
-        self._hello = hello
+        self._connected = connected
         self._make_outbox = make_outbox
         self._dropped = dropped
         self._lost = lost
@@ -204,13 +217,30 @@ class Links(Generic[Queue]):
         if link is not None:
             self._end(link)
 
-    def close_distrusted(self) -> None:
-        """Drop the links whose key is no longer acceptable for their peer."""
-        if self._server_keys is None:
+    def close_if_old(self, peer: NodeId) -> None:
+        """Close a link that has been open for `any_process_s`, if that loses nothing."""
+        link = self._links.get(peer)
+        if link is None or not self._is_quiet(link):
             return
+        if time.monotonic() - link.dialled_at >= self._timing.any_process_s:
+            self._close_quietly(link)
+
+    def keys_changed(self) -> None:
+        """Drop the links whose peer's key is no longer acceptable, and send new credentials."""
+        assert self._dial_keys is not None
         for link in list(self._links.values()):
-            if link.socket is not None and link.key not in self._server_keys(link.peer):
+            if link.socket is None or link.keys is None:
+                continue
+            server = link.keys.server
+            acceptable = [keys for keys in self._dial_keys(link.peer) if keys.server == server]
+            if not acceptable:
                 self._end(link)
+            elif link.up:
+                link.keys = acceptable[0]  # for a replacement connection
+                if (greeting := link.greet()) != link.greeting:
+                    link.hello = link.greeting = greeting
+                    if not link.blocked:
+                        self._flush(link)
 
     def end(self, linger_ms: int) -> None:
         """Call `close_all` and refuse to dial again."""
@@ -386,15 +416,17 @@ class Links(Generic[Queue]):
             self._attempt_failed(link, at_once=False)
 
     def _connect(self, link: _Link[Queue], number: str) -> None:
-        link.number = number
-        if self._server_keys is not None:
-            keys = self._server_keys(link.peer)
-            if not keys:
+        link.number, link.failure = number, None
+        if self._dial_keys is not None:
+            link.untried = self._dial_keys(link.peer)
+            if not link.untried:
                 self._refused(link.peer, 0, 0)
                 self._attempt_failed(link, at_once=False)
                 return
-            # During a key rotation there are two keys. Try them in turn.
-            link.key = keys[self._backoff.attempt(link.address) % len(keys)]
+        self._try_next_keys(link)
+
+    def _try_next_keys(self, link: _Link[Queue]) -> None:
+        link.keys = link.untried.pop(0) if link.untried else None
         link.wire = self._open_wire(link)
         if link.wire is None:
             self._attempt_failed(link, at_once=False)
@@ -403,7 +435,7 @@ class Links(Generic[Queue]):
 
     def _open_wire(self, link: _Link[Queue]) -> Wire | None:
         on_event, is_kept = partial(self._on_event, link), link.peer in self._kept
-        return self._dialer.connect(link.number, link.address[1], link.key, is_kept, on_event)
+        return self._dialer.connect(link.number, link.address[1], link.keys, is_kept, on_event)
 
     # Monitor events
 
@@ -419,8 +451,18 @@ class Links(Generic[Queue]):
             self._end(link)
             self._lost(link.peer)
         else:
-            if event & HANDSHAKE_FAILED:
-                self._refused(link.peer, event, value)
+            if event & HANDSHAKE_FAILED and (
+                link.failure is None or event != zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL
+            ):
+                link.failure = (event, value)
+            is_timeout = event == zmq.EVENT_HANDSHAKE_FAILED_NO_DETAIL and value == errno.EAGAIN
+            if link.untried and event != zmq.EVENT_CLOSED and not is_timeout:
+                # The attempt has not failed yet, so senders keep queueing.
+                self._close_sockets(link, 0)
+                self._try_next_keys(link)
+                return
+            if link.failure is not None:
+                self._refused(link.peer, *link.failure)
             elapsed_s = time.monotonic() - link.dialled_at
             refused = event == zmq.EVENT_CLOSED and elapsed_s < self._timing.connect_s
             self._attempt_failed(link, at_once=refused)
@@ -433,7 +475,7 @@ class Links(Generic[Queue]):
             link.give_up.cancel()
             link.give_up = None
         self.address_lives(*link.address)
-        link.hello = self._hello(link.peer)
+        self._greet(link)
         assert link.socket is not None
         link.socket.getsockopt(zmq.EVENTS)  # makes the socket attach its new pipe
         self._flush(link)
@@ -443,6 +485,10 @@ class Links(Generic[Queue]):
                 self._close_idle()
         if link.peer in self._kept and link.wire is not None and not link.wire.has_heartbeat:
             self._keep_soon(self._timing.keep_delay_s)
+
+    def _greet(self, link: _Link[Queue]) -> None:
+        link.greet = self._connected(link.peer, link.keys.server if link.keys else b"")
+        link.hello = link.greeting = link.greet()
 
     def _attempt_failed(self, link: _Link[Queue], *, at_once: bool) -> None:
         self._close_sockets(link, 0)
@@ -558,7 +604,7 @@ class Links(Generic[Queue]):
         old.close(_QUIET_LINGER_MS)
         link.socket = wire.socket
         link.blocked = link.on_hold = False
-        link.hello = self._hello(link.peer)
+        self._greet(link)
         wire.socket.getsockopt(zmq.EVENTS)
         self._flush(link)
 

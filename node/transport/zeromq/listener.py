@@ -6,7 +6,7 @@ The sender of a frame is the process named in its connection's Hello. Other fram
 - "no-hello", "bad-hello", "wire-version": the connection has no valid Hello;
 - "wrong-uid": it is meant for an earlier process at this address;
 - "superseded": its process has opened a newer connection on this lane;
-- "second-hello": it tried to change its identity;
+- "second-hello": it tried to change its identity (a Hello may only renew its credentials);
 - "unknown-key", "wrong-key", "revoked-key": its key is refused, and it is closed;
 - "malformed": an empty frame, or a message with too many parts;
 - "half-open", "handshake", "foreign": see `HandshakeTracker`.
@@ -20,9 +20,10 @@ limited batch, runs the actors that it woke and flushes what they sent.
 from __future__ import annotations
 
 import asyncio
+import os
 from collections import OrderedDict
 from collections.abc import Callable
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import zmq
 
@@ -31,10 +32,14 @@ from node.addresses import endpoint
 from node.transport.handshake import MAGIC, Hello, HelloRefusal, unpack_hello
 from node.transport.interface import Inbox, Lane, LinkMemory
 from node.transport.zeromq.auth import ZAP_DOMAIN
+from node.transport.zeromq.binding import listening_socket
 from node.transport.zeromq.half_open import HandshakeTracker
 from node.transport.zeromq.limits import TransportLimits
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED, SocketMonitor
 from node.transport.zeromq.tcp_connections import TcpConnection, hang_up, identify
+
+if TYPE_CHECKING:
+    import socket as sockets
 
 _EVENTS = (
     zmq.EVENT_ACCEPTED
@@ -45,6 +50,7 @@ _EVENTS = (
 )
 _SPARSE_BYTES = 512
 _ALONE_MIN = 8  # after this many single frames in a row, expect another single frame
+_REKEY_RETRY_S = 0.5
 _FORGET_AFTER_S = 1.0  # time to read what a closed connection had sent
 
 
@@ -66,21 +72,14 @@ class _Connection:
     and later with its own uid, and both links stay valid.
     """
 
-    __slots__ = ("key", "link_number", "memory", "sender", "source")
+    __slots__ = ("hello", "key", "memory", "sender", "source")
 
-    def __init__(
-        self,
-        sender: NodeId,
-        meant_uid: int,
-        link_number: int,
-        memory: LinkMemory,
-        source: _Source,
-    ) -> None:
+    def __init__(self, hello: Hello, memory: LinkMemory, source: _Source) -> None:
+        self.hello = hello
         self.memory = memory
         self.source = source
-        self.sender = sender
-        self.key = (sender, meant_uid)
-        self.link_number = link_number
+        self.sender = hello.sender
+        self.key = (hello.sender, hello.meant_uid)
 
 
 class Listener:
@@ -90,7 +89,7 @@ class Listener:
     frames are then refused as "no-hello". Refused connections have a separate table of that size,
     so a flood of them displaces no member. Entries expire soon after their connection ends.
 
-    `authorise(sender, key)` returns why a key is refused for `sender`; it is None without keys.
+    `authorise(hello, key)` returns why a key is refused for a Hello; it is None without keys.
     `on_hello` receives each accepted Hello before any frame of its connection is delivered.
     """
 
@@ -106,7 +105,8 @@ class Listener:
         turn_begin: Callable[[], None],
         turn_end: Callable[[], None],
         on_hello: Callable[[Hello], None],
-        authorise: Callable[[NodeId, bytes], HelloRefusal | None] | None,
+        authorise: Callable[[Hello, bytes], HelloRefusal | None] | None,
+        is_rotating: Callable[[], bool] = lambda: False,
     ) -> None:
         self._lane = lane
         self._context = context
@@ -121,7 +121,10 @@ class Listener:
         self._on_hello = on_hello
         self._authorise = authorise
         self._handshakes = HandshakeTracker(
-            limits.half_open_max, self._refuse, has_keys=authorise is not None
+            limits.half_open_max,
+            self._refuse,
+            has_keys=authorise is not None,
+            is_rotating=is_rotating,
         )
         self._port = 0
         self._introduced: OrderedDict[bytes, _Connection] = OrderedDict()
@@ -144,9 +147,18 @@ class Listener:
         self._socket: zmq.Socket[bytes] | None = None
         self._descriptor = -1
         self._monitor: SocketMonitor | None = None
+        self._listening: sockets.socket | None = None  # outlives libzmq's listeners; see `rekey`
+        self._rekey_timer: asyncio.TimerHandle | None = None
+        self._options: dict[int, int | bytes] = {}
 
-    def bind(self, number: str, port: int, options: dict[int, int | bytes]) -> int:
-        """Bind to a numeric address and return the port. On `zmq.ZMQError` it closes itself."""
+    def bind(
+        self, number: str, port: int, options: dict[int, int | bytes], *, can_rekey: bool = False
+    ) -> int:
+        """Bind to a numeric address and return the port.
+
+        It closes itself before it raises `zmq.ZMQError` or OSError.
+        """
+        self._options = dict(options)
         socket = self._socket = self._context.socket(zmq.ROUTER)
         try:
             for option, value in options.items():
@@ -162,13 +174,44 @@ class Listener:
                 events=_EVENTS,
                 on_event=self._on_event,
             )
+            if can_rekey:
+                self._listening = listening_socket(number, port)
+                socket.setsockopt(zmq.USE_FD, os.dup(self._listening.fileno()))
             socket.bind(endpoint(number, port))
             bound = socket.getsockopt(zmq.LAST_ENDPOINT)
-        except zmq.ZMQError:
+        except (zmq.ZMQError, OSError):
             self.close()
             raise
         self._port = int(bytes(bound).rstrip(b"\0").rpartition(b":")[2])
         return self._port
+
+    def rekey(self, options: dict[int, int | bytes]) -> None:
+        """Apply CURVE options that have changed, if bound with `can_rekey`. All connections end.
+
+        libzmq reads the options when it binds. The kernel's socket stays open meanwhile, because
+        peers would take a refused connection for a crash.
+        """
+        if self._rekey_timer is not None:
+            self._rekey_timer.cancel()
+        socket, listening = self._socket, self._listening
+        if socket is None or listening is None or options.items() <= self._options.items():
+            return
+        try:
+            descriptor = os.dup(listening.fileno())  # libzmq closes it
+        except OSError:
+            self._rekey_timer = self._loop.call_later(_REKEY_RETRY_S, self.rekey, options)
+            return
+        self._options |= options
+        bound = socket.getsockopt_string(zmq.LAST_ENDPOINT)
+        socket.unbind(bound)
+        for option, value in {**options, zmq.USE_FD: descriptor}.items():
+            socket.setsockopt(option, value)
+        socket.bind(bound)
+        # libzmq reports no disconnect for these, and the calls above consumed the edge signal.
+        routes, self._routes = self._routes, {}
+        for route in (route for each in routes.values() for route in each):
+            self._check_later(*route)
+        self._schedule()
 
     def open(self, self_uid: int, inbox: Inbox) -> None:
         """Start delivering frames to `inbox`."""
@@ -192,23 +235,31 @@ class Listener:
 
     def drop_distrusted(self) -> None:
         """Refuse and close the connections that `authorise` no longer accepts."""
-        if self._authorise is None:
-            return
         for routing_id, connection in list(self._introduced.items()):
-            refusal = self._authorise(connection.sender, connection.source.public_key)
-            if refusal is not None:
-                del self._introduced[routing_id]
-                del self._current[connection.key]
-                self._remember_refused(routing_id, refusal)
-                self._refuse(refusal.reason, refusal.detail)
-                if connection.source.tcp is not None:
-                    hang_up(connection.source.tcp)
+            self._keep_if_trusted(routing_id, connection)
+
+    def _keep_if_trusted(self, routing_id: bytes, connection: _Connection) -> bool:
+        authorise, source = self._authorise, connection.source
+        refusal = None if authorise is None else authorise(connection.hello, source.public_key)
+        if refusal is None:
+            return True
+        del self._introduced[routing_id]
+        del self._current[connection.key]
+        self._remember_refused(routing_id, refusal)
+        self._refuse(refusal.reason, refusal.detail)
+        if source.tcp is not None:
+            hang_up(source.tcp)
+        return False
 
     def close(self) -> None:
         """Stop listening and drop all connections. Idempotent."""
         if self._check_timer is not None:
             self._check_timer.cancel()
             self._check_timer = None
+        if self._rekey_timer is not None:
+            self._rekey_timer.cancel()
+        if self._listening is not None:
+            self._listening.close()
         if self._monitor is not None:
             self._monitor.close()
             self._monitor = None
@@ -341,7 +392,7 @@ class Listener:
             self._refuse("malformed", "an empty frame")
             return
         if known is not None:
-            self._refuse("second-hello", f"on the connection of {known.sender}")
+            self._renew_credentials(routing_id, known, frame)
             return
         refusal = self._refused.get(routing_id)
         if refusal is None:
@@ -362,6 +413,19 @@ class Listener:
             self._remember_refused(routing_id, refusal)
             self._refuse(refusal.reason, refusal.detail)
 
+    def _renew_credentials(self, routing_id: bytes, connection: _Connection, frame: bytes) -> None:
+        hello = unpack_hello(frame, self._versions, self._lane)
+        if (
+            isinstance(hello, HelloRefusal)
+            or not hello.credentials
+            or hello != connection.hello._replace(credentials=hello.credentials)
+        ):
+            self._refuse("second-hello", f"on the connection of {connection.sender}")
+            return
+        connection.hello = hello
+        if self._keep_if_trusted(routing_id, connection):
+            self._on_hello(hello)
+
     def _introduce(self, routing_id: bytes, hello: Hello, source: _Source) -> HelloRefusal | None:
         """Accept a connection, or return why it is refused."""
         if len(routing_id) != 5 or routing_id[0] != 0:
@@ -369,7 +433,7 @@ class Listener:
             # choice on another connection, which would inherit this identity.
             return HelloRefusal("bad-hello", f"{hello.sender} chose its own routing id")
         if self._authorise is not None:
-            refusal = self._authorise(hello.sender, source.public_key)
+            refusal = self._authorise(hello, source.public_key)
             if refusal is not None:
                 if source.tcp is not None:
                     hang_up(source.tcp)
@@ -382,20 +446,14 @@ class Listener:
             former = self._introduced[former_id]
             # The Hellos may be read in either order. Accept only the newer connection, or frames of
             # one sender could be reordered.
-            if former.link_number >= hello.link_number:
+            if former.hello.link_number >= hello.link_number:
                 return superseded
             del self._introduced[former_id]
             self._remember_refused(former_id, superseded)
         elif len(self._introduced) >= self._connections_max:
             _, forgotten = self._introduced.popitem(last=False)
             del self._current[forgotten.key]
-        connection = _Connection(
-            hello.sender,
-            hello.meant_uid,
-            hello.link_number,
-            LinkMemory(self._message_bytes_max),
-            source,
-        )
+        connection = _Connection(hello, LinkMemory(self._message_bytes_max), source)
         self._introduced[routing_id] = connection
         self._current[connection.key] = routing_id
         self._on_hello(hello)

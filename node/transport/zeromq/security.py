@@ -1,6 +1,8 @@
 """Apply a node's keys: CURVE options, authentication, reloading and logging of refusals.
 
-`key_book` decides which node may use which key. This module is imported only if there are keys.
+`key_book` decides for a key directory, and `shared_keys` for a cluster key. A node with both is
+migrating: it proves the cluster key, and also accepts the directory's trusted keys. This module is
+imported only if there are keys.
 """
 
 from __future__ import annotations
@@ -14,13 +16,15 @@ from functools import partial
 
 import zmq
 
-from gossip.membership import NodeId
+from gossip.membership import NOBODY, NodeId
 from node.addresses import resolve
 from node.errors import SettingsError
-from node.transport.handshake import HelloRefusal
+from node.transport.cluster_key import ClusterKey, fingerprints
+from node.transport.handshake import Hello, HelloRefusal
 from node.transport.interface import Inbox, Lane
 from node.transport.key_book import REVOKED_KEY, KeyBook
-from node.transport.keys import KeyDirectory
+from node.transport.keys import KeyDirectory, KeyPair, new_pair
+from node.transport.shared_keys import DialKeys, SharedKeys
 from node.transport.zeromq.auth import Authenticator
 
 log = logging.getLogger(__name__)
@@ -33,19 +37,28 @@ LOGGED_MAX = 256  # refusals remembered in order to log each only once
 class Security:
     """The key handling of one transport. Use it only on the loop's thread.
 
-    `changed()` reports a change of the trusted keys. `nodes_max` is passed to the `KeyBook`.
+    It needs `keys`, `cluster_key` or both. `changed()` reports a change of either. `nodes_max`
+    limits the peers whose keys are remembered. `public_key` is the key for the member record.
     """
 
     def __init__(
         self,
-        keys: KeyDirectory,
+        keys: KeyDirectory | None,
         loop: asyncio.AbstractEventLoop,
         changed: Callable[[], None],
         *,
         nodes_max: int,
+        cluster_key: ClusterKey | None = None,
     ) -> None:
         self._keys = keys
-        self._book = KeyBook(keys.trusted, nodes_max=nodes_max)
+        self._book = KeyBook(() if keys is None else keys.trusted, nodes_max=nodes_max)
+        self._cluster_key = cluster_key
+        listed = () if cluster_key is None else cluster_key.keys
+        # Peers with only a key directory expect one key on both lanes.
+        self._data_pair = new_pair() if keys is None else listed[0].pair if listed else keys.pair
+        self.public_key = self._data_pair.public
+        self._shared = SharedKeys(listed, self.public_key, nodes_max=nodes_max)
+        self.self_id = NOBODY
         self._loop = loop
         self._authenticators: dict[Lane, Authenticator] = {}
         self._inbox: Inbox | None = None
@@ -55,6 +68,16 @@ class Security:
         self._resolving: asyncio.Task[None] | None = None
         self._resolve_at = 0.0
         self._closed = False
+
+    @property
+    def fingerprints(self) -> str:
+        """The fingerprints of the cluster keys; empty without any."""
+        return fingerprints(self._shared.keys)
+
+    @property
+    def is_rotating(self) -> bool:
+        """Whether there are several cluster keys, or a key directory besides one."""
+        return len(self._shared.keys) + (self._keys is not None) > 1
 
     # Lifecycle
 
@@ -67,8 +90,8 @@ class Security:
 
     def check_own_address(self, host: str, port: int) -> None:
         """Raise `SettingsError` if peers with the same `trusted` file would refuse this node."""
-        refusal = self._book.own_fault(NodeId(host, port, 0), self._keys.pair.public)
-        if refusal is not None:
+        refusal = self._book.own_fault(NodeId(host, port, 0), self.public_key)
+        if refusal is not None and self._keys is not None:
             raise SettingsError(f"{self._keys.trusted_path}: {refusal}")
 
     def guard(self, lane: Lane, context: zmq.Context[zmq.Socket[bytes]]) -> None:
@@ -77,7 +100,7 @@ class Security:
         self._authenticators[lane] = Authenticator(context, self._loop, is_trusted)
 
     def open(self, inbox: Inbox) -> None:
-        """Start polling `trusted`."""
+        """Start polling the files."""
         self._inbox = inbox
         self._timer = self._loop.call_later(REREAD_S, self._poll)
 
@@ -93,9 +116,14 @@ class Security:
 
     def _poll(self) -> None:
         self._timer = self._loop.call_later(REREAD_S, self._poll)
-        reread = self._keys.reread()
-        if reread:
+        reread = False
+        if self._keys is not None and self._keys.reread():
             self._book.replace(self._keys.trusted)
+            reread = True
+        if self._cluster_key is not None and self._cluster_key.reread():
+            self._shared.keys = self._cluster_key.keys
+            reread = True
+        if reread:
             self._logged.clear()
             self._changed()
         due = reread or time.monotonic() >= self._resolve_at
@@ -112,39 +140,48 @@ class Security:
 
     # Socket options
 
-    def listener_options(self) -> dict[int, int | bytes]:
+    def listener_options(self, lane: Lane) -> dict[int, int | bytes]:
         """Return the options that make a listener accept only CURVE connections."""
-        pair = self._keys.pair
+        pair = self._control_pair if lane is Lane.CONTROL else self._data_pair
         return {
             zmq.CURVE_SERVER: 1,
             zmq.CURVE_PUBLICKEY: pair.public,
             zmq.CURVE_SECRETKEY: pair.secret,
         }
 
-    def link_options(self) -> dict[int, int | bytes]:
-        """Return the options with which an outgoing socket proves this node's key."""
-        pair = self._keys.pair
-        return {zmq.CURVE_PUBLICKEY: pair.public, zmq.CURVE_SECRETKEY: pair.secret}
+    @property
+    def _control_pair(self) -> KeyPair:
+        return self._shared.keys[0].pair if self._shared.keys else self._data_pair
 
     # Identities
 
+    def _is_per_node(self, key: bytes) -> bool:
+        """Return whether the `KeyBook` decides about this key."""
+        return not self._shared.keys or (self._book.trusts(key) and not self._shared.trusts(key))
+
     def _is_trusted(self, lane: Lane, key: bytes, host: str) -> bool:
-        if self._book.trusts(key):
+        if self._shared.trusts(key) or self._book.trusts(key):
             return True
+        if self._keys is None:
+            assert self._cluster_key is not None
+            path, where = self._cluster_key.path, "the cluster key file"
+            fix = "give it the same cluster key"
+        else:
+            path, where = self._keys.trusted_path, "trusted"
+            fix = "add the key to the trusted file"
         if self._inbox is not None:
             self._inbox.frame_refused(
-                lane, "unknown-key", f"key {key.hex()} from {host} is not in trusted"
+                lane, "unknown-key", f"key {key.hex()} from {host} is not in {where}"
             )
         if self._is_new(key):
             log.warning(
-                "refused a connection with an untrusted key; if the node is yours, add the key to "
-                "the trusted file",
-                extra={"key": key.hex(), "host": host, "path": str(self._keys.trusted_path)},
+                f"refused a connection with an untrusted key; if the node is yours, {fix}",
+                extra={"key": key.hex(), "host": host, "path": str(path)},
             )
         return False
 
     def _is_new(self, subject: object) -> bool:
-        """Return True only once per subject until `trusted` is reloaded."""
+        """Return True only once per subject until the keys are reloaded."""
         if subject in self._logged:
             return False
         self._logged[subject] = None
@@ -152,37 +189,64 @@ class Security:
             self._logged.popitem(last=False)
         return True
 
-    def introduced(self, sender: NodeId, key: bytes) -> HelloRefusal | None:
-        """Call `KeyBook.introduced`, and log a refusal once per key and address."""
-        refusal = self._book.introduced(sender, key)
-        if refusal is not None and self._is_new((key, sender.address)):
-            log.warning(
-                "refused a connection whose key was removed from the trusted file"
-                if refusal.reason == REVOKED_KEY
-                else "refused a connection whose key does not match the node it claims to be",
-                extra={"reason": refusal.reason, "detail": refusal.detail},
-            )
+    def introduced(self, hello: Hello, key: bytes) -> HelloRefusal | None:
+        """Return why a connection with this key is refused. Log that once per key and address."""
+        if self._is_per_node(key):
+            refusal = self._book.introduced(hello.sender, key)
+        else:
+            refusal = self._shared.introduced(hello, key, self.self_id)
+        if refusal is not None and self._is_new((key, hello.sender.address)):
+            if refusal.reason != REVOKED_KEY:
+                text = "refused a connection whose key does not match the node it claims to be"
+            elif self._keys is None:
+                text = "refused a connection whose key was removed from the cluster key file"
+            else:
+                text = "refused a connection whose key was removed from the trusted file"
+            log.warning(text, extra={"reason": refusal.reason, "detail": refusal.detail})
         return refusal
+
+    def heard(self, hello: Hello) -> None:
+        """Store the listener keys that an accepted Hello announces."""
+        if self._shared.keys:
+            self._shared.heard(hello)
+
+    def reached(self, lane: Lane, peer: NodeId, server_key: bytes) -> None:
+        """Record a completed outgoing handshake."""
+        if lane is Lane.CONTROL and not self._is_per_node(server_key):
+            self._shared.reached(peer, server_key)
+
+    def with_credentials(self, hello: Hello, peer: NodeId, server_key: bytes) -> Hello:
+        """Add the current credentials, unless the connection uses per-node keys."""
+        if self._is_per_node(server_key):
+            return hello
+        control_key = self._control_pair.public
+        return hello._replace(credentials=self._shared.credentials(hello, peer, control_key))
 
     def learn(self, peer: NodeId, key: bytes) -> bool:
         """Store the key from a member record. Return False if it is refused."""
-        refusal = self._book.recorded(peer, key)
+        refusal = (self._book if self._is_per_node(key) else self._shared).recorded(peer, key)
         if refusal is not None and self._inbox is not None:
             self._inbox.frame_refused(Lane.CONTROL, refusal.reason, refusal.detail)
         return refusal is None
 
     def forget(self, peer: NodeId) -> None:
-        """See `KeyBook.forget`."""
+        """Forget the record of a former member."""
         self._book.forget(peer)
+        self._shared.forget(peer)
 
     def key_of(self, peer: NodeId) -> bytes:
-        """See `KeyBook.key_of`."""
-        return self._book.key_of(peer)
+        """Return the key that the record of `peer` must have, or `b""`."""
+        return self._book.key_of(peer) or self._shared.key_of(peer)
 
-    def server_keys(self, peer: NodeId) -> tuple[bytes, ...]:
-        """See `KeyBook.keys_to_dial`."""
-        return self._book.keys_to_dial(peer)
+    def dial_keys(self, lane: Lane, peer: NodeId) -> list[DialKeys]:
+        """Return the keys to try in turn, likeliest first. With none, do not connect."""
+        pinned = filter(self._is_per_node, self._book.keys_to_dial(peer))
+        per_node = [DialKeys(self._control_pair, key) for key in pinned]
+        shared = self._shared.dial_keys(lane, peer)
+        return shared + per_node if self._shared.has_met(peer) else per_node + shared
 
     def why_no_key(self, peer: NodeId) -> str:
-        """See `KeyBook.why_no_key`."""
+        """Explain why `dial_keys` is empty for `peer`."""
+        if self._keys is None:
+            return f"the key of the data lane of {peer.address} is not known yet"
         return self._book.why_no_key(peer)

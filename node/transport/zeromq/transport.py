@@ -4,37 +4,45 @@ Each lane has one ROUTER (`listener`) and one DEALER per peer (`links`) in its o
 so bulk data never delays the I/O thread of the control lane. The sockets are driven directly by the
 event loop, without `zmq.asyncio`.
 
-With keys (`security`), connections use CURVE and each node can act only as itself. Without keys
-identities are not verified, so only loopback is allowed unless `insecure` is set.
+With keys (`security`), connections use CURVE. Without keys identities are not verified, so only
+loopback is allowed unless `insecure` is set.
 """
 
 from __future__ import annotations
 
 import asyncio
-import errno
 import logging
 from collections import OrderedDict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 import zmq
 
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
-from node.addresses import is_loopback, is_wildcard, resolve
-from node.errors import AddressInUseError, SettingsError
-from node.transport.dial_faults import DialFaults, broken_off, handshake_fault
+from node.errors import SettingsError
 from node.transport.handshake import Hello, pack_hello
 from node.transport.interface import DataLink, Inbox, Lane, LinkRecord
 from node.transport.outbox import FRAME_BYTES_TARGET, ControlOutbox, DataOutbox
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
+from node.transport.zeromq.binding import (
+    BACKLOG,
+    Bind,
+    bind_error,
+    bind_number,
+    check_addresses,
+    listens_at,
+)
 from node.transport.zeromq.dialer import Dialer
 from node.transport.zeromq.limits import TransportLimits as TransportLimits
 from node.transport.zeromq.links import Links
 from node.transport.zeromq.listener import Listener
 from node.transport.zeromq.probe import probe
+from node.transport.zeromq.refusals import Refusals
 
 if TYPE_CHECKING:
+    from node.transport.cluster_key import ClusterKey
     from node.transport.keys import KeyDirectory
     from node.transport.zeromq.security import Security
 
@@ -56,10 +64,10 @@ _KEEPALIVE: dict[int, int | bytes] = {
 class ZmqTransport:
     """`Transport` over ZeroMQ. Use it only on the thread of `loop`.
 
-    `host` is both bound and advertised, so it cannot be a wildcard. A host name stays the node's
-    identity, and peers resolve it themselves. Port 0 selects a free port. `frame_bytes_max` limits
-    a data payload and must be equal on all nodes, so that a sender drops what a receiver would
-    refuse.
+    `host` and the ports are advertised, and also bound unless `bind` differs. `host` cannot be a
+    wildcard. A host name stays the node's identity, and peers resolve it themselves. Port 0
+    advertises the port that is bound, by default a free one. `frame_bytes_max` limits a data
+    payload and must be equal on all nodes, so that a sender drops what a receiver would refuse.
 
     `close_links` and `close` may call `Inbox.data_dropped`.
     """
@@ -74,18 +82,14 @@ class ZmqTransport:
         versions: tuple[int, int] = (DATA_VERSION_MIN, DATA_VERSION_MAX),
         insecure: bool = False,
         keys: KeyDirectory | None = None,
+        cluster_key: ClusterKey | None = None,
+        bind: Bind | None = None,
         frame_bytes_max: int = FRAME_BYTES_MAX,
         limits: TransportLimits | None = None,
     ) -> None:
         """Raises `SettingsError` for a wildcard host, an invalid port or too small a frame."""
-        _check_host(host)
-        _check_port("port", control_port)
-        _check_port("data_port", data_port)
-        if 0 < control_port == data_port:
-            raise SettingsError(
-                f"data_port={data_port} is also the control port: choose another data_port, or 0 "
-                f"for any free port"
-            )
+        self._bind = bind or Bind()
+        check_addresses(host, control_port, data_port, self._bind)
         if frame_bytes_max < FRAME_BYTES_TARGET:
             raise SettingsError(
                 f"frame_bytes_max={frame_bytes_max} is too small: use at least "
@@ -95,19 +99,25 @@ class ZmqTransport:
         self.control_port = control_port
         self.data_port = data_port
         self.control_dropped_count = 0
-        self.public_key = b"" if keys is None else keys.pair.public
+        self.is_mapped = False
         self._loop = loop
         self.versions = versions
         self._insecure = insecure
         self._limits = limits or TransportLimits()
         self._security: Security | None = None
-        if keys is not None:
+        if keys is not None or cluster_key is not None:
             # Imported lazily, to save memory on nodes without keys.
             from node.transport.zeromq.security import Security
 
-            nodes_max = self._limits.ports_max
-            self._security = Security(keys, loop, self._trust_changed, nodes_max=nodes_max)
-        self._dial_faults = DialFaults()
+            self._security = Security(
+                keys,
+                loop,
+                self._trust_changed,
+                nodes_max=self._limits.ports_max,
+                cluster_key=cluster_key,
+            )
+        self.public_key = b"" if self._security is None else self._security.public_key
+        self._refusals = Refusals(loop, self._security)
         self._frame_bytes_max = frame_bytes_max
         self._contexts: dict[Lane, zmq.Context[zmq.Socket[bytes]]] = {}
         self._listeners: dict[Lane, Listener] = {}
@@ -130,7 +140,14 @@ class ZmqTransport:
         resolve, is not local, needs keys or `insecure`, or conflicts with the `trusted` file.
         """
         assert not self._contexts, "bind is called once"
-        number = await self._bind_number()
+        bind, has_keys = self._bind, self._security is not None
+        number = await bind_number(self.host, bind, has_keys=has_keys, insecure=self._insecure)
+        self.is_mapped = bind.host is not None and not listens_at(number, self.host)
+        if self.control_port and bind.port not in (None, self.control_port) and not self.data_port:
+            log.warning(
+                "the control port is mapped but the data port is advertised as it is bound; set "
+                "--data-port to the port at which peers reach the data lane"
+            )
         try:
             if self._security is not None:
                 await self._security.resolve_names()
@@ -142,29 +159,8 @@ class ZmqTransport:
             await self.close()
             raise
 
-    async def _bind_number(self) -> str:
-        numbers = await resolve(self.host)
-        if not numbers:
-            raise SettingsError(
-                f"host={self.host!r} does not resolve: use an address of this machine, or fix DNS"
-            )
-        number = numbers[0]
-        if is_loopback(number) or self._security is not None:
-            return number
-        if not self._insecure:
-            raise SettingsError(
-                f"host={self.host!r} is not loopback and this node has no keys, so any process on "
-                f"the network could act as a member: use --keys DIR (see `python -m node keygen "
-                f"--help`), bind to 127.0.0.1, or pass --insecure if the whole network is trusted"
-            )
-        log.warning(
-            "INSECURE: bound outside loopback without keys, every process on this network can "
-            "act as a member",
-            extra={"host": self.host},
-        )
-        return number
-
-    def _bind_lane(self, lane: Lane, number: str, port: int) -> int:
+    def _bind_lane(self, lane: Lane, number: str, advertised: int) -> int:
+        """Bind a lane, and return the port to advertise."""
         context: zmq.Context[zmq.Socket[bytes]] = zmq.Context()
         self._contexts[lane] = context
         context.set(zmq.MAX_SOCKETS, _SOCKETS_MAX)
@@ -183,6 +179,7 @@ class ZmqTransport:
             turn_end=self._turn_end,
             on_hello=self._on_introduced,
             authorise=None if security is None else security.introduced,
+            is_rotating=lambda: security is not None and security.is_rotating,
         )
         payload_bytes_max = (
             self._frame_bytes_max if lane is Lane.DATA else limits.control_frame_bytes_max
@@ -197,14 +194,19 @@ class ZmqTransport:
             zmq.MAXMSGSIZE: payload_bytes_max + _HEAD_BYTES_MAX,
             zmq.HANDSHAKE_IVL: int(limits.timing.handshake_s * 1000),
             zmq.IPV6: int(":" in number),
-            zmq.BACKLOG: 1024,
+            zmq.BACKLOG: BACKLOG,
             **_KEEPALIVE,
-            **({} if security is None else security.listener_options()),
+            **({} if security is None else security.listener_options(lane)),
         }
+        port = self._bind.port_of(lane) or advertised
+        can_rekey = lane is Lane.CONTROL and security is not None and bool(security.fingerprints)
         try:
-            return listener.bind(number, port, options)
-        except zmq.ZMQError as error:
-            raise _bind_error(lane, self.host, port, error) from error
+            port = listener.bind(number, port, options, can_rekey=can_rekey)
+        except (zmq.ZMQError, OSError) as error:
+            failure = bind_error(lane, self.host, port, self._bind, error.errno, error.strerror)
+            raise failure from error
+        self.is_mapped |= advertised not in (0, port)
+        return advertised or port
 
     def open(self, self_id: NodeId, inbox: Inbox) -> None:
         """Start delivering to `inbox` and sending as `self_id`. Call `bind` first.
@@ -213,6 +215,8 @@ class ZmqTransport:
         refuses connections that are meant for the old uid.
         """
         assert self._contexts, "bind comes before open"
+        if self._security is not None:
+            self._security.self_id = self_id
         if self._control is not None and self._data is not None:
             self._self_id = self_id
             for listener in self._listeners.values():
@@ -261,7 +265,6 @@ class ZmqTransport:
             zmq.HANDSHAKE_IVL: int(timing.handshake_s * 1000),
             zmq.TCP_MAXRT: int(timing.unacked_s * 1000),
             **_KEEPALIVE,
-            **({} if security is None else security.link_options()),
         }
         return {
             "dialer": Dialer(self._contexts[lane], self._loop, timing, options),
@@ -269,9 +272,9 @@ class ZmqTransport:
             "timing": timing,
             "links_max": limits.links_max,
             "open_max": limits.control_links_max if lane is Lane.CONTROL else None,
-            "server_keys": None if security is None else security.server_keys,
-            "refused": self._dial_refused,
-            "hello": lambda peer: self._hello(peer, lane),
+            "dial_keys": None if security is None else partial(security.dial_keys, lane),
+            "refused": self._refusals.failed,
+            "connected": partial(self._connected, lane),
             "lost": lambda peer: inbox.link_lost(peer, lane),
         }
 
@@ -288,39 +291,35 @@ class ZmqTransport:
             self._data.flush_turn()
             self._control.flush_turn()
 
-    def _hello(self, peer: NodeId, lane: Lane) -> bytes:
+    def _connected(self, lane: Lane, peer: NodeId, server_key: bytes) -> Callable[[], bytes]:
+        """Return a function that encodes a new connection's Hello with the current credentials."""
         assert self._self_id is not None
         self._link_number += 1
-        self._dial_faults.end(peer.address)
-        return pack_hello(
-            Hello(self._self_id, lane, self.data_port, peer.uid, self._link_number, *self.versions)
-        )
-
-    def _dial_refused(self, peer: NodeId, event: int, value: int) -> None:
-        """Record why a dial failed before or during its handshake."""
-        if event == 0:
-            assert self._security is not None
-            self._dial_faults.note(peer.address, self._security.why_no_key(peer))
-            return
-        why = handshake_fault(event, value, peer.address, self.public_key)
-        if why is not None:
-            self._dial_faults.note(peer.address, why)
-        elif value in (errno.EPIPE, errno.ECONNRESET):
-            self._dial_faults.suspect(peer.address, broken_off(peer.address, self.public_key))
+        self._refusals.end(peer.address)
+        number, security = self._link_number, self._security
+        hello = Hello(self._self_id, lane, self.data_port, peer.uid, number, *self.versions)
+        if security is None:
+            return partial(pack_hello, hello)
+        security.reached(lane, peer, server_key)
+        return lambda: pack_hello(security.with_credentials(hello, peer, server_key))
 
     def _trust_changed(self) -> None:
-        """Close the connections, in both directions, of peers that are no longer trusted."""
+        """Apply new keys, and close the connections of peers that are no longer trusted."""
+        assert self._security is not None
         for listener in self._listeners.values():
             listener.drop_distrusted()
         for links in (self._control, self._data):
             if links is not None:
-                links.close_distrusted()
+                links.keys_changed()
+        self._listeners[Lane.CONTROL].rekey(self._security.listener_options(Lane.CONTROL))
 
     def _control_dropped(self, _peer: NodeId, _payload: object) -> None:
         self.control_dropped_count += 1
 
     def _on_introduced(self, hello: Hello) -> None:
         sender = hello.sender
+        if self._security is not None:
+            self._security.heard(hello)
         self._remember(self._heard, sender, hello.data_port, hello.version_max)
         assert self._control is not None
         assert self._data is not None
@@ -341,17 +340,21 @@ class ZmqTransport:
 
     def forget(self, peer: NodeId) -> None:
         """Forget a former member, so that a process with another key can use its address."""
-        self._dial_faults.end(peer.address)
+        self._refusals.end(peer.address)
         if self._security is not None:
             self._security.forget(peer)
 
     def key_of(self, peer: NodeId) -> bytes:
-        """Return the key that the connections of `peer` have proven, or `b""`."""
+        """Return the key that the record of `peer` must have, or `b""`."""
         return b"" if self._security is None else self._security.key_of(peer)
 
     def dial_faults(self) -> dict[str, str]:
         """Return the connection failures that an operator has to fix, by `host:port`."""
-        return self._dial_faults.all()
+        return self._refusals.faults.all()
+
+    def refusals(self) -> dict[str, str]:
+        """Return the dial faults of the addresses at which a running process refuses this node."""
+        return self._refusals.current()
 
     def _remember(
         self, known: OrderedDict[NodeId, tuple[int, int]], peer: NodeId, port: int, version: int
@@ -374,6 +377,8 @@ class ZmqTransport:
         links = self._control
         assert links is not None, "open comes before send"
         outbox = None
+        if not to.uid:
+            links.close_if_old(to)
         if len(payload) <= self._limits.control_frame_bytes_max:
             outbox = links.outbox(to) or links.dial(to, to.port)
         if outbox is None or not outbox.push(payload):
@@ -453,6 +458,7 @@ class ZmqTransport:
         if self._closed:
             return
         self._closed = True
+        self._refusals.close()
         for lane, links in ((Lane.DATA, self._data), (Lane.CONTROL, self._control)):
             if links is not None:
                 links.end(_LINGER_MS)
@@ -462,33 +468,3 @@ class ZmqTransport:
                 self._security.close(lane)
             if lane in self._contexts:
                 self._contexts[lane].term()
-
-
-def _check_host(host: str) -> None:
-    if is_wildcard(host):
-        raise SettingsError(
-            f"host={host!r} means every interface, which peers cannot connect to: use the address "
-            f"or host name at which peers reach this node"
-        )
-
-
-def _check_port(key: str, port: int) -> None:
-    if not 0 <= port < 65536:
-        raise SettingsError(f"{key}={port} is not a valid port: use 1 to 65535, or 0 for any")
-
-
-def _bind_error(
-    lane: Lane, host: str, port: int, error: zmq.ZMQError
-) -> AddressInUseError | SettingsError:
-    key = "port" if lane is Lane.CONTROL else "data_port"
-    what = f"cannot bind the {lane.value} lane to {host}:{port}"
-    if error.errno == errno.EADDRINUSE:
-        return AddressInUseError(
-            f"{what}: another process listens there; stop it, or choose another {key} "
-            f"(--{key.replace('_', '-')}; 0 = any free one)"
-        )
-    if error.errno == errno.EADDRNOTAVAIL:
-        return SettingsError(
-            f"{what}: host={host!r} is not an address of this machine; use one that is"
-        )
-    return SettingsError(f"{what}: {error.strerror}; choose another host or {key}")

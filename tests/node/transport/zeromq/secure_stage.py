@@ -29,6 +29,22 @@ from node.transport.zeromq.transport import TransportLimits, ZmqTransport
 from tests.node.transport.zeromq.stage import HOST, WAIT_S, RecordingInbox
 
 POLL_S = 0.01
+OLD = "0ld5ecret0123456789abcdefghijklmnopqrstuvwxyzABC"
+NEW = "new5ecretZYXWVUTSRQPONMLKJIHGFEDCBA9876543210zyx"
+
+
+def mount_secret(mount: Path, *lines: str) -> Path:
+    """Create or update a cluster key as a kubelet does: mode 0440, behind two symbolic links."""
+    mount.mkdir(exist_ok=True)
+    version = mount / f"..{len(list(mount.iterdir()))}"
+    version.mkdir()
+    (version / "key").write_text("\n".join(lines))
+    (version / "key").chmod(0o440)
+    (mount / "..next").symlink_to(version.name)
+    (mount / "..next").replace(mount / "..data")
+    if not (mount / "key").is_symlink():
+        (mount / "key").symlink_to("..data/key")
+    return mount / "key"
 
 
 def key_directory(directory: Path, *, port: int = 0, name: str = "") -> Path:

@@ -1,0 +1,197 @@
+"""Create, read and reload the cluster key file (`--cluster-key FILE`).
+
+The file holds one secret per line, and lines that begin with `#` are comments. An optional line
+`version 1` names the format. A member accepts every secret in the file and prefers the first.
+`shared_keys` decides which one a connection uses.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hmac
+import logging
+import os
+import re
+import secrets
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import zmq
+from zmq.utils import z85
+
+from node.errors import SettingsError
+from node.transport.keys import FileWatch, KeyPair, read_secret_file
+
+log = logging.getLogger(__name__)
+
+SECRET_LENGTH_MIN, SECRET_LENGTH_MAX = 32, 512
+SECRETS_MAX = 8
+REPLACED_GRACE_S = 180.0
+"""How long the previous keys stay valid after a reload that keeps none of them. A kubelet takes up
+to about two minutes to update a mounted Secret."""
+
+_VERSION_LINE = "version 1"
+_SECRET = re.compile(rf"[!-~]{{{SECRET_LENGTH_MIN},{SECRET_LENGTH_MAX}}}")
+# Hex digits or base64, possibly several lines, as when a Secret is passed in a variable.
+_LOOKS_LIKE_SECRET = re.compile(r"(?s)[^/.]{32,}|(?!/)[A-Za-z0-9+/]{40,}={1,2}|.*\n.*")
+_SALT = b"tenure cluster key 1"
+_HEAD = f"# The secrets of a cluster, one per line. Do not share this file.\n{_VERSION_LINE}\n"
+_CREATE = "create it with `python -m node keygen --cluster-key FILE`"
+
+
+@dataclass(frozen=True, slots=True)
+class SharedKey:
+    """One secret, with the CURVE key pair and the HMAC key that are derived from it."""
+
+    secret: str = field(repr=False)
+    pair: KeyPair = field(repr=False)
+    proof_key: bytes = field(repr=False)
+
+    @property
+    def fingerprint(self) -> str:
+        """The first 8 hex digits of the public key, which are safe to log."""
+        return self.pair.public[:4].hex()
+
+
+def derive(secret: str) -> SharedKey:
+    """Derive the keys of a secret. The derivation is part of the protocol and never changes."""
+    material = secret.encode("ascii")
+    private = hkdf_sha256(material, _SALT, b"curve")
+    public = z85.decode(zmq.curve_public(z85.encode(private)))
+    return SharedKey(secret, KeyPair(public, private), hkdf_sha256(material, _SALT, b"proof"))
+
+
+def hkdf_sha256(material: bytes, salt: bytes, info: bytes) -> bytes:
+    """Return the first 32 bytes of HKDF (RFC 5869) with SHA-256."""
+    return hmac.digest(hmac.digest(salt, material, "sha256"), info + b"\x01", "sha256")
+
+
+def fingerprints(keys: Sequence[SharedKey]) -> str:
+    """Return the fingerprints in order, separated by commas."""
+    return ",".join(key.fingerprint for key in keys)
+
+
+class ClusterKey:
+    """The `keys` that are in effect, the preferred one first."""
+
+    def __init__(self, path: str | Path, clock: Callable[[], float] = time.monotonic) -> None:
+        """Raises `SettingsError` if the file is missing, invalid or has unsafe permissions."""
+        self.path = Path(path)
+        if _LOOKS_LIKE_SECRET.fullmatch(str(path)) and not os.path.lexists(path):
+            raise SettingsError(
+                "cluster_key names no file and looks like a secret, so it is not shown: write the "
+                "secret to a file with mode 0600, and set cluster_key to the path of that file"
+            )
+        self._clock = clock
+        self._watch = FileWatch(self.path)
+        self._listed = self.keys = _read(self.path)
+        self._replaced_until = 0.0
+        self._log("loaded the cluster key")
+
+    def _log(self, text: str) -> None:
+        log.info(text, extra={"path": str(self.path), "fingerprints": fingerprints(self.keys)})
+
+    def reread(self) -> bool:
+        """Reload the file if it has changed, and return whether `keys` has changed.
+
+        A missing or invalid file is logged once, and the previous keys stay in effect.
+        """
+        before = self.keys
+        if self._watch.has_settled():
+            self._reload()
+        if self._clock() >= self._replaced_until:
+            self.keys = self._listed
+        if self.keys != before:
+            self._log("reloaded the cluster key")
+        return self.keys != before
+
+    def _reload(self) -> None:
+        try:
+            listed = _read(self.path)
+            _check_complete(self.path, listed, self.keys)
+        except SettingsError as error:
+            text = "cannot reload the cluster key; keeping the previous keys"
+            log.error(text, extra={"error": str(error)})
+            return
+        if listed == self._listed:
+            return
+        self._listed, self._replaced_until = listed, 0.0
+        if set(listed).isdisjoint(self.keys):
+            # Members that have not seen the new file yet would be cut off.
+            log.warning(
+                "the cluster key file keeps none of the previous keys; they stay valid for a "
+                "limited time, until all members have the new file",
+                extra={"previous": fingerprints(self.keys), "for_s": REPLACED_GRACE_S},
+            )
+            self._replaced_until = self._clock() + REPLACED_GRACE_S
+            self.keys = (*listed[: SECRETS_MAX - 1], *self.keys)[:SECRETS_MAX]
+
+
+def new_secret() -> str:
+    """Return 256 random bits as hex digits."""
+    return secrets.token_hex(32)
+
+
+def generate_file(path: str | Path) -> SharedKey:
+    """Create a file with one new secret. Raises `SettingsError` if it exists or cannot be made."""
+    secret = new_secret()
+    try:
+        descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC, 0o600)
+        try:
+            with open(descriptor, "w", encoding="ascii") as stream:
+                os.fchmod(descriptor, 0o600)  # regardless of the umask
+                stream.write(f"{_HEAD}{secret}\n")
+        except OSError:
+            with contextlib.suppress(OSError):
+                os.unlink(path)
+            raise
+    except FileExistsError as error:
+        raise SettingsError(
+            f"{path} exists, and keys are never overwritten: use another file, or print a secret "
+            "to add to this one with `python -m node keygen --cluster-key -`"
+        ) from error
+    except (OSError, ValueError) as error:
+        what = getattr(error, "strerror", None) or error
+        raise SettingsError(
+            f"cannot write {str(path)!r} ({what}): use an existing directory that this user can "
+            "write to"
+        ) from error
+    return derive(secret)
+
+
+def parse_secrets(text: str) -> tuple[str, ...]:
+    """Return the distinct secrets of a file in order. The ValueError quotes none of its text."""
+    found: dict[str, None] = {}
+    for number, line in enumerate(map(str.strip, text.split("\n")), 1):
+        if not line or line.startswith("#") or line == _VERSION_LINE:
+            continue
+        if re.fullmatch(r"version \d{1,4}", line):
+            raise ValueError(f"line {number}: this release reads only {_VERSION_LINE}; upgrade it")
+        if not _SECRET.fullmatch(line):
+            raise ValueError(
+                f"line {number} ({len(line)} characters) is not a valid secret: expected "
+                f"{SECRET_LENGTH_MIN} to {SECRET_LENGTH_MAX} random ASCII characters without spaces"
+            )
+        found[line] = None
+    if not found:
+        raise ValueError(f"it contains no secret: {_CREATE}")
+    if len(found) > SECRETS_MAX:
+        raise ValueError(f"it has more than {SECRETS_MAX} secrets: remove those no longer in use")
+    return tuple(found)
+
+
+def _read(path: Path) -> tuple[SharedKey, ...]:
+    text = read_secret_file(path, missing=f"cluster_key: {path} does not exist: {_CREATE}")
+    try:
+        return tuple(map(derive, parse_secrets(text)))
+    except ValueError as error:
+        raise SettingsError(f"cluster_key: {path}, {error}") from error
+
+
+def _check_complete(path: Path, listed: Sequence[SharedKey], known: Sequence[SharedKey]) -> None:
+    """Reject a file that ends in the middle of a secret that is in effect."""
+    last = listed[-1]
+    if last not in known and any(key.secret.startswith(last.secret) for key in known):
+        raise SettingsError(f"cluster_key: {path} ends in the middle of a secret: write it again")

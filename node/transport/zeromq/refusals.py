@@ -1,0 +1,86 @@
+"""Turn failed handshakes into dial faults, and find the peers that refuse this node."""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import time
+from typing import TYPE_CHECKING
+
+from gossip.events import DialOutcome
+from gossip.membership import NodeId
+from node.transport.dial_faults import FAULTS_MAX, DialFaults, broken_off, handshake_fault
+from node.transport.zeromq.probe import probe
+
+if TYPE_CHECKING:
+    from node.transport.zeromq.security import Security
+
+REFUSAL_VALID_S = 15.0  # members redial an unreachable peer much more often
+_PROBE_S = 2.0
+_PROBES_MAX = 64
+
+
+class Refusals:
+    """The dial faults of one transport. `security` is None without keys."""
+
+    def __init__(self, loop: asyncio.AbstractEventLoop, security: Security | None) -> None:
+        self.faults = DialFaults()
+        self._loop = loop
+        self._security = security
+        self._refused_at: dict[str, float] = {}
+        self._probes: dict[str, asyncio.Task[None]] = {}
+
+    def failed(self, peer: NodeId, event: int, value: int) -> None:
+        """Record the monitor event of a failed handshake. Event 0 means that no key is known."""
+        security, address = self._security, peer.address
+        if event == 0:
+            assert security is not None
+            self.faults.note(address, security.why_no_key(peer))
+            return
+        own_key = b"" if security is None else security.public_key
+        shared = "" if security is None else security.fingerprints
+        why = handshake_fault(event, value, address, own_key, shared)
+        if why is not None:
+            self.faults.note(address, why)
+            self._refused(address)
+        elif value in (errno.EPIPE, errno.ECONNRESET):
+            self.faults.suspect(address, broken_off(address, own_key, shared))
+            is_idle = address not in self._probes and len(self._probes) < _PROBES_MAX
+            if is_idle and address in self.faults.all():
+                self._probes[address] = self._loop.create_task(self._confirm(peer))
+
+    async def _confirm(self, peer: NodeId) -> None:
+        """A port forwarder also closes connections, if the process behind it has exited."""
+        try:
+            if await probe(peer.host, peer.port, _PROBE_S) is DialOutcome.ANSWERED:
+                self._refused(peer.address)
+            else:
+                self._refused_at.pop(peer.address, None)
+            await asyncio.sleep(_PROBE_S)  # limits the rate of probes
+        finally:
+            if self._probes.get(peer.address) is asyncio.current_task():
+                del self._probes[peer.address]
+
+    def _refused(self, address: str) -> None:
+        self._refused_at.pop(address, None)
+        self._refused_at[address] = time.monotonic()
+        if len(self._refused_at) > FAULTS_MAX:
+            del self._refused_at[next(iter(self._refused_at))]
+
+    def end(self, address: str) -> None:
+        """Clear an address that has been reached or is no longer needed."""
+        self.faults.end(address)
+        self._refused_at.pop(address, None)
+        if address in self._probes:
+            self._probes.pop(address).cancel()
+
+    def current(self) -> dict[str, str]:
+        """Return the reason for each address at which a running process has just refused us."""
+        since = time.monotonic() - REFUSAL_VALID_S
+        faults = self.faults.all()
+        return {a: faults[a] for a, at in self._refused_at.items() if at > since and a in faults}
+
+    def close(self) -> None:
+        """Cancel the probes."""
+        for address in list(self._probes):
+            self.end(address)
