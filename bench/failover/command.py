@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from bench.failover import comparison, pages
+from bench.failover import comparison, hosts, pages
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, CellSamples, Picture, metrics_of
@@ -41,9 +41,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--network", choices=("namespaces", "proxies"),
         default="namespaces" if can_make_networks() else "proxies",
         help="how to create partitions (namespaces as root, otherwise proxies)")  # fmt: skip
-    add("--jobs", type=flags.above(0), default=JOBS_PER_CORE * (os.cpu_count() or 1), metavar="N",
+    add("--jobs", type=flags.above(0), metavar="N",
         help=f"parallel clusters ({JOBS_PER_CORE} per core); short gaps run alone")  # fmt: skip
-    add("--rounds", type=flags.above(0), default=10, metavar="N", help="per level and fault (10)")
+    add("--rounds", type=flags.above(0), metavar="N", help="per level and fault (10)")
     add("--nodes", type=flags.above(2), default=3, metavar="N", help="cluster size (3)")
     add("--ttl-s", type=flags.above(0, float), metavar="S", help="lease TTL (15; 3 with --quick)")
     add("--seed", type=int, default=1, help="random seed for fault times (1)")
@@ -52,10 +52,27 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--out", type=Path, metavar="DIR", help="write failover.{json,md,svg,html} here")
     flags.add_quick(parser)
     flags.add_outputs(parser)
+    add = parser.add_argument_group(
+        "members on separate hosts",
+        f"Needs root. The defaults are {hosts.ROUNDS} rounds and {hosts.JOBS} jobs, and --out "
+        f"writes {hosts.PAGE.file}. --levels, --store and --nodes apply too.",
+    ).add_argument
+    add("--separate-hosts", nargs="?", type=flags.names(hosts.FAULTS), const=tuple(hosts.FAULTS),
+        metavar="FAULT,…", help=f"{', '.join(hosts.FAULTS)} (all)")  # fmt: skip
+    add("--presets", type=flags.names(hosts.PRESETS), default=hosts.PRESETS, metavar="NAME,…",
+        help=", ".join(hosts.PRESETS))  # fmt: skip
+    add("--soak-s", type=flags.above(0, float), metavar="S",
+        help="inject no fault: count false downings under load, at the last preset and level")  # fmt: skip
 
 
 def run(arguments: argparse.Namespace) -> int:
-    rounds = 1 if arguments.quick else arguments.rounds
+    if arguments.separate_hosts:
+        return hosts.run(arguments)
+    if arguments.soak_s or arguments.presets is not hosts.PRESETS:
+        print("--presets and --soak-s need --separate-hosts", file=sys.stderr)
+        return 2
+    arguments.jobs = arguments.jobs or JOBS_PER_CORE * (os.cpu_count() or 1)
+    rounds = 1 if arguments.quick else arguments.rounds or 10
     ttl_s = arguments.ttl_s or (QUICK_TTL_S if arguments.quick else TTL_S)
     if arguments.out is not None:
         arguments.out.mkdir(parents=True, exist_ok=True)

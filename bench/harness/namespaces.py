@@ -184,6 +184,10 @@ class Hosts:
     def heal(self, source: int, target: int) -> None:
         self._on(self._names[source], "neigh", "del", self.addresses[target], "dev", "eth0")
 
+    def plug(self, host: int, *, connected: bool) -> None:
+        """Connect a host to the bridge, or disconnect it without any notice to its peers."""
+        self._on(self._switch, "link", "set", f"p{host}", "up" if connected else "down")
+
     def close(self) -> None:
         for name in (*self._names, self._switch):
             if Path("/run/netns", name).exists():

@@ -1,0 +1,257 @@
+"""`python -m bench failover --separate-hosts`: failover when no peer shares the member's kernel.
+
+Every round starts a cluster, waits until it has settled, and injects one fault into the member that
+hosts the singleton, the shard coordinator and an entity. Rounds mostly wait, so they run
+concurrently. Only one cluster starts at a time, and none during a failover that takes milliseconds.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import queue
+import secrets
+import sys
+import tempfile
+import threading
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+
+from bench.failover.hosts_app import SINGLETON, TICK_S
+from bench.failover.hosts_cluster import HostedCluster
+from bench.harness.etcd import EtcdServer
+from bench.harness.facts import boottime_s
+from bench.harness.namespaces import Hosts, NotPossibleError, can_make_networks
+from bench.harness.processes import NotSeenError
+from bench.reporting import report
+from bench.reporting.pages import Page
+from bench.reporting.report import Metric, Row, Samples
+from node.settings.model import Settings
+
+FAULTS = {
+    "supervised": "Process killed under the supervisor",
+    "killed": "Process killed, no supervisor",
+    "killed-async": "The same, with `async` handlers",
+    "lost": "Machine lost",
+}
+LEVELS = {"none": "none", "downing": "downing", "lease": "downing+lease"}
+PRESETS = ("lan", "fast")
+ROUNDS, JOBS, JOBS_MAX = 3, 8, 24
+SETTLE_PROBES = 10  # a new member probes slowly at first
+FAILOVER_TIMEOUT_S = 60.0
+SOAK_ASKS = 4  # per member, entity and tick
+PAGE = Page(
+    "failover-hosts.md",
+    "Failover between separate hosts",
+    "[Benchmarks](../../docs/benchmarks.md#members-on-separate-hosts) describes the method.",
+)
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One cell of the table."""
+
+    preset: str
+    fault: str
+    level: str
+
+    def metric(self, what: str) -> str:
+        return f"{self.preset}_{self.fault}_{self.level}_{what}_s".replace("-", "_")
+
+    @property
+    def target_s(self) -> float | None:
+        """The upper bound of the gap, if it has one."""
+        if self.fault == "supervised":
+            return 0.5
+        if self.preset == "fast":
+            return {"downing": 3.0, "lease": 5.0}.get(self.level)
+        return 3.0 if self.level == "downing" and self.fault != "lost" else None
+
+    def metrics(self) -> list[Metric]:
+        overlap_s = None if self.level == "none" else 0.0
+        return [
+            Metric(self.metric("singleton"), "s", target=self.target_s),
+            Metric(self.metric("entity"), "s", target=self.target_s),
+            Metric(self.metric("overlap"), "s", target=overlap_s, by_worst=True),
+        ]
+
+
+class Site:
+    """The hosts of `jobs` clusters, and the lease store and key that they share."""
+
+    def __init__(self, directory: Path, hosts: Hosts, nodes: int, store: str) -> None:
+        self.quiet = threading.Lock()  # held while a cluster starts
+        self._directory = directory
+        self._hosts = hosts
+        self._store = store
+        self._key = directory / "cluster.key"
+        self._key.touch(0o600)
+        self._key.write_text(f"{secrets.token_hex(32)}\n")
+        self._free: queue.SimpleQueue[range] = queue.SimpleQueue()
+        for first in range(1, len(hosts.addresses), nodes):  # host 0 has the store
+            self._free.put(range(first, first + nodes))
+
+    @contextlib.contextmanager
+    def cluster(self) -> Iterator[HostedCluster]:
+        """Yield a cluster on free hosts, before its start."""
+        numbers = self._free.get_nowait()
+        directory = Path(tempfile.mkdtemp(prefix="c", dir=self._directory))
+        try:
+            with HostedCluster(directory, self._hosts, numbers) as cluster:
+                yield cluster
+        finally:
+            self._free.put(numbers)
+
+    def flags(self, preset: str, level: str) -> list[str]:
+        flags = ["--preset", preset, "--protection", LEVELS[level], "--insecure"]
+        return flags + (["--lease", self._store] if level == "lease" else [])
+
+
+@contextlib.contextmanager
+def open_site(jobs: int, nodes: int, store: str) -> Iterator[Site]:
+    """Create the hosts and start the store. Raises `NotPossibleError`."""
+    if not can_make_networks():
+        raise NotPossibleError("separate hosts need root, iproute2 and util-linux")
+    with contextlib.ExitStack() as stack:
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="tenure-hosts-")))
+        hosts = stack.enter_context(Hosts(1 + jobs * nodes))
+        url = f"sqlite://{directory}/leases.db"
+        if store == "etcd":
+            address, prefix = hosts.addresses[0], hosts.prefix(0)
+            server = EtcdServer(directory, "etcd", 2379, 2380, address=address, prefix=prefix)
+            stack.callback(server.kill)
+            server.start([server])
+            with hosts.inside(0):
+                server.wait()
+            url = server.url.replace("http", "etcd")
+        yield Site(directory, hosts, nodes, url)
+
+
+def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
+    """Run one round. `phase`, from 0 to 1, places the fault between two renewals of a lease."""
+    settings = Settings(preset=cell.preset)
+    flags = site.flags(cell.preset, cell.level)
+    is_supervised = cell.fault == "supervised"
+    with site.cluster() as cluster:
+        with site.quiet:
+            flags += ["--processes", "1"] if is_supervised else []
+            cluster.start(flags, awaits=cell.fault == "killed-async")
+        settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
+        cluster.wait_until(boottime_s() + settle_s + phase * settings.lease_ttl_s / 3)
+        with site.quiet if is_supervised else contextlib.nullcontext():
+            cluster.poll()
+            old = {name: span for name, span in cluster.latest().items() if span.member == "m0"}
+            if SINGLETON not in old or len(old) < 2:
+                raise NotSeenError(f"m0 hosts only {sorted(old)}")
+            inject = {"supervised": cluster.kill_supervised, "lost": cluster.lose}
+            inject.get(cell.fault, cluster.kill)()
+
+            def has_moved() -> bool:
+                return all(cluster.latest()[name] is not span for name, span in old.items())
+
+            cluster.wait("the successors run", has_moved, FAILOVER_TIMEOUT_S)
+        gaps = {name: cluster.latest()[name].first_s - span.last_s for name, span in old.items()}
+        singleton_s = gaps.pop(SINGLETON)
+        return {
+            cell.metric("singleton"): singleton_s,
+            cell.metric("entity"): max(gaps.values()),
+            cell.metric("overlap"): cluster.overlap_s(),
+        }
+
+
+def measure_all(site: Site, cells: Sequence[Cell], rounds: int, jobs: int) -> list[Row]:
+    """Run the rounds of all cells, `jobs` at a time, and return their rows."""
+    samples = Samples()
+    pool = ThreadPoolExecutor(jobs)
+    try:
+        with report.progress("rounds", len(cells) * rounds) as advance:
+            started = [
+                (cell, pool.submit(measure, site, cell, (number + 0.5) / rounds))
+                for number in range(rounds)
+                for cell in cells
+            ]
+            for cell, future in started:
+                names = [metric.name for metric in cell.metrics()]
+                samples.expect(*names)
+                try:
+                    for name, value in future.result().items():
+                        samples.add(name, value)
+                except (NotSeenError, ProcessLookupError) as error:
+                    print(f"{cell}: {error}", file=sys.stderr)
+                    samples.fail(error, *names)
+                advance()
+    finally:
+        pool.shutdown(cancel_futures=True)
+    return samples.rows([metric for cell in cells for metric in cell.metrics()])
+
+
+def soak(site: Site, preset: str, level: str, nodes: int, for_s: float) -> list[Row]:
+    """Keep a cluster under load without a fault, and count what it took for one."""
+    with site.cluster() as cluster:
+        cluster.start(site.flags(preset, level), asks=SOAK_ASKS)
+        cluster.wait_until(boottime_s() + for_s)
+        events = cluster.events()
+        singletons = [span for span in cluster.spans.values() if span.subject == SINGLETON]
+        load = f"{for_s:g} s with {nodes * nodes * SOAK_ASKS / TICK_S:,.0f} asks per second offered"
+        found = {
+            Metric("members_downed", "", load, 0): sum(not p.running for p in cluster.processes),
+            Metric("singleton_restarts", target=0): len(singletons) - 1,
+            Metric("overlap_s", "s", target=0): cluster.overlap_s(),
+            Metric("unreachable", note="summed over all members"): events["unreachable"],
+            Metric("suspensions", note="losses of contact"): events["authority_lost"],
+            Metric("longest_pause_s", "s", "between two steps of the singleton"): max(
+                span.longest_pause_s for span in singletons
+            ),
+        }
+        return [metric.row([value], 1) for metric, value in found.items()]
+
+
+def tables(cells: Sequence[Cell], rows: Sequence[Row]) -> list[str]:
+    """Return one Markdown table per preset, with the median gaps as `singleton / entity`."""
+    medians = {row.metric: row.median for row in rows}
+
+    def shown(cell: Cell) -> str:
+        gaps = [medians[cell.metric(what)] for what in ("singleton", "entity")]
+        return " / ".join("-" if s is None else f"{s:.{1 + (s < 1)}f}" for s in gaps) + " s"
+
+    levels = list(dict.fromkeys(cell.level for cell in cells))
+    found = []
+    for preset in dict.fromkeys(cell.preset for cell in cells):
+        heads = [LEVELS[level].replace("+", " + ") for level in levels]
+        lines = [[f"Fault (preset `{preset}`)", *heads], ["---"] * (len(levels) + 1)]
+        for fault in dict.fromkeys(cell.fault for cell in cells):
+            lines.append([FAULTS[fault], *(shown(Cell(preset, fault, each)) for each in levels)])
+        found.append("\n".join(f"| {' | '.join(line)} |" for line in lines))
+    return found
+
+
+def run(arguments: argparse.Namespace) -> int:
+    """Run the table or, with `--soak-s`, the last of the given presets and levels under load."""
+    levels = [level for level in arguments.levels if level in LEVELS] or ["lease"]
+    presets, faults, nodes = arguments.presets, arguments.separate_hosts, arguments.nodes
+    rounds = 1 if arguments.quick else arguments.rounds or ROUNDS
+    cells = [Cell(preset, fault, each) for preset in presets for fault in faults for each in levels]
+    jobs = 1 if arguments.soak_s else min(arguments.jobs or JOBS, JOBS_MAX, len(cells) * rounds)
+    try:
+        with open_site(jobs, nodes, arguments.store) as site:
+            if arguments.soak_s:
+                rows = soak(site, presets[-1], levels[-1], nodes, arguments.soak_s)
+            else:
+                rows = measure_all(site, cells, rounds, jobs)
+    except (NotPossibleError, NotSeenError) as error:
+        print(error, file=sys.stderr)
+        return 1
+    report.draw("bench failover --separate-hosts", rows, with_p95=False)
+    lead = [] if arguments.soak_s else tables(cells, rows)
+    print("\n\n".join(lead))
+    if arguments.out is not None:
+        section = "Load without faults" if arguments.soak_s else "Gaps of the singleton / an entity"
+        command = " ".join(["python -m bench", *sys.argv[1:]])
+        PAGE.write(arguments.out, section, command, rows, lead=lead)
+    settings = {
+        "presets": presets, "faults": faults, "levels": levels, "rounds": rounds, "nodes": nodes,
+        "store": arguments.store, "jobs": jobs, "soak_s": arguments.soak_s,
+    }  # fmt: skip
+    return report.publish(arguments.json, "failover-hosts", settings, rows)

@@ -1,0 +1,117 @@
+"""The application on separate hosts: `--app bench.failover.hosts_app:setup`.
+
+A singleton and a few entities append `time subject member instance` to a shared file at each step.
+The singleton steps on a timer. The entities step when they are asked, which every member does.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import os
+import secrets
+from typing import Any
+
+from bench.harness.facts import boottime_s
+from node import Actor, ActorRef, ActorSystem, Ask, TenureError, message, on
+
+# Environment variables.
+STEPS = "BENCH_STEPS"
+MEMBERS = "BENCH_MEMBERS"  # The asks begin once this many members are up.
+ASKS = "BENCH_ASKS"  # Asks per member, entity and tick.
+AWAITS = "BENCH_AWAITS"  # If set, the singleton has an async handler.
+
+SINGLETON = "singleton"
+TICK_S = 0.05
+
+_tasks: set[asyncio.Task[None]] = set()
+
+
+@message("bench.hosts.work")
+class Work(Ask[int]):
+    """Handled in one step."""
+
+
+@message("bench.hosts.tick")
+class Tick:
+    """A timer message."""
+
+
+@message("bench.hosts.wait")
+class Wait:
+    """Handled by a coroutine."""
+
+
+class Recorder(Actor):
+    """Records its start and each message."""
+
+    def __init__(self, subject: str, member: str, file: int) -> None:
+        self._about = f"{subject} {member} {secrets.token_hex(4)}"
+        self._file = file
+
+    def pre_start(self) -> None:
+        self.record()
+
+    def record(self) -> None:
+        os.write(self._file, f"{boottime_s():.4f} {self._about}\n".encode())
+
+    @on(Work)
+    def work(self, _work: Work) -> int:
+        self.record()
+        return 1
+
+
+class Ticker(Recorder):
+    """The singleton."""
+
+    def pre_start(self) -> None:
+        self.record()
+        self.context.timers.every("tick", TICK_S, Tick())
+
+    @on(Tick)
+    def tick(self, _tick: Tick) -> None:
+        self.record()
+
+
+class AwaitingTicker(Ticker):
+    """A singleton whose member needs the grace period."""
+
+    @on(Wait)
+    async def wait(self, _wait: Wait) -> None:
+        await asyncio.sleep(TICK_S)
+
+
+def setup(system: ActorSystem) -> None:
+    """Start the singleton, the sharded type and the asks."""
+    args = (system.settings.name, os.open(os.environ[STEPS], os.O_WRONLY | os.O_APPEND))
+    actor = AwaitingTicker if os.environ.get(AWAITS) else Ticker
+    system.cluster.singleton.start(type_name=SINGLETON, actor=actor, args=(SINGLETON, *args))
+    entities = system.cluster.sharding.start(type_name="entity", actor=Recorder, args=args)
+    count = int(os.environ[MEMBERS])
+    _spawn(_keep_asking(system, [entities[f"e{number}"] for number in range(count)]))
+
+
+async def _keep_asking(system: ActorSystem, entities: list[ActorRef[Any]]) -> None:
+    """Ask the entities, of which each member gets one if all are up before the first ask."""
+    while _up_count(system) < len(entities):  # noqa: ASYNC110
+        await asyncio.sleep(TICK_S)
+    while True:
+        await asyncio.sleep(TICK_S)
+        for entity in entities * int(os.environ[ASKS]):
+            _spawn(_ask(entity))
+
+
+def _up_count(system: ActorSystem) -> int:
+    view = system.cluster.view
+    return sum(member.counts for member in view.members) if view and system.ready()[0] else 0
+
+
+async def _ask(entity: ActorRef[Any]) -> None:
+    with contextlib.suppress(TenureError, TimeoutError):
+        await entity.ask(Work())
+
+
+def _spawn(work: Any) -> None:
+    task = asyncio.create_task(work)
+    _tasks.add(task)
+    task.add_done_callback(_tasks.discard)

@@ -1,0 +1,133 @@
+"""A cluster on emulated hosts, and the steps that its actors record. Requires root.
+
+Each member is PID 1 in its own network and PID namespaces and has its own boot id, so no member
+can prove the crash of another.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import signal
+import sys
+import uuid
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import combinations
+from pathlib import Path
+
+from bench.failover import hosts_app
+from bench.harness.namespaces import Hosts
+from bench.harness.processes import ProcessGroup, Tail
+
+PORT = 25520
+START_TIMEOUT_S = 90.0
+_CONTAINER = ("setpriv", "--pdeathsig", "KILL", "unshare", "--pid", "--mount-proc", "--kill-child")
+_OWN_BOOT_ID = ("sh", "-c", 'mount --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"')
+
+
+@dataclass(slots=True)
+class Span:
+    """The first and last step of one instance, and the longest time between two steps."""
+
+    subject: str
+    member: str
+    first_s: float
+    last_s: float
+    longest_pause_s: float = 0.0
+
+
+class HostedCluster(ProcessGroup):
+    """Members `m0`, `m1` and so on, on the hosts with the given `numbers`."""
+
+    poll_s = 0.05
+
+    def __init__(self, directory: Path, hosts: Hosts, numbers: Sequence[int]) -> None:
+        super().__init__(directory)
+        self.spans: dict[str, Span] = {}  # by instance, in the order of their first steps
+        self._hosts = hosts
+        self._numbers = numbers
+        self._is_unplugged = False
+        (directory / "steps").touch()
+        self._steps = Tail(directory / "steps")
+
+    def start(self, flags: Sequence[str], *, asks: int = 1, awaits: bool = False) -> None:
+        """Start the members, and wait until the singleton and all entities run."""
+        addresses = [self._hosts.addresses[number] for number in self._numbers]
+        environment = {
+            hosts_app.STEPS: str(self.directory / "steps"),
+            hosts_app.MEMBERS: str(len(addresses)),
+            hosts_app.ASKS: str(asks),
+            hosts_app.AWAITS: "1" if awaits else "",
+        }
+        for index, (number, address) in enumerate(zip(self._numbers, addresses, strict=True)):
+            name = f"m{index}"
+            boot_id = self.directory / f"{name}.boot"
+            boot_id.write_text(f"{uuid.uuid4()}\n")
+            command = (
+                *(*self._hosts.prefix(number), *_CONTAINER, *_OWN_BOOT_ID, str(boot_id)),
+                *(sys.executable, "-m", "node", "--app", f"{hosts_app.__name__}:setup"),
+                *("--cluster-name", self.directory.name, "--name", name),
+                *("--host", address, "--port", str(PORT), "--seed", f"{addresses[0]}:{PORT}"),
+                *("--history", str(self.directory / f"{name}.history"), *flags),
+            )
+            self.spawn(name, command, **environment)
+        subjects = len(addresses) + 1
+        self.wait("all actors run", lambda: len(self.latest()) == subjects, START_TIMEOUT_S)
+
+    def poll(self) -> None:
+        for line in self._steps.read():
+            stamp, subject, member, instance = line.split()
+            at_s = float(stamp)
+            span = self.spans.setdefault(instance, Span(subject, member, at_s, at_s))
+            span.longest_pause_s = max(span.longest_pause_s, at_s - span.last_s)
+            span.last_s = at_s
+
+    def latest(self) -> dict[str, Span]:
+        """Return the newest instance of each subject."""
+        return {span.subject: span for span in self.spans.values()}
+
+    def overlap_s(self) -> float:
+        """Return the longest time for which two instances of one subject both ran."""
+        pairs = combinations(self.spans.values(), 2)
+        return max([0.0, *(a.last_s - b.first_s for a, b in pairs if a.subject == b.subject)])
+
+    def events(self) -> Counter[str]:
+        """Count the events in the members' histories."""
+        files = self.directory.glob("*.history")
+        return Counter(json.loads(line)["event"] for file in files for line in Tail(file).read())
+
+    def kill_supervised(self) -> None:
+        """Kill the process of `m0` and leave its supervisor running."""
+        os.kill(_child_of(_child_of(self.processes[0].process.pid)), signal.SIGKILL)
+
+    def kill(self) -> None:
+        """Kill everything in the container of `m0`. Its host then refuses connections."""
+        os.kill(_child_of(self.processes[0].process.pid), signal.SIGKILL)
+
+    def lose(self) -> None:
+        """Disconnect the host of `m0`, and kill its container."""
+        self._is_unplugged = True
+        self._hosts.plug(self._numbers[0], connected=False)
+        self.kill()
+
+    def close(self) -> None:
+        """Kill the containers, and wait until they are empty so that the hosts can be reused."""
+        for one in self.processes:
+            if one.running:
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(_child_of(one.process.pid), signal.SIGKILL)
+                    self.wait_end(one)
+        super().close()
+        if self._is_unplugged:
+            self._hosts.plug(self._numbers[0], connected=True)
+
+
+def _child_of(pid: int) -> int:
+    for stat in Path("/proc").glob("[0-9]*/stat"):
+        with contextlib.suppress(OSError, IndexError):
+            if int(stat.read_text().rpartition(")")[2].split()[1]) == pid:
+                return int(stat.parent.name)
+    raise ProcessLookupError(f"process {pid} has no child")
