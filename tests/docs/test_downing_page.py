@@ -21,11 +21,12 @@ def test_strategy_table_lists_every_strategy_in_valid_syntax() -> None:
         assert parse(text.replace("HOST:PORT", "10.0.0.1:25520")) is not None
 
 
-@pytest.mark.parametrize("preset", ["local", "lan", "wan"])
+@pytest.mark.parametrize("preset", ["local", "lan", "wan", "fast"])
 def test_timing_table_matches_the_presets(preset: str) -> None:
     timings = Settings(preset=preset).downing_settings()
-    column = 1 if preset == "wan" else 0
-    rows = re.findall(r"(?m)^\| `--([a-z-]+)` \| (\S+) \| (\S+) \|", section(PAGE, "Timings"))
+    column = {"wan": 1, "fast": 2}.get(preset, 0)
+    row = r"(?m)^\| `--([a-z-]+)` \| (\S+) \| (\S+) \| (\S+) \|"
+    rows = re.findall(row, section(PAGE, "Timings"))
     assert {flag: values[column] for flag, *values in rows} == {
         "contact-s": f"{timings.contact_s:g}",
         "down-after-s": f"{timings.down_after_s:g}",
