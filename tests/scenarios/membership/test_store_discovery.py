@@ -14,7 +14,7 @@ from node.discovery.record import decode
 from node.testkit import StepLog, World
 from node.testkit.checkers import view_differences
 from node.testkit.subject import Subject
-from tests.support.marks import slow
+from tests.support.marks import slow, slow_after_first
 
 RECORD = "tenure/discovery"
 TTL_S = 15.0
@@ -108,7 +108,7 @@ class Replicas(World):
 # Starting
 
 
-@pytest.mark.parametrize(("seed", "nodes"), [(1, 1), (2, 2), (3, 5), (4, 5)])
+@pytest.mark.parametrize(("seed", "nodes"), [(1, 1), (2, 2), (3, 5), slow(4, 5)])
 def test_simultaneous_start(seed, nodes, caplog):
     with Replicas(seed, nodes, settings=TWO) as world:
         assert world.settle() < 6
@@ -139,7 +139,7 @@ def test_rolling_update_to_new_addresses_logs_no_warning(caplog):
     assert [r.message for r in caplog.records if r.levelno >= logging.WARNING] == []
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", slow_after_first(range(3)))
 @pytest.mark.parametrize("groups", [["a", "b", "c"], ["a b c"]])
 def test_start_after_a_graceful_stop_does_not_wait(groups, seed):
     with Replicas(seed, hosts=True) as world:
@@ -152,7 +152,7 @@ def test_start_after_a_graceful_stop_does_not_wait(groups, seed):
         world.assert_undisturbed(founders=2)
 
 
-@pytest.mark.parametrize("returning", ["a b c", "c", "b c"])
+@pytest.mark.parametrize("returning", ["b c", slow("c"), slow("a b c")])
 def test_power_loss_after_which_some_hosts_return(returning, caplog):
     with Replicas() as world:
         world.settle()
@@ -308,7 +308,7 @@ def test_forced_bootstrap_replaces_the_record_of_a_dead_cluster():
 # A replaced cluster stops
 
 
-@pytest.mark.parametrize("regains", ["store", "network", "both", "one member's store"])
+@pytest.mark.parametrize("regains", ["store", "network", slow("both"), "one member's store"])
 def test_replaced_cluster_stops_although_it_is_larger(regains):
     with Replicas(nodes="a b c d", absent="d") as world:
         world.settle()
@@ -352,7 +352,7 @@ def test_member_that_leaves_during_a_partition_does_not_mark_the_cluster_as_stop
 # Two replicas
 
 
-@pytest.mark.parametrize("then", ["stays away", "restarts", "is replaced"])
+@pytest.mark.parametrize("then", ["stays away", slow("restarts"), slow("is replaced")])
 @pytest.mark.parametrize("is_host_lost", [False, True])
 @pytest.mark.parametrize("victim", "ab")
 def test_two_replicas_survive_the_loss_of_either(victim, is_host_lost, then):
@@ -380,7 +380,7 @@ def test_two_replicas_survive_alternating_losses(seed, gap_s):
         world.assert_undisturbed()
 
 
-@pytest.mark.parametrize("downing", ["lease-majority", "keep-majority"])
+@pytest.mark.parametrize("downing", ["lease-majority", slow("keep-majority")])
 @pytest.mark.parametrize("status", [Status.JOINING, Status.UP])
 def test_replica_whose_peer_is_lost_during_its_join_ends_in_a_working_cluster(status, downing):
     with Replicas(
@@ -472,5 +472,5 @@ def play(seed, *, may_isolate):
 @pytest.mark.parametrize("may_isolate", [False, True])
 @pytest.mark.parametrize("first", [0, slow(1000), slow(2000), slow(3000), slow(4000)])
 def test_random_faults_end_in_one_cluster(first, may_isolate, how_many):
-    for seed in range(first, first + how_many(short=3, long=200)):
+    for seed in range(first, first + how_many(short=2, long=200)):
         play(seed, may_isolate=may_isolate)
