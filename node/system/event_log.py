@@ -135,7 +135,8 @@ class EventLog:
             case ContactChanged(held=True):
                 self._both(INFO, "authority_gained", event.explain)
             case ContactChanged():
-                self._both(WARNING, "authority_lost", event.explain)
+                # In a healthy join, contact ends early until the new voter has replied.
+                self._both(INFO if event.is_early else WARNING, "authority_lost", event.explain)
             case DowningDecided():
                 detail = f"{event.kind}: {_addresses(event.downed) or 'nobody'}: {event.explain}"
                 self._both(WARNING, "downing_decided", detail)
