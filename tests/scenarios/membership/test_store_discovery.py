@@ -235,7 +235,7 @@ def test_cluster_that_is_cut_off_from_the_store_admits_a_joiner():
         world.assert_undisturbed()
 
 
-@pytest.mark.parametrize("damage", ["deleted", "released", "garbage", "older cluster"])
+@pytest.mark.parametrize("damage", ["deleted", "older cluster", slow("released"), slow("garbage")])
 def test_cluster_restores_its_record_before_a_starting_process_claims_it(damage):
     with Replicas(absent="c") as world:
         world.settle()
@@ -353,7 +353,7 @@ def test_member_that_leaves_during_a_partition_does_not_mark_the_cluster_as_stop
 
 
 @pytest.mark.parametrize("then", ["stays away", slow("restarts"), slow("is replaced")])
-@pytest.mark.parametrize("is_host_lost", [False, True])
+@pytest.mark.parametrize("is_host_lost", [True, slow(False)])
 @pytest.mark.parametrize("victim", "ab")
 def test_two_replicas_survive_the_loss_of_either(victim, is_host_lost, then):
     with Replicas(nodes="a b", settings=TWO, hosts=True) as world:
@@ -397,7 +397,7 @@ def test_replica_whose_peer_is_lost_during_its_join_ends_in_a_working_cluster(st
         world.run_until(lambda: world.hosts == ["b"], within_s=4 * TTL_S)
 
 
-@pytest.mark.parametrize("isolated", "ab")
+@pytest.mark.parametrize("isolated", slow_after_first("ab"))
 def test_of_two_partitioned_replicas_the_one_that_reaches_the_store_survives(isolated):
     with Replicas(nodes="a b", settings=TWO, hosts=True) as world:
         world.settle()
