@@ -28,7 +28,7 @@ from node.management.auth import read_token
 from node.management.server import HttpServer
 from node.settings.loader import service_variables
 from node.settings.model import Settings
-from node.tuning import tune_process
+from node.tuning import limit_collection_pauses, tune_process
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
@@ -141,6 +141,7 @@ async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> 
         if application is not None:
             await set_up(application, settings.app or "", system, signals)
         tune_process()
+        limit_collection_pauses(system.runtime)
 
     loop = asyncio.get_running_loop()
     opening = loop.create_task(

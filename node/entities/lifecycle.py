@@ -16,12 +16,14 @@ from gossip.membership import NodeId
 from node.actors.ask import RemoteAsk
 from node.actors.authority import Authority
 from node.actors.cell import Cell
+from node.actors.gating.hook import GATED_CELL
 from node.actors.hand_over import HandOver
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
 from node.actors.supervision import PASSIVATED, StopCause, StopReason
 from node.entities.buffer import ShardBuffer
 from node.entities.entity import PREFIX, Buffered, Entity, Kind, LocalShard, escaped, unescaped
+from node.entities.pacing import Job, Pacer
 from node.entities.passivation import Passivation
 from node.entities.remembering import Remembering
 from sharding.settings import ShardingSettings
@@ -70,6 +72,8 @@ class EntityLifecycle:
         self._ended_why: dict[Entity, str] = {}  # for entities that wait for a restart
         # The first message that an entity handed back, and whether it did so twice in a row.
         self._handed_back: dict[Entity, tuple[Delivery, bool]] = {}
+        self._restores, self._stops = Pacer(runtime), Pacer(runtime)
+        self._may_drain = True
         self._are_daemons = False
         self._is_closed = False
 
@@ -124,11 +128,14 @@ class EntityLifecycle:
         task = asyncio.current_task()
         if delivery.asker is None or task is None or delivery.path in shard.overtakable:
             return False
-        if not any(cell.runs_in(task) for cell in shard.cells()):
+        if not self._is_entitys_task(shard, task):
             return False  # the shard does not wait for the asker
         entity = shard.entities.get(entity_id)
         if entity is not None:
-            self._hold_for(entity, None, delivery)  # `_drain_held` handles it
+            if entity.closed:
+                self._hold_for(entity, None, delivery)  # `_drain_held` handles it
+            else:
+                entity.put(delivery)  # its turn to stop has not come yet
             return True
         if self._needs_storing(shard, entity_id):
             return False  # only the shard's next host may store it
@@ -139,6 +146,14 @@ class EntityLifecycle:
         entity.put(delivery)
         self._runtime.stop(entity.cell.ref, _MOVED)
         return True
+
+    def _is_entitys_task(self, shard: LocalShard, task: asyncio.Task[object]) -> bool:
+        """Return whether the current task runs a handler or hook of one of the shard's entities."""
+        cell = GATED_CELL.get()
+        if cell is None or not cell.runs_in(task):
+            return False
+        entity = shard.entities.get(unescaped(cell.path.removeprefix(self._prefix)))
+        return entity is not None and entity.cell is cell
 
     def _hold_for(self, entity: Entity, node: NodeId | None, delivery: Delivery) -> None:
         if self._buffer.reserve(delivery):
@@ -180,17 +195,20 @@ class EntityLifecycle:
             self.create(shard, str(number))
         self._opened(number)
         if remembered:
-            self._restore(shard, sorted(remembered))
+            self._restores.add(self._restore(shard, sorted(remembered), 0))
 
-    def _restore(self, shard: LocalShard, ids: list[str]) -> None:
+    def _restore(self, shard: LocalShard, ids: list[str], first: int) -> Job:
         """Start remembered entities in batches. A message starts its entity sooner."""
-        shard.restore = None
-        for entity_id in ids[:RESTORED_TOGETHER]:
+        shard.restore, end = None, first + RESTORED_TOGETHER
+        for entity_id in ids[first:end]:
+            if shard.closing:
+                return
             if entity_id in shard.remembered and entity_id not in shard.entities:
                 self.create(shard, entity_id)
-        if rest := ids[RESTORED_TOGETHER:]:
-            loop = self._runtime.loop
-            shard.restore = loop.call_later(RESTORE_PAUSE_S, self._restore, shard, rest)
+            yield None
+        if end < len(ids) and not shard.closing:
+            rest = self._restore(shard, ids, end)
+            shard.restore = self._runtime.loop.call_later(RESTORE_PAUSE_S, self._restores.add, rest)
 
     def close_shard(self, number: int, force_after_s: float) -> None:
         """Stop a shard's entities, which may drain their mailboxes for `force_after_s`."""
@@ -201,21 +219,33 @@ class EntityLifecycle:
             self._closed(number)
             return
         at_once = force_after_s <= 0.0
-        shard.closing, shard.drains = True, not at_once
+        shard.closing, shard.drains = True, self._may_drain and not at_once
         if shard.restore is not None:
             shard.restore.cancel()
         if at_once:
             shard.remembered.clear()  # the other host now owns the stored ids
         self._closing[number] = shard
-        reason = _DISPLACED if at_once else _MOVED
+        if at_once:
+            self.abort_shard(number)  # not paced, because no further handler may run
+        self._stops.add(self._stop_entities(shard, force_after_s))
+
+    def _stop_entities(self, shard: LocalShard, force_after_s: float) -> Job:
+        """Stop a closing shard's entities. Its time to drain begins after the last request."""
         for entity in list(shard.entities.values()):
-            if entity.cell is None:
-                self._remove(entity)
+            cell = entity.cell
+            if cell is None:
+                if shard.entities.get(entity.id) is entity:
+                    self._remove(entity)
+            elif shard.drains:
+                cell.order_stop(_MOVED)
             else:
-                self._runtime.stop(entity.cell.ref, reason, at_once=at_once)
+                cell.stop_without_drain(_MOVED)
+            yield cell
+        if self._closing.get(shard.number) is not shard:
+            return  # its last entity has ended meanwhile
         if not shard.entities:
             self._shard_emptied(shard)
-        elif not at_once:
+        elif force_after_s > 0.0:
             shard.force = self._runtime.loop.call_later(force_after_s, self._end_drain, shard)
 
     def is_closing(self, number: int) -> bool:
@@ -232,10 +262,12 @@ class EntityLifecycle:
 
     def end_drains(self) -> None:
         """Stop the entities of closing shards, and their children, after the current message."""
+        self._may_drain = False
         for shard in list(self._closing.values()):
             shard.drains = False
             for cell in shard.cells():
-                cell.stop_without_drain(_MOVED)
+                if cell.closed:  # `_stop_entities` has yet to reach the others
+                    cell.stop_without_drain(_MOVED)
 
     def _end_drain(self, shard: LocalShard) -> None:
         """Forward the unhandled messages, and give current handlers their stop timeout."""
@@ -418,6 +450,8 @@ class EntityLifecycle:
         if self._remembering is not None:
             self._remembering.close()
         self.passivation.close()
+        self._restores.close()
+        self._stops.close()
         for restart in self._restarts:
             restart.cancel()
         held = []

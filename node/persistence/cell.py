@@ -631,7 +631,7 @@ class PersistentCell(Cell):
 
     def _terminated(self, error: BaseException | None) -> None:
         self.writer.close()
-        self._state = None
+        self._state = self._book = None
         self._persistence.unregister(self)
         super()._terminated(error)
 

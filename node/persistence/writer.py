@@ -181,6 +181,7 @@ class StreamWriter:
             self._timer = runtime.loop.call_later(runtime.stop_timeout_s, check)
 
     def close(self) -> None:
-        """Cancel the timer of `limit_waits`."""
+        """Cancel the timer of `limit_waits`, and drop the references to the actor."""
+        self._turn = self._stalled = lambda: None
         if self._timer is not None:
             self._timer.cancel()

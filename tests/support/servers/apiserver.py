@@ -67,7 +67,9 @@ class ApiServer:
         return self
 
     def _start(self, key: Path, tokens: Path) -> None:
-        certificate, certificate_key = self.authority.issue("apiserver", "/CN=apiserver", self.address)
+        certificate, certificate_key = self.authority.issue(
+            "apiserver", "/CN=apiserver", self.address
+        )
         self._command = [
             program(),
             f"--etcd-servers={self.etcd.servers[0].url}",
