@@ -18,6 +18,7 @@ from bench.lease import load as lease_load
 from bench.messaging import command as messaging
 from bench.partition import command as partition
 from bench.persistence import command as persistence
+from bench.scale import command as scale
 from bench.sharding import command as sharding
 
 # Each module defines `add_arguments(parser)` and `run(arguments) -> exit code`.
@@ -30,6 +31,7 @@ BENCHMARKS = {
     "lease-load": (lease_load, "leases lost while running many leased singletons"),
     "failover": (failover, "failover time for each protection level and fault"),
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
+    "scale": (scale, "join, rebalance, leave and crash with many entities and shards"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
 }
 

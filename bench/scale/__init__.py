@@ -1,0 +1,1 @@
+"""Join, rebalance, leave and crash with many entities and shards."""
