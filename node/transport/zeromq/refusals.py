@@ -46,7 +46,7 @@ class Refusals:
         elif value in (errno.EPIPE, errno.ECONNRESET):
             self.faults.suspect(address, broken_off(address, own_key, shared))
             is_idle = address not in self._probes and len(self._probes) < _PROBES_MAX
-            if is_idle and address in self.faults.all():
+            if peer.uid and is_idle and address in self.faults.all():
                 self._probes[address] = self._loop.create_task(self._confirm(peer))
 
     async def _confirm(self, peer: NodeId) -> None:
@@ -75,7 +75,7 @@ class Refusals:
             self._probes.pop(address).cancel()
 
     def current(self) -> dict[str, str]:
-        """Return the reason for each address at which a running process has just refused us."""
+        """Return the reason for each address at which a running member has just refused us."""
         since = time.monotonic() - REFUSAL_VALID_S
         faults = self.faults.all()
         return {a: faults[a] for a, at in self._refused_at.items() if at > since and a in faults}
