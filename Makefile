@@ -41,7 +41,7 @@ unexport PYTHONDONTWRITEBYTECODE
 	test test-all test-rest test-uvloop test-slow test-stock-loop test-python313 test-long \
 	test-style test-etcd test-kubernetes compile-tests \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
-	bench-persistence-faults bench-persistence-speed
+	bench-scale bench-persistence-faults bench-persistence-speed
 
 help:
 	@echo 'make setup            create .venv with all dependencies'
@@ -60,6 +60,7 @@ help:
 	@echo 'make bench-lease      lease cost, takeovers, pauses and outages on SQLite'
 	@echo 'make bench-failover   each protection level against each fault, in $$(FAILOVER_OUT)'
 	@echo 'make bench-sharding   entity cost, rolling restarts, crashes and a lost lease'
+	@echo 'make bench-scale      join, rebalance, leave and crash with up to a million entities'
 	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar measures those too'
 	@echo 'make bench-persistence-faults  kills, pauses, partitions and PostgreSQL crashes'
 	@echo 'make bench-persistence-speed   writes, replay and memory; PEERS=all compares them'
@@ -154,6 +155,9 @@ bench-failover: $(STAMP)
 
 bench-sharding: $(STAMP)
 	$(BIN)/python -m bench sharding --json $(SHARDING_JSON)
+
+bench-scale: $(STAMP)
+	$(BIN)/python -m bench scale $(PAGE)
 
 bench-messaging: $(STAMP)
 	$(BIN)/python -m bench messaging $(if $(PEERS),--peers $(PEERS)) --json $(MESSAGING_JSON) $(PAGE)

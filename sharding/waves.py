@@ -15,7 +15,7 @@ from gossip.membership import NodeId
 from sharding.shard_index import ShardIndex
 
 WAVE_MIN = 16
-WAVE_PARTS = 32  # a wave is this part of all shards, and at least `WAVE_MIN`
+WAVE_PARTS = 64  # a wave is this part of all shards, and at least `WAVE_MIN`
 STALL_S = 0.5
 
 

@@ -30,6 +30,7 @@ from sharding.settings import ShardingSettings
 
 RESTART_S, RESTART_MAX_S = 1.0, 30.0
 RESTORED_TOGETHER, RESTORE_PAUSE_S = 100, 0.05  # batches of a shard's remembered entities
+MEMBER_ENTITIES_MAX, SHARD_ENTITIES_MAX = 1_000_000, 20_000  # more still run, with a warning
 _MOVED = StopReason(StopCause.HANDED_OVER, "its shard moves")
 _DISPLACED = StopReason(StopCause.HANDED_OVER, "another node has its shard")
 
@@ -74,6 +75,7 @@ class EntityLifecycle:
         self._handed_back: dict[Entity, tuple[Delivery, bool]] = {}
         self._restores, self._stops = Pacer(runtime), Pacer(runtime)
         self._may_drain = True
+        self._warnings: set[str] = set()
         self._are_daemons = False
         self._is_closed = False
 
@@ -305,6 +307,8 @@ class EntityLifecycle:
         """Add an entity. A remembered one starts only after its id is in the store."""
         entity = shard.entities[entity_id] = Entity(entity_id, shard)
         self.entity_count += 1
+        if len(shard.entities) > SHARD_ENTITIES_MAX or self.entity_count > MEMBER_ENTITIES_MAX:
+            self._warn_of_size(shard)
         self.passivation.track(entity)
         if self._remembering is not None and entity_id not in shard.remembered:
             stored = functools.partial(self._stored, entity)
@@ -313,6 +317,17 @@ class EntityLifecycle:
             self._spawn(entity)
         self.passivation.evict()
         return entity
+
+    def _warn_of_size(self, shard: LocalShard) -> None:
+        if self.entity_count > MEMBER_ENTITIES_MAX:
+            limit = MEMBER_ENTITIES_MAX
+            text = "this member has too many entities; add members, or set entities_max"
+        else:
+            limit = SHARD_ENTITIES_MAX
+            text = "a shard has too many entities to move before asks time out; use more shards"
+        if text not in self._warnings:
+            self._warnings.add(text)
+            self._runtime.log(text, self._prefix[:-1], shard=shard.number, limit=limit)
 
     def _stored(self, entity: Entity) -> None:
         entity.shard.remembered.add(entity.id)

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from bench.harness.processes import spawn
+from bench.scale.command import metrics as metrics_of_scale
 from bench.sharding.results import METRICS as METRICS_OF_SHARDING
 
 METRICS = {
@@ -125,3 +126,14 @@ def test_quick_sharding_run_reports_every_metric(tmp_path: Path) -> None:
     assert {metric for metric, row in rows.items() if row["max"] == 0} == SHARDING_ZERO
     assert rows["shard_spread"]["max"] <= 1.1
     assert "Smoke test" in (out / "sharding.md").read_text()
+
+
+@pytest.mark.slow
+def test_quick_scale_run_reports_every_metric(tmp_path: Path) -> None:
+    result, log = tmp_path / "scale.json", tmp_path / "log"
+    command = [sys.executable, "-m", "bench", "scale", "--entities", "600", "--shards", "6"]
+    command += ["--factor", "1", "--asks-per-s", "200", "--json", str(result)]
+    assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
+    rows = {row["metric"]: row for row in json.loads(result.read_text())["rows"]}
+    assert set(rows) == {f"1x {metric.name}" for metric in metrics_of_scale()}
+    assert rows["1x leave_hooks_missed"]["max"] == 0

@@ -7,7 +7,7 @@ import pytest
 
 from node import Actor, Ask, Settings, message, on
 from node.actors.cell import Cell
-from node.entities import pacing, remembering
+from node.entities import lifecycle, pacing, remembering
 from node.entity_stores.store import MemoryEntityStore
 from node.testkit import World
 from sharding.settings import shard_of
@@ -150,3 +150,12 @@ def test_entity_that_waits_for_its_turn_to_stop_replies_to_its_shard():
         assert world.run(ask_while_stopping(), node="a")
         world.run_until(lambda: len(world.saved) == COUNT)
         assert len(world.started) == COUNT
+
+
+@pytest.mark.parametrize("limit", ["MEMBER_ENTITIES_MAX", "SHARD_ENTITIES_MAX"])
+def test_entities_beyond_a_limit_run_with_one_warning(monkeypatch, caplog, limit):
+    monkeypatch.setattr(lifecycle, limit, 5)
+    with Items(shard_count=1) as world:
+        world.fill(20)
+    (record,) = [each for each in caplog.records if "too many entities" in each.message]
+    assert limit.partition("_")[0].lower() in record.message
