@@ -68,7 +68,7 @@ class Gate:
         self.grace_limit_s = math.inf
         self.request_grace: Callable[[], object] | None = None
         self.watchers: dict[Callable[[], None], None] = {}  # called after each `extend`
-        self._waiting: list[tuple[float, asyncio.Future[None]]] = []
+        self._waiting: dict[asyncio.Future[None], float] = {}  # the deadline that each needs
         self._ready = ready
         self._count = count
         self._held: dict[Callable[[], None], None] = {}
@@ -78,8 +78,9 @@ class Gate:
         self.until = until
         for watcher in list(self.watchers):
             watcher()
-        if self._waiting:
-            self._waiting = [each for each in self._waiting if not self._notify(*each)]
+        for waiting, needed in self._waiting.items():
+            if self.until >= needed and not waiting.done():
+                waiting.set_result(None)
         if self._held and self.is_open(self.clock()):
             held, self._held = self._held, {}
             for resume in held:
@@ -101,16 +102,11 @@ class Gate:
         if self.until >= until:
             return
         waiting: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-        self._waiting.append((until, waiting))
+        self._waiting[waiting] = until
         try:
             await waiting
         finally:
-            self._waiting = [each for each in self._waiting if each[1] is not waiting]
-
-    def _notify(self, until: float, waiting: asyncio.Future[None]) -> bool:
-        if self.until >= until and not waiting.done():
-            waiting.set_result(None)
-        return waiting.done()
+            del self._waiting[waiting]
 
     def is_open(self, now: float) -> bool:
         """Return whether a step may start at `now`."""

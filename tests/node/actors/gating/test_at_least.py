@@ -112,7 +112,7 @@ async def test_cancelled_waiter_is_removed() -> None:
     task.cancel()
     with pytest.raises(asyncio.CancelledError):
         await task
-    assert gate._waiting == []
+    assert gate._waiting == {}
 
 
 async def test_prove_renews_the_lease_in_its_store() -> None:
