@@ -26,7 +26,7 @@ class HandshakeTracker:
     - "foreign": it did not speak ZMTP 3, like an HTTP client.
 
     A connection that the peer closes before its handshake is not reported: it is a liveness probe.
-    Nor is one that expects another key while `is_rotating()`: its peer then tries the next key.
+    Nor is one that expects another key if `has_had_other_keys()`: its peer is out of date.
     """
 
     def __init__(
@@ -35,9 +35,9 @@ class HandshakeTracker:
         refuse: Callable[[str, str], None],
         *,
         has_keys: bool,
-        is_rotating: Callable[[], bool] = lambda: False,
+        has_had_other_keys: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._is_rotating = is_rotating
+        self._has_had_other_keys = has_had_other_keys
         self._half_open_max = half_open_max
         self._refuse = refuse
         self._silent_bytes = SILENT_BYTES_CURVE if has_keys else SILENT_BYTES
@@ -71,7 +71,7 @@ class HandshakeTracker:
         elif event & HANDSHAKE_FAILED:
             # libzmq reports the disconnect directly after the failure.
             self._handshake_failed = True
-            if value == zmq.PROTOCOL_ERROR_ZMTP_CRYPTOGRAPHIC and self._is_rotating():
+            if value == zmq.PROTOCOL_ERROR_ZMTP_CRYPTOGRAPHIC and self._has_had_other_keys():
                 return
             # The authenticator has already counted an untrusted key.
             if value not in _CLOSED_BY_PEER and event != zmq.EVENT_HANDSHAKE_FAILED_AUTH:

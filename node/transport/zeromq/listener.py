@@ -106,7 +106,7 @@ class Listener:
         turn_end: Callable[[], None],
         on_hello: Callable[[Hello], None],
         authorise: Callable[[Hello, bytes], HelloRefusal | None] | None,
-        is_rotating: Callable[[], bool] = lambda: False,
+        has_had_other_keys: Callable[[], bool] = lambda: False,
     ) -> None:
         self._lane = lane
         self._context = context
@@ -124,7 +124,7 @@ class Listener:
             limits.half_open_max,
             self._refuse,
             has_keys=authorise is not None,
-            is_rotating=is_rotating,
+            has_had_other_keys=has_had_other_keys,
         )
         self._port = 0
         self._introduced: OrderedDict[bytes, _Connection] = OrderedDict()

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.transport.dial_faults import FAULTS_MAX, DialFaults, broken_off, handshake_fault
+from node.transport.interface import Lane
 from node.transport.zeromq.probe import probe
 
 if TYPE_CHECKING:
@@ -30,7 +31,7 @@ class Refusals:
         self._refused_at: dict[str, float] = {}
         self._probes: dict[str, asyncio.Task[None]] = {}
 
-    def failed(self, peer: NodeId, event: int, value: int) -> None:
+    def failed(self, lane: Lane, peer: NodeId, event: int, value: int) -> None:
         """Record the monitor event of a failed handshake. Event 0 means that no key is known."""
         security, address = self._security, peer.address
         if event == 0:
@@ -43,6 +44,8 @@ class Refusals:
         if why is not None:
             self.faults.note(address, why)
             self._refused(address)
+        elif shared and lane is Lane.DATA:
+            return  # each process has its own data key, so the peer has probably restarted
         elif value in (errno.EPIPE, errno.ECONNRESET):
             self.faults.suspect(address, broken_off(address, own_key, shared))
             is_idle = address not in self._probes and len(self._probes) < _PROBES_MAX

@@ -74,9 +74,13 @@ class Security:
         """The fingerprints of the cluster keys; empty without any."""
         return fingerprints(self._shared.keys)
 
-    @property
-    def is_rotating(self) -> bool:
-        """Whether there are several cluster keys, or a key directory besides one."""
+    def has_had_other_keys(self, lane: Lane) -> bool:
+        """Return whether a healthy peer may expect another key of this lane's listener.
+
+        That is the case during a rotation or a migration, and if each process has its own data key.
+        """
+        if lane is Lane.DATA:
+            return bool(self._shared.keys)
         return len(self._shared.keys) + (self._keys is not None) > 1
 
     # Lifecycle

@@ -179,7 +179,7 @@ class ZmqTransport:
             turn_end=self._turn_end,
             on_hello=self._on_introduced,
             authorise=None if security is None else security.introduced,
-            is_rotating=lambda: security is not None and security.is_rotating,
+            has_had_other_keys=lambda: security is not None and security.has_had_other_keys(lane),
         )
         payload_bytes_max = (
             self._frame_bytes_max if lane is Lane.DATA else limits.control_frame_bytes_max
@@ -273,7 +273,7 @@ class ZmqTransport:
             "links_max": limits.links_max,
             "open_max": limits.control_links_max if lane is Lane.CONTROL else None,
             "dial_keys": None if security is None else partial(security.dial_keys, lane),
-            "refused": self._refusals.failed,
+            "refused": partial(self._refusals.failed, lane),
             "connected": partial(self._connected, lane),
             "lost": lambda peer: inbox.link_lost(peer, lane),
         }

@@ -39,12 +39,13 @@ def quick_polls(monkeypatch):
 class Peer:
     """An open transport with a mount of its own."""
 
-    def __init__(self, mount, uid, secrets, directory, port):
+    def __init__(self, mount, uid, secrets, directory, port, data_port):
         self.mount, self.inbox, self.sent = mount, RecordingInbox(), 0
         self.key = ClusterKey(mount_secret(mount, *secrets)) if secrets else None
         self.transport = ZmqTransport(
             HOST,
             port,
+            data_port,
             loop=asyncio.get_running_loop(),
             cluster_key=self.key,
             keys=directory and KeyDirectory(directory),
@@ -89,8 +90,9 @@ class Peer:
 async def peers(tmp_path):
     made = []
 
-    async def start(*secrets, directory=None, port=0):
-        peer = Peer(tmp_path / f"mount-{len(made)}", len(made) + 1, secrets, directory, port)
+    async def start(*secrets, directory=None, port=0, data_port=0):
+        mount = tmp_path / f"mount-{len(made)}"
+        peer = Peer(mount, len(made) + 1, secrets, directory, port, data_port)
         made.append(peer)
         await peer.transport.bind()
         peer.id = peer.id._replace(port=peer.transport.control_port)
@@ -203,7 +205,23 @@ async def test_a_forwarder_without_a_process_behind_it_is_not_a_refusal(tmp_path
         await until(has_retried)
 
 
-async def test_migration_from_key_directories_and_back(tmp_path):
+async def test_a_restart_at_the_same_ports_is_not_a_refusal(tmp_path):
+    """The new process has another data key, and the old one is still a member."""
+    async with peers(tmp_path) as start:
+        port, data_port = free_ports(2)
+        a, b = await start(OLD), await start(OLD, port=port, data_port=data_port)
+        await a.exchanges_with(b)
+        await b.transport.close()
+        await until(lambda: (b.id, Lane.DATA) in a.inbox.lost)
+        successor = await start(OLD, port=port, data_port=data_port)
+        send_data(a.transport, b.id, b"for the old process")
+        await until(lambda: a.inbox.dropped)
+        assert not a.transport.dial_faults()
+        assert not successor.inbox.refused
+        assert not successor.inbox.data
+
+
+async def test_migration_from_key_directories(tmp_path):
     """At each step, a node talks to those of the step before, whichever dials first."""
     ports = free_ports(4)
     directories = [key_directory(tmp_path / str(port), port=port) for port in ports[:3]]
