@@ -14,12 +14,15 @@ from node.actors.runtime import Runtime
 from node.cluster.api import instance_id
 from node.member_names import LOGGED
 from node.settings.model import Settings
+from node.system.delayed_warning import DelayedWarning
 from node.system.history import History
 from sharding.events import RegionNotAdmitted, ShardsMoved, ShardsNotProven, TermBegan
 from singleton import events as singleton
 from singleton.machine import STATE_BYTES_MAX
 
 logger = logging.getLogger(__name__)
+
+UNSUITABLE_AFTER_S = 60.0  # a rolling update passes through sizes that a strategy dislikes
 
 
 class EventLog:
@@ -29,6 +32,8 @@ class EventLog:
         self._settings = settings
         self._runtime = runtime
         self._tokens = tokens
+        self._suspended = DelayedWarning(runtime.loop, settings.downing_settings().contact_s)
+        self._unsuitable = DelayedWarning(runtime.loop, UNSUITABLE_AFTER_S)
         self._history: History | None = None
         if settings.history is not None:
             address = runtime.here.address
@@ -58,7 +63,9 @@ class EventLog:
         _log(WARNING, "the downing strategy does not fit this cluster", why=why)
 
     def close(self) -> None:
-        """Close the history file."""
+        """Drop the pending warnings and close the history file."""
+        self._suspended.end()
+        self._unsuitable.end()
         if self._history is not None:
             self._history.close()
 
@@ -133,10 +140,14 @@ class EventLog:
     def _downing(self, event: object) -> None:
         match event:
             case ContactChanged(held=True):
+                self._suspended.end()
                 self._both(INFO, "authority_gained", event.explain)
-            case ContactChanged():
+            case ContactChanged(is_early=True, explain=explain):
                 # In a healthy join, contact ends early until the new voter has replied.
-                self._both(INFO if event.is_early else WARNING, "authority_lost", event.explain)
+                self._both(INFO, "authority_lost", explain)
+                self._suspended.begin(lambda: self._warn_if_suspended(explain))
+            case ContactChanged():
+                self._both(WARNING, "authority_lost", event.explain)
             case DowningDecided():
                 detail = f"{event.kind}: {_addresses(event.downed) or 'nobody'}: {event.explain}"
                 self._both(WARNING, "downing_decided", detail)
@@ -144,9 +155,14 @@ class EventLog:
                 text = "members are unreachable, and the downing strategy cannot decide"
                 _log(ERROR, text, for_s=round(event.for_s, 1), explain=event.explain)
                 self.write("downing_unsettled", event.explain)
-            case DowningDoubted():
-                for warning in event.warnings:
-                    self.unsuitable_strategy(warning)
+            case DowningDoubted(warnings=()):
+                self._unsuitable.end()
+            case DowningDoubted(warnings=warnings):
+                self._unsuitable.begin(lambda: self.unsuitable_strategy("; ".join(warnings)))
+
+    def _warn_if_suspended(self, explain: str) -> None:
+        if not self._runtime.gate.is_open_now:
+            _log(WARNING, "singletons and entities are still suspended", explain=explain)
 
     def _singleton(self, event: object) -> None:
         name = getattr(event, "type_name", "")
