@@ -1,0 +1,34 @@
+# An image that runs one member under the supervisor. Build it from the repository's root:
+#
+#   docker build --file examples/docker/Dockerfile --tag tenure:dev .
+#
+# To add your application, start another Dockerfile with `FROM tenure:dev` and copy it to /app.
+
+FROM python:3.13-slim AS build
+WORKDIR /src
+COPY pyproject.toml README.md LICENSE ./
+COPY downing downing
+COPY gossip gossip
+COPY lease lease
+COPY node node
+COPY sharding sharding
+COPY singleton singleton
+RUN python -m venv /opt/tenure && /opt/tenure/bin/pip install --no-cache-dir '.[postgresql]'
+
+FROM python:3.13-slim
+RUN apt-get update \
+    && apt-get install --yes --no-install-recommends tini \
+    && rm -rf /var/lib/apt/lists/* \
+    && groupadd --gid 10001 tenure \
+    && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/tenure tenure \
+    && install --directory --owner 10001 --group 10001 /var/lib/tenure
+COPY --from=build /opt/tenure /opt/tenure
+WORKDIR /app
+COPY examples/*.py examples/
+ENV PATH=/opt/tenure/bin:/usr/local/bin:/usr/bin:/bin PYTHONUNBUFFERED=1
+# The id is numeric so that Kubernetes can verify `runAsNonRoot`.
+USER 10001:10001
+EXPOSE 25520 25521 8550
+# PID 1 ignores a SIGTERM for which it has no handler yet, so Python must not be PID 1.
+ENTRYPOINT ["tini", "--"]
+CMD ["python", "-m", "node", "--processes", "1"]

@@ -1,0 +1,75 @@
+{{- define "tenure.selector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "tenure.labels" -}}
+{{ include "tenure.selector" . }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
+{{- end }}
+
+{{- define "tenure.metadata" -}}
+name: {{ .Release.Name | quote }}
+namespace: {{ .Release.Namespace | quote }}
+labels:
+  {{- include "tenure.labels" . | nindent 2 }}
+{{- end }}
+
+{{- define "tenure.keySecret" -}}
+{{ .Values.clusterKey.existingSecret | default (printf "%s-cluster-key" .Release.Name) }}
+{{- end }}
+
+{{/*
+A value as the text of an environment variable. toJson keeps a large number out of exponent form,
+and $$ keeps the kubelet from expanding $(NAME).
+*/}}
+{{- define "tenure.text" -}}
+{{- $text := toJson . }}
+{{- if kindIs "string" . }}{{ $text = . }}{{ else if kindIs "slice" . }}{{ $text = join "," . }}{{ end }}
+{{- $text | replace "$" "$$" | quote }}
+{{- end }}
+
+{{/* The member's settings, as environment variables. */}}
+{{- define "tenure.settings" -}}
+{{- $managed := dict
+  "app" .Values.app
+  "cluster_name" (.Values.clusterName | default .Release.Name)
+  "protection" .Values.protection
+  "downing" .Values.downing
+  "shutdown_timeout_s" .Values.shutdownTimeoutSeconds
+  "cluster_key" "/etc/tenure/cluster.key"
+  "port" 25520
+  "data_port" 25521
+}}
+{{- range $name, $_ := .Values.settings }}
+{{- if or (hasKey $managed $name) (has $name (list "host" "name" "journal")) }}
+{{- fail (printf "settings.%s is set by the chart: remove it, and see values.yaml for the value that controls it" $name) }}
+{{- end }}
+{{- end }}
+{{- $defaults := dict
+  "store" (printf "kubernetes://%s" .Release.Namespace)
+  "discovery" "lease"
+  "http" "0.0.0.0:8550"
+  "log" "json"
+}}
+- name: TENURE_NAME
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.name
+- name: TENURE_HOST
+  valueFrom:
+    fieldRef:
+      fieldPath: status.podIP
+{{- range $name, $value := mergeOverwrite $defaults .Values.settings $managed }}
+- name: TENURE_{{ upper $name }}
+  value: {{ include "tenure.text" $value }}
+{{- end }}
+{{- with .Values.journal.existingSecret }}
+- name: TENURE_JOURNAL
+  valueFrom:
+    secretKeyRef:
+      name: {{ quote . }}
+      key: {{ quote $.Values.journal.key }}
+{{- end }}
+{{- end }}

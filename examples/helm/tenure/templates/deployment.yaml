@@ -1,0 +1,120 @@
+{{- $drainSeconds := ternary (int .Values.service.drainSeconds) 0 (gt (int .Values.service.port) 0) }}
+{{- $repository := required "image.repository is empty: build examples/docker/Dockerfile, push the image and set its name" .Values.image.repository }}
+{{- $tag := required "image.tag is empty: set the tag of your image" .Values.image.tag }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  {{- include "tenure.metadata" . | nindent 2 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  # An old pod leaves only after its replacement is up, so even a single replica hands over.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+  selector:
+    matchLabels:
+      {{- include "tenure.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "tenure.labels" . | nindent 8 }}
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with .Values.podAnnotations }}
+      annotations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      serviceAccountName: {{ .Release.Name | quote }}
+      # A Service named tenure-* would add variables that look like settings.
+      enableServiceLinks: false
+      # The extra 10 s let the supervisor kill an overdue member and release its leases.
+      terminationGracePeriodSeconds: {{ add $drainSeconds .Values.shutdownTimeoutSeconds 10 }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: member
+          image: {{ printf "%s:%s" $repository (ternary $tag (toJson $tag) (kindIs "string" $tag)) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          # `command` would replace the image's init.
+          args: [python, -m, node, --processes, "1"]
+          env:
+            {{- include "tenure.settings" . | trim | nindent 12 }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports:
+            - { name: control, containerPort: 25520 }
+            - { name: data, containerPort: 25521 }
+            - { name: management, containerPort: 8550 }
+            {{- with .Values.service.port }}
+            - { name: app, containerPort: {{ . }} }
+            {{- end }}
+          startupProbe:
+            httpGet: { path: /health/live, port: management }
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 120
+          readinessProbe:
+            httpGet: { path: /health/ready, port: management }
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 2
+          # The cluster replaces a hung member's actors long before this probe restarts it.
+          livenessProbe:
+            httpGet: { path: /health/live, port: management }
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          {{- if $drainSeconds }}
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: {{ $drainSeconds }}
+          {{- end }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            # Without subPath, so that the kubelet passes a rotated key on.
+            - { name: cluster-key, mountPath: /etc/tenure, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      volumes:
+        - name: cluster-key
+          secret:
+            secretName: {{ include "tenure.keySecret" . | quote }}
+            defaultMode: 288 # 0440
+        - name: tmp
+          emptyDir: {}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              {{- include "tenure.selector" . | nindent 14 }}
+          matchLabelKeys: [pod-template-hash]
+      {{- range $field := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" }}
+      {{- with get $.Values $field }}
+      {{ $field }}:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}

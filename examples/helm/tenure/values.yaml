@@ -1,0 +1,60 @@
+# docs/kubernetes.md describes these values.
+
+replicas: 3
+
+# Build the image from examples/docker/Dockerfile, and push it to your registry.
+image:
+  repository: ""
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# MODULE:FUNCTION of the application's setup.
+app: examples.counter:setup
+
+# The default is the release's name. It is part of the names of leases and journal streams.
+clusterName: ""
+protection: downing+lease
+# Unlike keep-majority, this strategy lets either of two replicas survive the loss of the other.
+downing: lease-majority
+
+# Other settings, named as in a TOML file. For example: {preset: fast, roles: [web]}
+settings: {}
+
+# The Secret's entry `cluster.key` holds the cluster key. If no Secret is named, the chart creates one.
+clusterKey:
+  existingSecret: ""
+
+# The Secret and its entry that hold a PostgreSQL URL. Persistent actors need it.
+journal:
+  existingSecret: ""
+  key: url
+
+# The application's own port, if it serves requests. The chart then creates a Service, and delays
+# each shutdown by drainSeconds so that load balancers stop sending requests first.
+service:
+  port: 0
+  type: ClusterIP
+  drainSeconds: 5
+
+# The member's time limit for a graceful shutdown. The pod's grace period is derived from it.
+shutdownTimeoutSeconds: 20
+
+podDisruptionBudget:
+  maxUnavailable: 1
+
+# A CPU limit pauses the process, and a long pause looks like a failure to the other members.
+resources:
+  requests:
+    cpu: 250m
+    memory: 256Mi
+
+podAnnotations: {}
+podLabels: {}
+serviceAccountAnnotations: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
