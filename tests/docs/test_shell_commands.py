@@ -25,9 +25,9 @@ STEPS = ("first-actor", "start", "inspect", "kill", "stop")
 
 def test_every_command_is_covered() -> None:
     """`test_wheel.py` installs the package, `test_demo.py` runs the demos, and the tests below run
-    the other blocks."""
+    the other blocks, except those that need Docker or systemd (see `tests/deployment/`)."""
     assert markers(GETTING_STARTED, "sh") == ["install", *STEPS, "demos"]
-    assert markers(OPERATIONS, "sh") == ["supervisor"]
+    assert markers(OPERATIONS, "sh") == ["compose", "systemd", "supervisor"]
     assert re.findall(r"make (\S+)", block(GETTING_STARTED, "demos")) == ["demo", "demo-sharding"]
 
 

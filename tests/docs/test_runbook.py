@@ -1,0 +1,33 @@
+"""The texts and metrics that the runbook tells operators to look for exist."""
+
+from __future__ import annotations
+
+import ast
+import re
+
+import pytest
+
+from tests.docs.pages import page
+from tests.style.sources import WHEEL_PACKAGES, files, tree
+
+RUNBOOK = "docs/runbook.md"
+
+
+@pytest.mark.slow
+def test_quoted_texts_are_in_the_code() -> None:
+    strings = [
+        node.value.replace("_", " ")  # history events are logged with spaces
+        for path in files(*WHEEL_PACKAGES)
+        for node in ast.walk(tree(path))
+        if isinstance(node, ast.Constant) and isinstance(node.value, str)
+    ]
+    first_cells = "".join(re.findall(r"(?m)^\|[^|]+", page(RUNBOOK)))
+    quoted = [text for text in first_cells.split("`")[1::2] if re.fullmatch(r"[a-z ,]+", text)]
+    assert len(quoted) > 20
+    assert [text for text in quoted if not any(text in string for string in strings)] == []
+
+
+def test_named_metrics_are_documented() -> None:
+    named = set(re.findall(r"tenure_\w+", page(RUNBOOK)))
+    assert named
+    assert named - set(re.findall(r"tenure_\w+", page("docs/observability.md"))) == set()
