@@ -31,6 +31,7 @@ WITH_SERVERS := --postgresql --namespaces $(IF_AVAILABLE)
 # etcd tests get fewer workers and whole modules, because each module starts its own servers.
 ETCD_TESTS := --etcd -m etcd --numprocesses 3 --dist loadscope
 KUBERNETES_TESTS := --kubernetes -m kubernetes
+DEPLOYMENT_TESTS := --deployment tests/deployment
 
 # Without cached bytecode every pytest worker compiles every test module again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -39,7 +40,7 @@ unexport PYTHONDONTWRITEBYTECODE
 .NOTPARALLEL:
 .PHONY: help setup demo demo-sharding check clean \
 	test test-all test-rest test-uvloop test-slow test-stock-loop test-python313 test-long \
-	test-style test-etcd test-kubernetes compile-tests \
+	test-style test-etcd test-kubernetes test-deployment compile-tests \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
 	bench-scale bench-persistence-faults bench-persistence-speed
 
@@ -53,6 +54,7 @@ help:
 	@echo 'make test-long        large seed and round counts'
 	@echo 'make test-etcd        install etcd if needed and run its tests'
 	@echo 'make test-kubernetes  install an API server if needed and run its tests'
+	@echo 'make test-deployment  run the Helm chart, Compose file and systemd unit; needs root'
 	@echo 'make test-python313   install Python 3.13 if needed and run the asyncio tests on it'
 	@echo 'make bench            start, join, failover and memory, written to $$(JSON)'
 	@echo 'make bench-gossip     membership, simulated and with processes'
@@ -101,6 +103,7 @@ test-rest: test-slow test-stock-loop
 	then $(MAKE) test-python313; \
 	else echo 'SKIPPED: Python 3.13 is not installed: run `make test-python313`'; fi
 	$(PYTEST) $(KUBERNETES_TESTS) $(IF_AVAILABLE)
+	$(PYTEST) $(DEPLOYMENT_TESTS) $(IF_AVAILABLE)
 	$(PYTEST) $(ETCD_TESTS) $(IF_AVAILABLE)
 
 test-uvloop: test test-slow
@@ -136,6 +139,10 @@ test-etcd: $(STAMP)
 test-kubernetes: $(STAMP)
 	$(INSTALL) etcd kube-apiserver
 	$(PYTEST) $(KUBERNETES_TESTS)
+
+test-deployment: $(STAMP)
+	$(INSTALL) iproute2 postgresql pgbouncer etcd kube-apiserver helm docker-compose tini systemd-analyze
+	$(PYTEST) $(DEPLOYMENT_TESTS)
 
 check: $(STAMP)
 	$(BIN)/ruff check .

@@ -6,15 +6,22 @@ from bench.harness import programs
 from bench.harness.namespaces import can_make_networks
 from tests.support.servers import pgbouncer, postgresql
 
+PROGRAMS = {
+    "etcd": ("etcd",),
+    "kubernetes": ("etcd", "kube-apiserver"),
+    "deployment": ("etcd", "kube-apiserver", "helm", "docker-compose", "tini", "systemd-analyze"),
+}
+
 
 def missing(name: str) -> str | None:
     """Return what the tests with the marker `name` lack here, or None if they can run."""
+    if name == "deployment" and (lacks := missing("namespaces") or missing("postgresql")):
+        return lacks
     if name == "namespaces":
         return None if can_make_networks() else "network namespaces need root and iproute2"
     if name == "postgresql":
         absent = [] if postgresql.find_programs() else ["postgresql"]
         absent += [] if pgbouncer.find_program() else ["pgbouncer"]
     else:
-        needed = ["etcd", "kube-apiserver"] if name == "kubernetes" else ["etcd"]
-        absent = [program for program in needed if programs.find(program) is None]
+        absent = [program for program in PROGRAMS[name] if programs.find(program) is None]
     return f"not installed: run `tests/support/install.sh {' '.join(absent)}`" if absent else None

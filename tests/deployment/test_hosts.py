@@ -1,0 +1,126 @@
+"""The Compose file and the systemd unit are valid, and their command lines form a cluster."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import shlex
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from bench.harness import programs
+from tests.deployment.records import Records, cluster_of
+from tests.style.sources import ROOT
+from tests.support.containers.sandbox import GATEWAY, Mount, Sandbox, private_network, until
+from tests.support.servers.postgresql import PASSWORD, Postgresql
+
+pytestmark = pytest.mark.deployment
+
+COMPOSE = ROOT / "examples/docker/compose.yaml"
+UNIT = ROOT / "examples/systemd/tenure.service"
+
+
+@pytest.fixture
+def hosts(tmp_path):
+    """Return a function that creates hosts, on a network with a PostgreSQL server."""
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(private_network())
+        stack.enter_context(Postgresql(tcp=True, address=GATEWAY))
+
+        def create(*names: str) -> list[Sandbox]:
+            created = [Sandbox(tmp_path / name, name, n) for n, name in enumerate(names)]
+            for host in created:
+                stack.callback(host.close)
+                stack.callback(lambda host=host: print(host.log))  # noqa: T201 - shown on failure
+                known = f"127.0.0.1 localhost\n{GATEWAY} postgres db.example.com\n"
+                host.file("hosts", f"{known}{host.address} {host.name}\n")
+            return created
+
+        yield create
+
+
+def serve_and_stop(members: list[Sandbox], records: Records) -> None:
+    """The members answer asks, and SIGTERM to all at once ends them gracefully."""
+    until("the cluster", lambda: cluster_of(members))
+    records.wait_for_load(members)
+    records.assert_nothing_lost()
+    for member in members:
+        member.signal(signal.SIGTERM)
+    until("the exits", lambda: all(member.exit_code is not None for member in members))
+    assert [member.exit_code for member in members] == [0] * len(members)
+
+
+def test_the_compose_services_form_a_cluster(image, hosts, records, tmp_path) -> None:
+    shown = subprocess.run(
+        [programs.find("docker-compose"), "--file", COMPOSE, "config", "--format", "json"],
+        env={"HOME": tmp_path, "POSTGRES_PASSWORD": PASSWORD, "TENURE_APP": "ledger:setup"},
+        capture_output=True, text=True, check=True, timeout=60,
+    )  # fmt: skip
+    services = json.loads(shown.stdout)["services"]
+    keygen, *members = hosts("keygen", "member-1", "member-2", "member-3")
+    volume = tmp_path / "key"
+    volume.mkdir()
+    os.chown(volume, *image.user)  # a new volume takes the owner of the image's folder
+
+    def start(host: Sandbox) -> None:
+        service = services[host.name]
+        assert Path(service["build"]["context"]) == ROOT
+        (key,) = service["volumes"]
+        mounts = {
+            key["target"]: Mount(volume, key.get("read_only", False)),
+            "/records": Mount(records.folder, read_only=False),
+        }
+        command = image.entrypoint + (service.get("command") or image.command)
+        environment = service.get("environment", {})
+        host.start(image, command, environment, mounts, workdir=service.get("working_dir"))
+
+    for _ in range(2):  # every `up` runs it
+        start(keygen)
+        until("the key", lambda: keygen.exit_code is not None)
+        assert keygen.exit_code == 0
+    for member in members:
+        start(member)
+    until("the cluster", lambda: cluster_of(members))
+    kind, *health_check = services["member-1"]["healthcheck"]["test"]
+    assert kind == "CMD"
+    until("the health check", lambda: members[0].execute(*health_check).returncode == 0)
+    serve_and_stop(members, records)
+
+
+def test_the_unit_passes_systemd_analyze(tmp_path) -> None:
+    unit = tmp_path / UNIT.name  # the program in ExecStart must exist
+    unit.write_text(UNIT.read_text().replace("/opt/tenure/bin/python", sys.executable))
+    done = subprocess.run(["systemd-analyze", "verify", unit], capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    assert UNIT.name not in done.stderr  # an unknown directive is only a warning
+
+
+def assignments(file: Path) -> dict[str, str]:
+    lines = file.read_text().splitlines()
+    return dict(line.split("=", 1) for line in lines if "=" in line and not line.startswith("#"))
+
+
+def test_the_units_of_two_hosts_form_a_cluster(image, hosts, records) -> None:
+    unit, members = assignments(UNIT), hosts("host-1", "host-2")
+    credential = unit["LoadCredential"].partition(":")[0]
+    for host in members:
+        key = host.file(credential, "0123456789abcdef" * 4, mode=0o400)
+        os.chown(key, *image.user)
+        environment = assignments(UNIT.with_suffix(".env")) | {
+            "TENURE_HOST": host.address,
+            "TENURE_HTTP": "0.0.0.0:8550",
+            "TENURE_APP": "ledger:setup",
+            "PGPASSWORD": PASSWORD,
+        }
+        line = (
+            unit["ExecStart"].replace("%H", host.name).replace("${CREDENTIALS_DIRECTORY}", "/run")
+        )
+        mounts = {f"/run/{credential}": Mount(key), "/records": Mount(records.folder, False)}
+        # Like systemd with KillMode=mixed, the init passes SIGTERM to the main process only.
+        host.start(image, image.entrypoint + shlex.split(line), environment, mounts)
+    serve_and_stop(members, records)
