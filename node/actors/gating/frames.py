@@ -10,8 +10,17 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import gc
+import inspect
+import itertools
 import sys
-from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType, MethodType
+from types import (
+    AsyncGeneratorType,
+    CoroutineType,
+    FrameType,
+    FunctionType,
+    GeneratorType,
+    MethodType,
+)
 from typing import Any
 
 from node.errors import AuthorityLost
@@ -26,6 +35,7 @@ _CLOSES_MAX = 3
 _CONTEXTS_MAX = 100
 _IGNORED_ON_CLOSE = (Exception, BaseExceptionGroup, asyncio.CancelledError, AuthorityLost)
 _STACK_MAX = 1_000
+_EXITS = ("__exit__", "__aexit__")
 
 
 def stack_of(coroutine: object) -> list[Call]:
@@ -115,9 +125,20 @@ def finish_closing(stack: list[Call]) -> None:
                 call.close()
 
 
+def held_by(call: Call) -> list[object]:
+    """Return a suspended call's variables, and the bound exit method of each open `with` block."""
+    held = gc.get_referents(call)
+    # Python 3.14 keeps an exit method as two values: its function, and then its manager.
+    for index, (function, manager) in enumerate(itertools.pairwise(held)):
+        is_exit = type(function) is FunctionType and function.__name__ in _EXITS
+        if is_exit and inspect.getattr_static(type(manager), function.__name__, None) is function:
+            held[index] = MethodType(function, manager)
+    return held
+
+
 def manager_of(value: object) -> object:
     """Return the context manager if `value` is the exit method that a `with` block keeps."""
-    if type(value) is MethodType and getattr(value, "__name__", "") in ("__exit__", "__aexit__"):
+    if type(value) is MethodType and getattr(value, "__name__", "") in _EXITS:
         return value.__self__
     return None
 

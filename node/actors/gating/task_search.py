@@ -110,7 +110,7 @@ def _contents(value: Any, limit: int, application: str, shared: Collection[int])
         return _ends(value, limit)
     if kind in frames.CALLS:
         is_library = frames.is_library(frames.frame_of(value), application)
-        return () if is_library else gc.get_referents(value)
+        return () if is_library else frames.held_by(value)
     manager = frames.manager_of(value)
     if manager is not None:
         if id(manager) not in shared and _cancels_on_exit(value, application):

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import gc
 import math
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -41,7 +40,7 @@ def _entered(stack: list[frames.Call]) -> Iterator[object]:
     for index, holder in enumerate(holders):  # grows while it is read
         if index == _OBJECTS_MAX:
             return
-        for each in gc.get_referents(holder) if type(holder) in frames.CALLS else [holder]:
+        for each in frames.held_by(holder) if type(holder) in frames.CALLS else [holder]:
             manager = frames.manager_of(each)
             if manager is not None:
                 yield manager
