@@ -26,13 +26,21 @@ import operator
 import sys
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Coroutine, Iterable
-from itertools import takewhile
+from itertools import chain, takewhile
 from types import CoroutineType
 from typing import TYPE_CHECKING, Any
 
 from node.actors.actor import Actor, Context, Handler, Terminated, Timers, find_handler, handlers_of
 from node.actors.ask import LocalAsk
 from node.actors.authority import Authority, lost
+from node.actors.backlogs import (
+    WATCHED_FROM,
+    MailboxBacklog,
+    can_expire,
+    is_expired,
+    report_unfinished,
+    take_expired,
+)
 from node.actors.context_vars import run_in
 from node.actors.dependents import Dependents
 from node.actors.driving import CANCELS_MAX, Abandoned, Driven, Failed, cancelled_by_others, drive
@@ -110,6 +118,7 @@ class Cell:
 
     __slots__ = (
         "_asker",
+        "_backlog",
         "_backoff",
         "_behaviour",
         "_blocked",
@@ -120,6 +129,7 @@ class Cell:
         "_handlers",
         "_is_forced",
         "_is_overdue",
+        "_long_from",
         "_must_restart",
         "_pace",
         "_runner",
@@ -128,7 +138,6 @@ class Cell:
         "_stash_max",
         "_stop_reason",
         "_supervision",
-        "_when_full",
         "actor",
         "args",
         "closed",
@@ -148,6 +157,7 @@ class Cell:
         "variables",
         "watchers",
         "watching",
+        "when_full",
     )
     _drive = staticmethod(drive)  # a persistent cell wraps it
 
@@ -187,7 +197,9 @@ class Cell:
         self._handlers = handlers_of(cls)
         self._behaviour: Callable[[Any], object] | None = None  # replaces the handlers
         self._supervision = supervision
-        self._when_full: WhenFull = when_full or "drop"
+        self.when_full = when_full
+        self._backlog: MailboxBacklog | None = None  # set while the mailbox is watched
+        self._long_from = min(self.mailbox_max, WATCHED_FROM)  # the length that `put` reacts to
         self._blocked: BlockedSenders | None = None
         self._stash: list[object] | None = None
         self._stash_max = STASH_MAX if stash_max is None else stash_max
@@ -259,7 +271,7 @@ class Cell:
         mailbox = self.mailbox
         if mailbox is None:
             mailbox = self.mailbox = deque()
-        elif len(mailbox) >= self.mailbox_max:
+        elif len(mailbox) >= self._long_from and not self._fits(item):
             return self._full(item)
         if not self._scheduled:
             runtime = self.runtime
@@ -267,6 +279,8 @@ class Cell:
                 runtime.pump_soon()
             runtime.turns.append(self.turn)
             self._scheduled = True
+        elif type(item) is Delivery and self._backlog is None and item.asker is not None:
+            self._watch_backlog()
         mailbox.append(item)
         return None
 
@@ -280,15 +294,60 @@ class Cell:
         self.put(messages[0])
         assert self.mailbox is not None  # and `put` has scheduled a turn
         self.mailbox.extend(messages[1:])
+        if len(self.mailbox) >= self._long_from:
+            self._watch_backlog()
+
+    def _fits(self, item: object) -> bool:
+        """Return whether a long mailbox has space for the item, once its expired asks are gone."""
+        backlog = self._watch_backlog()
+        if self.waiting_count < self.mailbox_max or (type(item) is Delivery and item.credit):
+            return True
+        backlog.make_room()
+        return self.waiting_count < self.mailbox_max
+
+    def _watch_backlog(self) -> MailboxBacklog:
+        if self._backlog is None:
+            self._backlog, self._long_from = MailboxBacklog(self), self.mailbox_max
+            self.runtime.backlogs.watch(self._backlog)
+        return self._backlog
+
+    def end_backlog(self) -> None:
+        """Forget the `MailboxBacklog`, which is no longer swept."""
+        self._backlog, self._long_from = None, min(self.mailbox_max, WATCHED_FROM)
+
+    def take_expired(self, now: float) -> list[Delivery]:
+        """Remove the expired asks from all of the actor's queues, and return them."""
+        expired = take_expired(self._stash or [], now) + take_expired(self.mailbox or [], now)
+        if self._blocked is not None:
+            expired += self._blocked.take(lambda item: is_expired(item, now))
+            self._admit(self._blocked)
+        return expired
+
+    @property
+    def has_queued_messages(self) -> bool:
+        """Whether the stash or the mailbox holds anything other than signals."""
+        return bool(self._stash) or not all(isinstance(each, Signal) for each in self.mailbox or ())
+
+    @property
+    def has_waiting_asks(self) -> bool:
+        """Whether an ask that can expire may be waiting for the actor."""
+        queued = chain(self._stash or (), self.mailbox or ())
+        return self._blocked is not None or any(map(can_expire, queued))
+
+    @property
+    def is_keeping_up(self) -> bool:
+        """Whether a message needs no credit: the mailbox is short, and no child can inherit it."""
+        is_short = self.mailbox is None or len(self.mailbox) < BATCH
+        return is_short and self.mailbox_max == sys.maxsize and not self.children
 
     def _full(self, item: object) -> TenureError | None:
-        if self._when_full == "wait" and isinstance(item, Delivery):
+        if self.when_full == "wait" and isinstance(item, Delivery):
             asker = item.asker
             if isinstance(asker, LocalAsk):
                 self._block(item, asker.future)
                 return None
         self._refuse(item, Why.MAILBOX_FULL)
-        if self._when_full != "fail":
+        if self.when_full != "fail":
             return None
         return MailboxFullError(
             f"{self.path}: {Why.MAILBOX_FULL} ({self.mailbox_max} messages); send more slowly, or "
@@ -302,7 +361,7 @@ class Cell:
         """
         mailbox = self.mailbox
         is_full = mailbox is not None and len(mailbox) >= self.mailbox_max
-        if is_full and self._when_full == "wait" and not self.closed:
+        if is_full and self.when_full == "wait" and not self.closed:
             if self._runner is not None and self.runs_in(asyncio.current_task()):
                 raise MailboxFullError(
                     f"{self.path}: {Why.MAILBOX_FULL}, and waiting for it in the actor's own "
@@ -356,7 +415,8 @@ class Cell:
         self._blocked.append((item, taken))
 
     def _admit(self, blocked: BlockedSenders) -> None:
-        blocked.admit(self.mailbox_max - self.waiting_count, self.push)
+        capacity = self.mailbox_max - self.waiting_count
+        blocked.admit(capacity, self.push, lambda item: self._refuse(item, Why.EXPIRED))
         if not blocked:
             self._blocked = None
 
@@ -364,7 +424,8 @@ class Cell:
         self.closed = True
         blocked, self._blocked = self._blocked, None
         if blocked is not None:
-            blocked.reject(lambda item: self._refuse(item, Why.STOPPED))
+            text = f"{self.path}: {Why.STOPPED}, so the message became a dead letter"
+            blocked.reject(lambda item: self._refuse(item, Why.STOPPED), text)
 
     def _ensure_mailbox(self) -> deque[object]:
         if self.mailbox is None:
@@ -487,10 +548,13 @@ class Cell:
                 handler = self._handlers.get(type(item))
                 if handler is None:
                     if type(item) is Delivery and type(item.message) is not Terminated:
-                        message = item.message
-                        handler = self._handlers.get(type(message))
-                        if handler is not None:
-                            self._asker = item.asker
+                        message, asker = item.message, item.asker
+                        if item.credit is None and (
+                            asker is None or asker.late_at > self.runtime.looked_at
+                        ):
+                            handler = self._handlers.get(type(message))
+                            if handler is not None:
+                                self._asker = asker
                     if handler is None:
                         message, handler = self._open(item)
                         if handler is None:
@@ -524,6 +588,8 @@ class Cell:
                 if self.watching is None or message.ref not in self.watching:
                     return None, None
                 del self.watching[message.ref]
+            elif not self._accept(item):
+                return None, None
             self._asker = item.asker
         elif isinstance(item, TimerTick):
             if self.timers is None or not self.timers.take(item):
@@ -552,6 +618,21 @@ class Cell:
         if handler is None:
             self._unhandled(item, message)
         return message, handler
+
+    def _accept(self, item: Delivery) -> bool:
+        """End a dequeued message's credit. Return False for an ask that is too late to handle."""
+        runtime, asker = self.runtime, item.asker
+        if (
+            asker is not None
+            and asker.late_at <= runtime.looked_at
+            and not self._watch_backlog().admits(asker, runtime.clock())
+        ):
+            self._refuse(item, Why.EXPIRED)
+            return False
+        if item.credit is not None:
+            is_own_limit = self.parent is None and self.mailbox_max < sys.maxsize
+            runtime.windows.dequeued(item, self.mailbox_max if is_own_limit else 0)
+        return True
 
     def _open_pipe(self, pipe: Pipe) -> object:
         """Return the message for a pipe's outcome, or None if there is none."""
@@ -708,6 +789,8 @@ class Cell:
             # A new destination starts a new hop count, or the message could be taken for misrouted.
             hops = hops_so_far if ref.path == self.path else 0
             delivery = Delivery(content, sender, asker, ref.path, ref.uid, hops, original)
+            if ref._cell is not None and ref._cell.parent is self:
+                delivery.credit = self.runtime.windows.reclaim(current)  # `send` waits for it too
             try:
                 if message is not None and ref._cell is None:
                     CHECKS[type(message)](message)
@@ -719,9 +802,15 @@ class Cell:
     def stash_current(self) -> None:
         """Stash the current message."""
         item = self.current if isinstance(self.current, Delivery) else self._message()
+        if isinstance(item, Delivery) and item.asker is not None:
+            self._watch_backlog()
+            if self._asker is None:
+                item.asker.late_at = math.inf  # the caller has a reply, and expects the work
         self._asker = None
         if self._stash is None:
             self._stash = []
+        if len(self._stash) >= self._stash_max and self._backlog is not None:
+            self._backlog.make_room()
         if len(self._stash) >= self._stash_max:
             self._refuse(item, Why.STASH_FULL)
         else:
@@ -1169,6 +1258,12 @@ class Cell:
 
     # Stopping
 
+    @property
+    def running(self) -> tuple[asyncio.Task[Any], object] | None:
+        """The task and the coroutine of the running async handler or hook, if there is one."""
+        runner = self._runner
+        return None if runner is None or runner.task is None else (runner.task, runner.driven)
+
     def runs_in(self, task: asyncio.Task[Any] | None) -> bool:
         """Return whether `task` is running a handler or hook of this actor."""
         return task is not None and self._runner is not None and self._runner.task is task
@@ -1270,6 +1365,7 @@ class Cell:
         self._stash = self.mailbox = None
         if self._hand_over is not None and goes:
             left = self._hand_over.return_messages(left, self.path)
+        report_unfinished(self, left, reason)
         for item in left:
             self._refuse(item, Why.STOPPED)
         for ref in list(self.watching or ()):

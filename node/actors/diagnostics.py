@@ -63,8 +63,11 @@ class Diagnostics:
         message, sender = item, None
         if isinstance(item, Delivery):
             message, sender = item.message, item.sender
-            if item.asker is not None:
+            if item.asker is not None and why is not Why.EXPIRED:  # its own timer ends it
                 item.asker.fail(_ask_error(message, path, why, detail))
+            credit, item.credit = item.credit, None
+            if credit is not None:
+                credit.lose(f"{why} ({detail})" if detail else str(why))
         if type(message) in self.internal_messages:
             self.count(f"own messages lost: {why.name.lower()}")
             return

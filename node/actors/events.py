@@ -32,6 +32,7 @@ class Why(enum.StrEnum):
     STOPPED_EARLY = "its handler was cancelled after the stop timeout"
     AUTHORITY_LOST = "its actor lost its authority while it handled it"
     SHUTDOWN = "the system has stopped"
+    EXPIRED = "its ask timed out while it waited"
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from node.actors.actor import Actor, Terminated
+from node.actors.credits import KEPT
 from node.actors.mailbox import Delivery, Signal
 from node.actors.supervision import StopCause
 
@@ -42,7 +43,10 @@ class HandOver:
             self.state = state
 
     def return_messages(self, items: list[object], path: str) -> list[object]:
-        """Hand back the mailbox items that a successor at `path` may handle; return the rest."""
+        """Hand back the mailbox items that a successor at `path` may handle; return the rest.
+
+        They all get a credit, so that no buffer on the way refuses them.
+        """
         back, rest = list[Delivery](), list[object]()
         for item in items:
             if isinstance(item, Delivery):
@@ -50,12 +54,12 @@ class HandOver:
                 if is_private or (item.uid and not self.is_shared):
                     rest.append(item)
                 else:
-                    item.uid = 0
+                    item.uid, item.credit, item.is_backlog = 0, item.credit or KEPT, True
                     back.append(item)
             elif not self.is_shared or isinstance(item, Signal):
                 rest.append(item)
             else:
-                back.append(Delivery(item, None, None, path))
+                back.append(Delivery(item, None, None, path, credit=KEPT, is_backlog=True))
         if back:
             self.hand_back(back)
         return rest

@@ -14,19 +14,24 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal
 
 from node.actors.supervision import StopReason
+from node.errors import DeadActorError
 
 if TYPE_CHECKING:
     from node.actors.ask import Asker
+    from node.actors.credits import Credit
     from node.actors.ref import ActorRef
 
 BATCH = 64
 
 WhenFull = Literal["drop", "fail", "wait"]
-"""The overflow policy of a bounded mailbox. A `tell` that does not fit is always a dead letter.
+"""The overflow policy of a bounded mailbox, for senders in its own process.
 
-- drop: an ask fails with `MailboxFullError`.
-- fail: in addition, a local `tell` raises that error.
-- wait: a local `send` or `ask` waits for capacity, in order. Remote asks fail.
+Without one, a `tell` that does not fit is a dead letter, an ask fails with `MailboxFullError`, and
+`send` waits. That also applies to all senders on other members.
+
+- drop: a `send` is a dead letter too.
+- fail: in addition, `tell` and `send` raise `MailboxFullError`.
+- wait: a `send` or `ask` waits for capacity, in order.
 """
 
 
@@ -39,6 +44,9 @@ class Delivery:
 
     `original` is set if the message was converted from another version of its class. It holds the
     writer's shape and packed fields, which are forwarded instead so that no field is lost.
+
+    A message with a `credit` (`node.actors.credits`) is exempt from the limits of all queues.
+    `is_backlog` marks one that a stopped instance left to its successor.
     """
 
     message: object
@@ -48,6 +56,8 @@ class Delivery:
     uid: int = 0
     hops: int = 0
     original: tuple[bytes, list[Any]] | None = None
+    credit: Credit | None = None
+    is_backlog: bool = False
 
     def __repr__(self) -> str:
         kind = "told" if self.asker is None else "asked"
@@ -59,23 +69,43 @@ class BlockedSenders(deque[tuple[object, asyncio.Future[None]]]):
 
     __slots__ = ()
 
-    def admit(self, capacity: int, put: Callable[[object], None]) -> None:
-        """Pass up to `capacity` messages to `put`. An asker keeps waiting for its reply."""
+    def admit(
+        self, capacity: int, put: Callable[[object], None], timed_out: Callable[[object], None]
+    ) -> None:
+        """Pass up to `capacity` messages to `put`, and asks that have ended to `timed_out`.
+
+        An asker keeps waiting for its reply. The message of a sender that gave up is discarded.
+        """
         while self and capacity > 0:
             item, taken = self.popleft()
-            if not taken.done():  # otherwise the sender has given up
+            asker = item.asker if isinstance(item, Delivery) else None
+            if not taken.done():
                 put(item)
                 capacity -= 1
-                if not isinstance(item, Delivery) or item.asker is None:
+                if asker is None:
                     taken.set_result(None)
+            elif asker is not None and not taken.cancelled():
+                timed_out(item)
 
-    def reject(self, refuse: Callable[[object], None]) -> None:
-        """Pass all messages to `refuse`, which fails the asks, and release the other senders."""
+    def take(self, is_wanted: Callable[[object], bool]) -> list[Any]:
+        """Remove the messages for which `is_wanted` is true, and return them."""
+        found, rest = [], []
+        for entry in self:
+            if is_wanted(entry[0]):
+                found.append(entry[0])
+            else:
+                rest.append(entry)
+        self.clear()
+        self.extend(rest)
+        return found
+
+    def reject(self, refuse: Callable[[object], None], text: str) -> None:
+        """Pass all messages to `refuse`, which fails the asks, and fail the other senders."""
         for item, taken in self:
             if not taken.done():
                 refuse(item)
             if not taken.done():
-                taken.set_result(None)
+                taken.set_exception(DeadActorError(text))
 
 
 class Signal:

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Awaitable
 
     from node.actors.cell import Cell
+    from node.actors.credits import Credit
     from node.actors.runtime import Runtime
     from node.transport.interface import DataLink
     from node.transport.interning import Names
@@ -111,33 +112,44 @@ class ActorRef(Extension, Generic[M_contra]):
         sender: ActorRef[Any] | None = None,
         timeout_s: float | None = None,
     ) -> None:
-        """Send a message with backpressure: like `tell`, but wait until there is capacity.
+        """Send a message with backpressure: like `tell`, but wait while the recipient is behind.
 
-        For a remote actor it waits for the connection's queue. For a local actor with
-        `when_full="wait"` it waits for the mailbox, first come, first served. Otherwise it yields
-        to the event loop from time to time. Returning does not mean that the message arrived.
+        This member may have about 1 MiB or 1,000 messages on their way to one recipient or in its
+        mailbox, and no more than its `mailbox_max`. Further senders wait, first come, first served.
+        No buffer or mailbox drops such a message, unless the actor is local and has chosen that
+        with `when_full`. Returning does not mean that the message has arrived.
 
         Raises:
             SendTimeoutError: There was no capacity within `timeout_s` (None: no limit), and the
                 message was not sent.
-            MailboxFullError: An actor would wait for its own mailbox. See also `tell`.
+            DeadActorError: This message, or an earlier one to the same recipient, became a dead
+                letter because the actor has stopped or cannot be reached. This one is not handled.
+            MailboxFullError: An actor with `when_full="wait"` would wait for its own mailbox. See
+                also `tell`.
         """
-        if get_ident() != self._runtime._thread and (output := self._runtime.check_thread()):
+        runtime = self._runtime
+        if get_ident() != runtime._thread and (output := runtime.check_thread()):
             output.before_await(self)
         if timeout_s is not None and not 0.0 < timeout_s < TIMEOUT_MAX_S:
             raise ValueError(f"invalid timeout_s={timeout_s}: expected positive seconds or None")
-        cell = self._cell
-        if cell is None:
-            if self._node is not None:
-                await self._within(self._runtime.remote.room(self._node), timeout_s)
-                self._runtime.remote.tell(self, message, sender)
-            else:
-                CHECKS[type(message)](message)
-                self.route(Delivery(message, sender, None, self.path, self.uid))
-            if self._runtime.should_yield():
-                await asyncio.sleep(0)
-            return
         CHECKS[type(message)](message)
+        cell, windows = self._cell, runtime.windows
+        if (
+            cell is not None
+            and not cell.closed
+            and (cell.when_full is not None or (cell.is_keeping_up and not windows.waiting))
+        ):
+            await self._offer(cell, message, sender, timeout_s)
+            return
+        sending = windows.send(self, (self._node, self.path, self.uid), message, sender)
+        await (sending if timeout_s is None else self._within(sending, timeout_s))
+        if runtime.should_yield():
+            await asyncio.sleep(0)
+
+    async def _offer(
+        self, cell: Cell, message: object, sender: ActorRef[Any] | None, timeout_s: float | None
+    ) -> None:
+        """Send to a local mailbox without a credit."""
         item = message if sender is None else Delivery(message, sender, None, self.path, self.uid)
         taken = cell.offer(item)
         if taken is not None:
@@ -145,9 +157,32 @@ class ActorRef(Extension, Generic[M_contra]):
                 await self._within(taken, timeout_s)
             except SendTimeoutError:
                 if not taken.done() or taken.cancelled():
-                    raise  # otherwise the mailbox accepted it just as the timeout fired
+                    raise
+                taken.result()  # the mailbox decided just as the timeout fired
         elif cell.waiting_count > BATCH:
             await asyncio.sleep(0)
+
+    def post(self, message: object, sender: ActorRef[Any] | None, credit: Credit) -> None:
+        """Send a message that has been checked and has a credit. For internal use."""
+        delivery = Delivery(message, sender, None, self.path, self.uid, 0, None, credit)
+        if self._cell is not None:
+            self._cell.put(delivery)
+        elif self._node is None:
+            self.route(delivery)
+        else:
+            self._runtime.remote.post(self, delivery)
+
+    def destination(self) -> NodeId | None:
+        """Return the other member that a message would be sent to now, if any. For internal use."""
+        if self._node is not None or self.uid:
+            return self._node
+        router = self._runtime.router(self.path, 0)
+        host = None if router is None else router.host_of(self.path)
+        return None if host == self._runtime.here else host
+
+    def window_group(self) -> str:
+        """Return the name of the budget that its window shares, if any. For internal use."""
+        return ""
 
     async def _within(self, room: Awaitable[None], timeout_s: float | None) -> None:
         try:
@@ -163,6 +198,7 @@ class ActorRef(Extension, Generic[M_contra]):
         """Send a message and return the reply, which is the return value of the actor's handler.
 
         A message with an idempotency key is sent again after a failover, until the timeout.
+        A message that is still waiting at the timeout becomes a dead letter and is not handled.
         All timeouts share one timer, so a timeout may fire 1 % or 10 ms late, but never early.
 
         Raises:
@@ -190,7 +226,7 @@ class ActorRef(Extension, Generic[M_contra]):
             return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         now = runtime.ask_timers.add(pending, timeout_s)
-        pending.life_s, pending.late_at = timeout_s, now + timeout_s / 2
+        pending.life_s, pending.late_at = timeout_s, now + timeout_s * runtime.backlogs.late_part
         try:
             cell = self._cell  # `dispatch`, inlined
             if cell is not None:

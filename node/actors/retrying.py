@@ -47,8 +47,9 @@ class _Attempt(LocalAsk):
 
     def _limit(self, ask: LocalAsk) -> None:
         """Let an attempt or a copy expire when the caller stops waiting."""
-        ask.life_s = self.deadline - self.runtime.clock()
-        ask.late_at = self.deadline - ask.life_s / 2
+        now = self.runtime.clock()
+        ask.life_s = max(self.deadline - now, 1e-6)
+        ask.late_at = now + ask.life_s * self.runtime.backlogs.late_part
 
     def arm(self) -> None:
         if self.corr and self.node is not None:

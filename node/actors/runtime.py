@@ -24,6 +24,7 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor, Terminated
 from node.actors.ask import LocalAsk
 from node.actors.authority import Authority, Gate
+from node.actors.backlogs import Backlogs
 from node.actors.cell import Cell
 from node.actors.diagnostics import Diagnostics
 from node.actors.events import Why
@@ -34,6 +35,7 @@ from node.actors.routing import OutputGate, PathRouter, Remoting
 from node.actors.spawning import Constructors, check_bounds, check_supervision
 from node.actors.supervision import DEFAULT_SUPERVISION, StopCause, StopReason, Supervision
 from node.actors.timer_wheel import TimerWheel
+from node.actors.windows import Windows
 from node.errors import MessageError, WrongProcessError, WrongThreadError
 from node.serialization.payloads import PATH_MAX
 
@@ -82,6 +84,7 @@ class Runtime:
         "_uids",
         "abandon",
         "ask_timers",
+        "backlogs",
         "blocked_after_s",
         "clock",
         "context",
@@ -105,6 +108,7 @@ class Runtime:
         "stop_timeout_s",
         "turns",
         "until",
+        "windows",
     )
 
     def __init__(
@@ -150,6 +154,8 @@ class Runtime:
         self._constructors = Constructors()
         self._uids = self._names = self._send_count = 0
         self.ask_timers = TimerWheel(loop, clock)
+        self.backlogs = Backlogs(self)
+        self.windows = Windows(self)
         self.gate = Gate(clock, self.ready, self.count)  # shared by all singletons and entities
         self.remote = (
             _no_remoting(RuntimeError, "this runtime was built without remoting")
@@ -676,6 +682,8 @@ class Runtime:
     def close(self) -> None:
         """Stop sending to other members, and fail the asks that wait for their replies."""
         self.remote.close()
+        self.windows.close()
+        self.backlogs.close()
         self.diagnostics.limiter.close()
 
     def not_ended(self) -> tuple[str, ...]:

@@ -91,6 +91,8 @@ HELP: dict[str, tuple[str, str]] = {
     "buffer_size": ("N", "messages a singleton proxy buffers while there is no host (1000)"),
     "frame_bytes_max": ("N", "largest message sent or accepted, in bytes (8388608)"),
     "pending_bytes_max": ("N", "bytes queued per peer; the excess is dead-lettered (67108864)"),
+    "send_window_bytes": ("N", "bytes that send may queue for one recipient (1048576)"),
+    "keep_expired_asks": ("", "handle an ask even if it timed out while it waited"),
     "blocked_after_s": ("S", "report a handler that blocks the event loop this long (0.1)"),
 }
 

@@ -17,7 +17,13 @@ from node.entities.router import Regions
 from node.environment.interface import Environment
 from node.errors import MessageError, SettingsError
 from node.serialization.messages import Ask, entity_field
-from node.singletons.api import Singletons, check_actor, check_name, check_strategy
+from node.singletons.api import (
+    Singletons,
+    check_actor,
+    check_mailbox_max,
+    check_name,
+    check_strategy,
+)
 from sharding.coordinator import Phase
 from sharding.events import EvacuateRequested, RebalanceRequested, RegionRequested
 from sharding.settings import ShardingSettings, mapping
@@ -55,6 +61,10 @@ class Entities(Generic[M]):
         was declared with `@message(…, entity_id="field")`.
         """
         self[_entity_id(message)].tell(message)
+
+    async def send(self, message: M, timeout_s: float | None = None) -> None:
+        """Send a message as `tell` does, but with backpressure; see `ActorRef.send`."""
+        await self[_entity_id(message)].send(message, timeout_s=timeout_s)
 
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
         """Send a message as `tell` does, and return the reply; see `ActorRef.ask`."""
@@ -116,6 +126,7 @@ class Sharding:
         hand_off_timeout_s: float = 10.0,
         supervision: Supervision | None = None,
         remember: str | EntityStore | None = None,
+        mailbox_max: int | None = None,
     ) -> Entities[Any]:
         """Host entities `actor(entity_id, *args)` on this member, and return the type's handle.
 
@@ -134,10 +145,13 @@ class Sharding:
             activity: The messages that count against `idle_s`: "routed", those addressed to the
                 entity's id, or "any", which adds those from its timers, children and pipes.
             entities_max: Passivate the least recently used entities beyond this many per member.
-            buffer_size: The limit for messages that wait for a shard; more become dead letters.
+            buffer_size: The limit for messages that wait for a shard; further tells and
+                asks become dead letters.
             hand_off_timeout_s: How long the entities of a moving shard may drain their mailboxes;
                 at most `Settings.stop_timeout_s` on a leaving member. Messages left over go to the
-                next host, behind those that other members have buffered.
+                next host, ahead of newer ones.
+            mailbox_max: The limit for each entity's mailbox. Beyond it a tell becomes a dead
+                letter, an ask fails with `MailboxFullError`, and `send` waits.
             remember: A store or its URL (`sqlite:`, `postgresql:`, `etcd:`) for the ids of running
                 entities. They then restart wherever their shard goes, until they call
                 `context.passivate()`. `idle_s` is ignored, and `entities_max` is an error.
@@ -148,6 +162,7 @@ class Sharding:
         """
         self._runtime.check_thread()
         _check_actor(actor, args, supervision)
+        check_mailbox_max(f"sharded type {type_name!r}", mailbox_max)
         if remember is not None and entities_max is not None:
             raise SettingsError(
                 f"sharded type {type_name!r}: entities_max={entities_max} cannot be combined with "
@@ -169,7 +184,7 @@ class Sharding:
             buffer_size=buffer_size,
             hand_off_timeout_s=hand_off_timeout_s,
         )
-        kind = Kind(actor, tuple(args), supervision, store=store)
+        kind = Kind(actor, tuple(args), supervision, store, mailbox_max)
         return self._begin(type_name, settings, kind, lease)
 
     def start_daemons(
@@ -182,6 +197,7 @@ class Sharding:
         role: str | None = None,
         lease: str | bool | LeaseBackend | None = None,
         supervision: Supervision | None = None,
+        mailbox_max: int | None = None,
     ) -> Entities[Any]:
         """Keep `count` entities with the ids "0", "1", … running, spread evenly over the cluster.
 
@@ -190,6 +206,7 @@ class Sharding:
         """
         self._runtime.check_thread()
         _check_actor(actor, args, supervision)
+        check_mailbox_max(f"sharded type {type_name!r}", mailbox_max)
         settings = self._checked(
             type_name,
             shard_count=count,
@@ -199,7 +216,7 @@ class Sharding:
             daemons=True,
             idle_s=None,
         )
-        kind = Kind(actor, tuple(args), supervision)
+        kind = Kind(actor, tuple(args), supervision, mailbox_max=mailbox_max)
         return self._begin(type_name, settings, kind, lease)
 
     def start_proxy(

@@ -112,3 +112,4 @@ class Kind:
     args: tuple[object, ...]
     supervision: Supervision | None = None
     store: EntityStore | None = None
+    mailbox_max: int | None = None

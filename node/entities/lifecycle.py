@@ -107,7 +107,8 @@ class EntityLifecycle:
         if entity is None:
             if self._needs_storing(shard, entity_id):
                 if self._buffer.reserve(delivery):  # a dropped message must not store an id
-                    self.create(shard, entity_id).held = deque([(node, delivery)])
+                    held = self.create(shard, entity_id).held = deque([(node, delivery)])
+                    self._buffer.watch(held)
                 return
             entity = self.create(shard, entity_id)
         if entity.closed:
@@ -162,6 +163,7 @@ class EntityLifecycle:
             if entity.held is None:
                 entity.held = deque()
             entity.held.append((node, delivery))
+            self._buffer.watch(entity.held)
 
     def _hand_back(self, deliveries: list[Delivery]) -> None:
         """Buffer the messages that a stopping entity did not handle, ahead of later ones."""
@@ -172,13 +174,16 @@ class EntityLifecycle:
             for each in deliveries
             if self._buffer.reserve(each)
         )
-        shard = self.here[number]
+        shard = self.here[number] or self._closing.get(number)
         entity = None if shard is None else shard.entities.get(entity_id)
-        if entity is None:
+        if entity is not None and entity.held:
+            back.extend(entity.held)
+            entity.held.clear()
+        if entity is None or entity.shard.closing:
             self._requeue(number, back)
         else:
-            back.extend(entity.held or ())
             entity.held = back
+            self._buffer.watch(back)
             first, before = deliveries[0], self._handed_back.get(entity)
             self._handed_back[entity] = (first, before is not None and before[0] is first)
 
@@ -346,6 +351,7 @@ class EntityLifecycle:
                 authority=self._authority,
                 hand_over=self._hand_over,
                 supervision=kind.supervision,
+                mailbox_max=kind.mailbox_max,
                 on_stopped=entity.ended,
             )
         except Exception as error:  # noqa: BLE001 - any failure leads to a retry with backoff

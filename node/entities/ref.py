@@ -12,7 +12,9 @@ from node.serialization.messages import KEYED, Ask
 from node.serialization.payloads import require_wire_name
 
 if TYPE_CHECKING:
+    from gossip.membership import NodeId
     from node.actors.ask import LocalAsk
+    from node.actors.credits import Credit
     from node.actors.mailbox import Delivery
     from node.actors.runtime import Runtime
     from node.entities.region import Region
@@ -88,7 +90,19 @@ class EntityRef(ActorRef[M_contra]):
         """Send a message with backpressure; see `ActorRef.send`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))
-        await self._locate().send(message, sender, timeout_s)
+        await super().send(message, sender, timeout_s)
+
+    def post(self, message: object, sender: ActorRef[Any] | None, credit: Credit) -> None:
+        """Send a message with its credit to the entity's current location. For internal use."""
+        self._locate().post(message, sender, credit)
+
+    def destination(self) -> NodeId | None:
+        """See `ActorRef.destination`."""
+        return self._region.homes[self.shard_id]
+
+    def window_group(self) -> str:
+        """All entities of a type share one budget."""
+        return self._region.prefix
 
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
         """Send a message and return the reply; see `ActorRef.ask`."""

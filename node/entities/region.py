@@ -1,37 +1,34 @@
 """A region routes each message of one sharded type: to a local entity, to a member, or to a buffer.
 
 The state machine in `sharding.region` decides where each shard is; this module keeps the routing
-tables that it dictates. A missing route never drops a message. Only a full buffer does.
+tables that it dictates. A missing route never drops a message. Only a full buffer does, and only
+one that has no credit.
 """
 
 from __future__ import annotations
 
 import asyncio
+import functools
 from collections.abc import Callable, Iterable
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
 from node.entities.buffer import ShardBuffer
 from node.entities.entity import ID_MAX, PREFIX, Buffered, Entity, Kind, unescaped
 from node.entities.lifecycle import EntityLifecycle
+from node.entities.moves import DRAIN_TIMEOUT_S as DRAIN_TIMEOUT_S
+from node.entities.moves import DrainMark as DrainMark
+from node.entities.moves import ShardMoves
 from node.errors import DeadActorError
-from node.serialization.messages import Ask, message
-from node.serialization.schema import answer_schema
 from node.settings.model import is_unicode
 from sharding.events import RouteDrained, ShardsClosed, ShardsWanted
 from sharding.settings import ShardingSettings, shard_of
 
 HOPS_MAX = 4
 RETRY_S = 0.5
-DRAIN_TIMEOUT_S = 1.0
-
-
-@message("tenure.sharding.drain-mark")
-class DrainMark(Ask[bool]):
-    """A drain marker: it follows the last message to a host, whose region replies."""
+FORWARDED_TOGETHER = 2_000  # buffered messages per loop iteration
 
 
 class Region:
@@ -64,6 +61,7 @@ class Region:
             closed=lambda number: self._report(self._closed_shards, number),
             requeue=self._requeue,
         )
+        self.moves = ShardMoves(runtime, self.prefix, self.buffer, self._backlog_arrived)
         self.here = self.lifecycle.here
         self.homes: list[NodeId | None] = [None] * self.count
         self._known: list[NodeId | None] = [None] * self.count  # also while messages are buffered
@@ -74,6 +72,9 @@ class Region:
         self._closed_shards: set[int] = set()
         self._reporter: asyncio.Handle | None = None
         self._retry: asyncio.TimerHandle | None = None
+        self._delayed: set[int] = set()  # shards that start once their backlog has arrived
+        self._unfinished: dict[int, None] = {}  # shards whose flush continues in the next iteration
+        self._forwards_left = FORWARDED_TOGETHER
         self._fails_why = ""
         self._is_closed = False
 
@@ -181,7 +182,10 @@ class Region:
         if self._fail_ask(number, node, delivery) or not self.buffer.reserve(delivery):
             return
         self._start_buffering(number, requests=requests)
-        self.buffer.append(number, node, delivery)
+        if node is not None and node == self.moves.awaited(number):
+            self.buffer.append_backlog(number, node, delivery)
+        else:
+            self.buffer.append(number, node, delivery)
 
     def _requeue(self, number: int, earlier: Buffered) -> None:
         self._start_buffering(number, requests=True)
@@ -211,13 +215,43 @@ class Region:
         shard, home = self.here[number], self._known[number]
         if shard is None and home is None:
             return
-        self.homes[number] = home if shard is None else None
-        for node, delivery in self.buffer.take(number):
-            if number in self.buffer:
-                self._hold(number, node, delivery)
-                continue
-            delivery.hops = min(delivery.hops, HOPS_MAX - 1)  # a new route allows one more hop
-            self._deliver(number, unescaped(delivery.path[len(self.prefix) :]), node, delivery)
+        if shard is not None:
+            home = None
+        elif self.moves.awaited(number) is not None:
+            self.homes[number] = None
+            return
+        self.homes[number] = home
+        self.buffer.merge_backlog(number)
+        queue = self.buffer.detach(number)
+        had = len(queue)
+        if queue and (home is None or self._may_forward(number)):
+            for node, delivery in self.buffer.release(queue):
+                delivery.hops = min(delivery.hops, HOPS_MAX - 1)  # a new route allows one more hop
+                self._deliver(number, unescaped(delivery.path[len(self.prefix) :]), node, delivery)
+                if number in self.buffer or (queue and home and not self._may_forward(number)):
+                    break
+        if queue:
+            self.homes[number] = None
+            self.buffer.attach(number, queue)
+        if number not in self.buffer or had - len(queue) > 0:
+            self.moves.flushed(number, home)
+
+    def _may_forward(self, number: int) -> bool:
+        """Count a buffered message, or return False and continue the flush after other work."""
+        if self._forwards_left == FORWARDED_TOGETHER:
+            self._runtime.loop.call_soon(self._flush_unfinished)
+        if not self._forwards_left:
+            self._unfinished[number] = None
+            return False
+        self._forwards_left -= 1
+        return True
+
+    def _flush_unfinished(self) -> None:
+        self._forwards_left = FORWARDED_TOGETHER
+        while self._unfinished and self._forwards_left:
+            number = next(iter(self._unfinished))
+            del self._unfinished[number]
+            self._flush(number)
 
     def _retry_later(self) -> None:
         if self._retry is None and not self._is_closed:
@@ -245,7 +279,24 @@ class Region:
         """Start hosting these shards."""
         for number in shards:
             self.homes[number] = self._known[number] = None
+            if self.moves.awaited(number) is None:
+                self.lifecycle.open_shard(number)
+            else:
+                self._delayed.add(number)
+
+    def close_shard(self, number: int, force_after_s: float) -> None:
+        """Stop hosting a shard, whose entities may drain their mailboxes for `force_after_s`."""
+        self._delayed.discard(number)
+        self.lifecycle.close_shard(number, force_after_s)
+
+    def _backlog_arrived(self, number: int) -> None:
+        if self._is_closed or not 0 <= number < self.count:
+            return
+        if number in self._delayed:
+            self._delayed.remove(number)
             self.lifecycle.open_shard(number)
+        else:
+            self._flush(number)
 
     def _opened(self, number: int) -> None:
         self._requested.discard(number)
@@ -253,17 +304,7 @@ class Region:
 
     def drain(self, number: int, home: NodeId) -> None:
         """Send a drain marker to `home`, and report when it has arrived or timed out."""
-        loop = self._runtime.loop
-        ask = LocalAsk(loop.create_future(), answer_schema(DrainMark))
-        timer = loop.call_later(DRAIN_TIMEOUT_S, ask.complete, True)
-
-        def drained(_: object) -> None:
-            timer.cancel()
-            self._runtime.remote.forget(ask)
-            self._feed(RouteDrained(self.type_name, number))
-
-        ask.future.add_done_callback(drained)
-        self._runtime.forward(Delivery(DrainMark(), None, ask, self.prefix[:-1]), home)
+        self.moves.drain(home, functools.partial(self._feed, RouteDrained(self.type_name, number)))
 
     def _request_host(self, number: int) -> None:
         if number not in self._requested:  # once is enough: the machine retries
@@ -282,8 +323,7 @@ class Region:
         self._wanted_shards, self._closed_shards = set(), set()
         if wanted:
             self._feed(ShardsWanted(self.type_name, tuple(wanted)))
-        if closed:
-            self._feed(ShardsClosed(self.type_name, tuple(closed)))
+        self.moves.release(closed, lambda shards: self._feed(ShardsClosed(self.type_name, shards)))
 
     def why_waiting(self, entity_id: str) -> str:
         """Describe why an entity has not replied; empty if its shard has no known host."""
@@ -293,6 +333,8 @@ class Region:
             return self.lifecycle.why_waiting(shard, entity_id)
         if self.lifecycle.is_closing(number):
             return "buffered here; its shard is leaving this node"
+        if (former := self.moves.awaited(number)) is not None:
+            return f"buffered here; earlier messages are still arriving from {former.address}"
         return "" if home is None else f"buffered here; its host {home.address} is unreachable"
 
     def close(self) -> None:

@@ -12,8 +12,9 @@ from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
 from node.actors.runtime import Runtime
 from node.entities.entity import PREFIX, Entity, Kind, escaped, unescaped
+from node.entities.moves import DrainMark
 from node.entities.ref import EntityRef
-from node.entities.region import DrainMark, Region
+from node.entities.region import Region
 from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
 from sharding.settings import ShardingSettings
 
@@ -109,7 +110,7 @@ class Regions(PathRouter):
                 region.open_shards(effect.shards)
             case CloseShards():
                 for number in effect.shards:
-                    region.lifecycle.close_shard(number, effect.force_after_s)
+                    region.close_shard(number, effect.force_after_s)
             case AbortShards():
                 for number in effect.shards:
                     region.lifecycle.abort_shard(number)
@@ -138,8 +139,9 @@ class Regions(PathRouter):
 
     @property
     def held_types(self) -> set[str]:
-        """The types that have buffered messages."""
-        return {name for name, region in self.by_type.items() if region.buffer.count}
+        """The types that have buffered messages, or a backlog on its way."""
+        regions = self.by_type.items()
+        return {name for name, region in regions if region.buffer.count or region.moves.is_sending}
 
     def close(self) -> None:
         """Turn all buffered messages into dead letters."""

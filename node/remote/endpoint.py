@@ -8,6 +8,8 @@ from typing import Any
 
 from gossip.membership import NodeId
 from node.actors.ask import Asker, LocalAsk, RemoteAsk, time_left_s
+from node.actors.backlogs import is_expired
+from node.actors.credits import KEPT
 from node.actors.events import Unreadable, Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
@@ -16,12 +18,17 @@ from node.errors import (
     DeadActorError,
     LinkFullError,
 )
+from node.remote.backlog_notices import BacklogNotices
 from node.remote.codec import (
+    BACKLOG,
+    BACKLOG_NOTICE,
+    CREDIT,
     ENVELOPE_BYTES_MAX,
     FLOW_VERSION,
     HOPS_MAX,
     LIFE,
     SHORT_ASK,
+    SHORT_SEND,
     SHORT_TELL,
     TEMP,
     TRACE,
@@ -31,10 +38,12 @@ from node.remote.codec import (
     Kind,
     unpackable,
 )
+from node.remote.credits import RemoteCredits
 from node.remote.death_watch import RemoteDeathWatch
 from node.remote.inbound import Inbound
 from node.remote.links import Links, invalid_sender, takes_large, with_definitions
 from node.remote.replies import ANSWERED, Replies
+from node.remote.unsent import ASKED, TOLD, QueuedAsks, delivery_of
 from node.serialization.payloads import (
     require_wire_name,
 )
@@ -50,7 +59,6 @@ from node.transport.interface import DataLink
 
 ASKS_MAX = 65_536
 ASKS_TOGETHER = 32  # this many queued asks may be flushed before the end of the iteration
-_TOLD, _ASKED = object(), object()  # mark a queued item as a tell or an ask
 
 
 class Remote:
@@ -76,7 +84,14 @@ class Remote:
         self._asks: dict[int, LocalAsk] = {}
         self._replies = Replies(runtime, links, codec)
         self.death_watch = RemoteDeathWatch(runtime, links, refused)
-        self.inbound = Inbound(runtime, codec, self._asks, self._replies, self.death_watch, refused)
+        self.credits = RemoteCredits(runtime, links)
+        self.backlog_notices = BacklogNotices(runtime, links)
+        self._queued_asks = QueuedAsks(runtime, links)
+        self.inbound = Inbound(
+            runtime, codec, self._asks, self._replies, self.death_watch, self.credits, refused
+        )
+        self.inbound.readers.update(self.credits.readers)
+        self.inbound.readers[BACKLOG_NOTICE] = self.backlog_notices.read
 
     def tell(self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None) -> None:
         """Send a message to a remote actor. Raises `MessageError` if it cannot be serialized."""
@@ -117,17 +132,17 @@ class Remote:
                     payload = with_definitions(names, payload)
                 piece = only_piece(payload, parts[0])
                 assert piece is not None
-                link.send_piece(piece, (_TOLD, ref, message, sender))
+                link.send_piece(piece, (TOLD, ref, message, sender))
                 return
             name = require_wire_name(type(message))
             envelope = Envelope(Kind.TELL, ref.path, ref.uid, sender, 0, name, body, 0)
             whole = self._links.encode(link, envelope, SHAPES[type(message)])
-            item = (_TOLD, ref, message, sender)
+            item = (TOLD, ref, message, sender)
             link.send_large(whole, codec.take_parts(), item, ref.path)
             return
         if names.fresh:
             payload = with_definitions(names, payload)
-        link.send_short(payload, (_TOLD, ref, message, sender))
+        link.send_short(payload, (TOLD, ref, message, sender))
 
     def ask(self, ref: ActorRef[Any], message: object, ask: LocalAsk) -> None:
         """Send an ask to a remote actor. Raises `MessageError` if it cannot be serialized."""
@@ -147,8 +162,9 @@ class Remote:
                 return
         corr = next(self._numbers)
         try:
+            life_s = ask.life_s if ask.late_at < inf else inf
             fields: tuple[object, ...]
-            fields = (SHORT_ASK, ref.target, tag.number, tag.pack(message), corr, ask.life_s)
+            fields = (SHORT_ASK, ref.target, tag.number, tag.pack(message), corr, life_s)
             if link.version < FLOW_VERSION:
                 fields = fields[:5]
             elif ask.trace is not None:
@@ -161,15 +177,41 @@ class Remote:
             codec.take_parts()
             self.send(ref.node, Delivery(message, None, ask, ref.path, ref.uid))
             return
-        if names.fresh:
-            payload = with_definitions(names, payload)
+        definitions = with_definitions(names, b"") if names.fresh else b""
         ask.corr, ask.node = corr, ref.node
         asks[corr] = ask
-        link.send_short(payload, (_ASKED, ref, message, ask))
+        link.send_short(definitions + payload, (ASKED, ref, message, ask, definitions))
         link.urgent_count = count = link.urgent_count + 1
         # Flush each quarter of the pending asks, so that both nodes work in parallel.
         if count >= ASKS_TOGETHER and count * 4 >= len(asks):
             link.hurry()
+
+    def post(self, ref: ActorRef[Any], delivery: Delivery) -> None:
+        """Send a tell with a credit. Raises `MessageError` if it cannot be serialized."""
+        link = ref.link
+        if link is None or not link.takes_short:
+            link = self._short_link(ref)
+        if link is None or link.version < FLOW_VERSION or delivery.sender is not None:
+            self.send(ref.node, delivery)
+            return
+        message, credit, codec = delivery.message, delivery.credit, self._codec
+        assert credit is not None
+        names, tag = self._links.define(link, ref, type(message))
+        if tag is not None:
+            body, number = tag.pack(message), self.credits.field(credit)
+            try:
+                payload = codec.pack((SHORT_SEND, ref.target, tag.number, body, number))
+            except (TypeError, ValueError, OverflowError) as error:
+                codec.take_parts()
+                raise unpackable(require_wire_name(type(message)), error) from error
+            if not codec.taken and len(payload) <= self._short_bytes_max:
+                self.credits.sent(credit, ref.node)
+                link.send_short(
+                    with_definitions(names, payload) if names.fresh else payload, delivery
+                )
+                return
+            codec.take_parts()
+        self.send(ref.node, delivery)
 
     def _send_general(
         self, ref: ActorRef[Any], message: object, sender: ActorRef[Any] | None, ask: Asker | None
@@ -184,9 +226,12 @@ class Remote:
 
     def send(self, node: NodeId, delivery: Delivery) -> None:
         """Send a delivery in general form. Raises `MessageError` if it cannot be serialized."""
+        asker = delivery.asker
+        if asker is not None and is_expired(delivery, self._runtime.clock()):
+            self._runtime.dead_letter(delivery, f"{node.address}{delivery.path}", Why.EXPIRED)
+            return
         link = self._links.get(node)
         open_link = None if link is None or link.is_full else link
-        asker = delivery.asker
         kind, corr, sender = Kind.ASK, 0, delivery.sender
         if asker is None:
             kind = Kind.TELL
@@ -211,9 +256,15 @@ class Remote:
             return
         if isinstance(asker, RemoteAsk):
             delivery.asker = asker.hand_on()
+            self._runtime.backlogs.watch(self._queued_asks)
         elif asker is not None:
             asker.corr, asker.node = corr, node
             self._asks[corr] = asker
+        if delivery.credit is not None:
+            if extras is None:  # the peer would never return it
+                delivery.credit.release()
+                delivery.credit = KEPT
+            self.credits.sent(delivery.credit, node)
         self._links.transmit(open_link, payload, delivery, delivery.path)
 
     def _extras(self, delivery: Delivery) -> Extras:
@@ -224,6 +275,10 @@ class Remote:
                 extras[LIFE] = time_left_s(asker, self._runtime.clock())
             if asker.trace is not None:
                 extras[TRACE] = asker.trace
+        if delivery.credit is not None:
+            extras[CREDIT] = self.credits.field(delivery.credit)
+        if delivery.is_backlog:
+            extras[BACKLOG] = True
         return extras
 
     def check(self, delivery: Delivery) -> None:
@@ -248,31 +303,33 @@ class Remote:
 
     def forget(self, ask: LocalAsk) -> None:
         """Stop waiting for the reply to an ask."""
-        self._asks.pop(ask.corr, None)
+        if self._asks.pop(ask.corr, None) is not None and ask.late_at < inf:
+            self._runtime.backlogs.watch(self._queued_asks)  # it may not have left yet
 
     def _answers_to(self, node: NodeId | None) -> ActorRef[Any]:
         return ActorRef(self._runtime, node, TEMP, 0)
 
     def dropped(self, node: NodeId, item: object) -> None:
         """Handle a queued item that its link never sent."""
-        if isinstance(item, Delivery):
-            self._unsent(node, item)
+        delivery = delivery_of(item)
+        if delivery is not None:
+            if delivery.credit is not None:
+                self.credits.unsent(delivery.credit)
+            self._unsent(node, delivery)
         elif isinstance(item, Envelope):
             if item.kind is Kind.FAIL:
                 self._replies.dropped(node, Unreadable("fail", item.body))
             else:
                 self.death_watch.dropped(node, item)
-        elif isinstance(item, tuple) and item[0] is _TOLD:
-            _, ref, message, sender = item
-            self._unsent(node, Delivery(message, sender, None, ref.path, ref.uid))
-        elif isinstance(item, tuple) and item[0] is _ASKED:
-            _, ref, message, ask = item
-            self._unsent(node, Delivery(message, None, ask, ref.path, ref.uid))
         elif isinstance(item, tuple) and item[0] is ANSWERED:
             self._replies.dropped(node, item[1])
 
     def _unsent(self, node: NodeId, delivery: Delivery, link: DataLink | None = None) -> None:
         """Return a message to its router, or make it a dead letter. `link` refused it, if given."""
+        recipient = f"{node.address}{delivery.path}"
+        if is_expired(delivery, self._runtime.clock()):
+            self._runtime.dead_letter(delivery, recipient, Why.EXPIRED)
+            return
         asker = delivery.asker
         if isinstance(asker, LocalAsk):
             if asker.corr and self._asks.pop(asker.corr, None) is None:
@@ -283,13 +340,15 @@ class Remote:
         if router is not None and not self._links.is_closed:
             hops = max(0, delivery.hops - 1)
             back = Delivery(delivery.message, delivery.sender, asker, delivery.path, 0, hops)
-            back.original = delivery.original
+            back.original, back.credit = delivery.original, delivery.credit
+            back.is_backlog = delivery.is_backlog
             router.take_back(node, back)
             return
-        recipient = f"{node.address}{delivery.path}"
         is_busy = link is not None and link.is_busy
         self._runtime.dead_letter(
-            Delivery(delivery.message, delivery.sender, None, delivery.path),
+            Delivery(
+                delivery.message, delivery.sender, None, delivery.path, credit=delivery.credit
+            ),
             recipient,
             Why.LINK_FULL if is_busy else Why.NOT_SENT,
         )
@@ -322,11 +381,15 @@ class Remote:
         for corr in [corr for corr, ask in self._asks.items() if ask.node in both and not left]:
             self._asks.pop(corr).fail(error)
         self.death_watch.node_removed(node)
+        self.credits.node_removed(node, left=left)
+        self.backlog_notices.node_removed(node)
 
     def close(self) -> None:
         """Stop sending, and fail every ask that waits for another node."""
         self._links.close()
         self.death_watch.close()
+        self.credits.close()
+        self.backlog_notices.close()
         asks = list(self._asks.values())
         self._asks.clear()
         for ask in asks:

@@ -10,6 +10,7 @@ from typing import Any
 from gossip.membership import NodeId
 from node.actors.ask import TRACE_BYTES_MAX, Asker, LocalAsk, RemoteAsk
 from node.actors.cell import Cell
+from node.actors.credits import Credit
 from node.actors.events import Unreadable, Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
@@ -20,6 +21,8 @@ from node.errors import (
     UnhandledMessageError,
 )
 from node.remote.codec import (
+    BACKLOG,
+    CREDIT,
     DEFINE_SENDER,
     DEFINE_SHAPE,
     DEFINE_TAG,
@@ -27,6 +30,7 @@ from node.remote.codec import (
     LIFE,
     SHORT_ASK,
     SHORT_REPLY,
+    SHORT_SEND,
     SHORT_TELL,
     TRACE,
     Codec,
@@ -35,6 +39,7 @@ from node.remote.codec import (
     Kind,
     envelope_of,
 )
+from node.remote.credits import RemoteCredits
 from node.remote.death_watch import RemoteDeathWatch
 from node.remote.replies import Replies, read_failure
 from node.serialization.messages import message_class
@@ -91,7 +96,8 @@ class Inbound:
     """The receiving side of the data lane.
 
     `asks` are the local asks that wait for a reply, by correlation id. `refused(reason, detail)`
-    is called for invalid input.
+    is called for invalid input. `readers` handle further kinds of envelope, and may raise
+    `MessageError`.
     """
 
     def __init__(
@@ -101,9 +107,13 @@ class Inbound:
         asks: dict[int, LocalAsk],
         replies: Replies,
         death_watch: RemoteDeathWatch,
+        remote_credits: RemoteCredits,
         refused: Callable[[str, str], None],
     ) -> None:
+        self.readers: dict[int, Callable[[NodeId, list[Any]], None]] = {}
         self._runtime = runtime
+        self._backlogs = runtime.backlogs
+        self._credits = remote_credits
         self._codec = codec
         self._asks = asks
         self._replies = replies
@@ -177,7 +187,7 @@ class Inbound:
         life_s = raw[5] if len(raw) > 5 else inf
         if type(life_s) is not float:
             return False
-        late_at = self._runtime.clock() + life_s / 2
+        late_at = self._runtime.clock() + life_s * self._backlogs.late_part
         asker = RemoteAsk(self._replies, node, corr, type(message), life_s, late_at)
         cell.put(Delivery(message, None, asker, target.path, target.uid))
         return True
@@ -188,7 +198,7 @@ class Inbound:
         """Build the asker of an incoming ask. An invalid time or trace context is ignored."""
         life_s = float(life) if type(life) is float or type(life) is int else inf
         context = trace if type(trace) is bytes and len(trace) <= TRACE_BYTES_MAX else None
-        late_at = self._runtime.clock() + life_s / 2
+        late_at = self._runtime.clock() + life_s * self._backlogs.late_part
         return RemoteAsk(self._replies, node, corr, cls, life_s, late_at, context)
 
     def skip(self, sender: NodeId, frame: bytes | memoryview, memory: LinkMemory) -> None:
@@ -246,8 +256,10 @@ class Inbound:
         assert type(raw) is list
         if kind in _DEFINITIONS:
             self._defined(node, kind, raw[1:], memory)
-        elif kind in (SHORT_TELL, SHORT_ASK):
+        elif kind in (SHORT_TELL, SHORT_ASK, SHORT_SEND):
             self._short_message(node, kind, raw, memory)
+        elif kind in self.readers:
+            self.readers[kind](node, raw)
         else:
             self._refused("no envelope", f"kind {kind}")
 
@@ -319,14 +331,21 @@ class Inbound:
         self, node: NodeId, kind: int, raw: list[object], memory: LinkMemory
     ) -> None:
         known = memory.names
-        if len(raw) < 4 + (kind == SHORT_ASK) or type(raw[1]) is not int or type(raw[2]) is not int:
+        if (
+            len(raw) < 4 + (kind != SHORT_TELL)
+            or type(raw[1]) is not int
+            or type(raw[2]) is not int
+        ):
             raise MessageError("a short message without target, tag and body")
         target, tag, body = known.get(raw[1]), known.get(raw[2]), raw[3]
         if type(target) is not _KnownTarget or type(tag) is not _KnownTag:
             raise MessageError("a short message whose target or tag is not defined")
         asker: Asker | None = None
         sender: ActorRef[Any] | None = None
-        if kind == SHORT_ASK:
+        credit: Credit | None = None
+        if kind == SHORT_SEND:
+            credit = self._credits.read(node, raw[4])
+        elif kind == SHORT_ASK:
             corr = raw[4]
             if type(corr) is not int or corr < 0:
                 raise MessageError("a short ask without a number")
@@ -344,9 +363,9 @@ class Inbound:
             if kind == SHORT_ASK:
                 answer_schema(type(message))
         except MessageError as error:
-            self._unreadable(node, target, tag.name, body, asker, error)
+            self._unreadable(node, target, tag.name, body, asker, credit, error)
             return
-        delivery = Delivery(message, sender, asker, target.path, target.uid)
+        delivery = Delivery(message, sender, asker, target.path, target.uid, 0, None, credit)
         if tag.unpack is None:
             delivery.original = _original(message, body, tag.shape)
         cell = memory.cells.get(raw[1])
@@ -382,12 +401,13 @@ class Inbound:
         tag: str,
         body: object,
         asker: Asker | None,
+        credit: Credit | None,
         error: MessageError,
     ) -> None:
         self._report_unreadable(node, target.path, tag, error)
         content = Unreadable(tag, body if type(body) is list else [body])
         self._runtime.dead_letter(
-            Delivery(content, None, None, target.path), target.path, Why.UNREADABLE
+            Delivery(content, None, None, target.path, credit=credit), target.path, Why.UNREADABLE
         )
         if asker is not None:
             asker.fail(UnhandledMessageError(str(error)))
@@ -414,6 +434,7 @@ class Inbound:
     ) -> None:
         sender = envelope.sender
         asker: Asker | None = None
+        credit = self._credits.read(node, extras[CREDIT]) if CREDIT in extras else None
         try:
             message = message_from(envelope.tag, envelope.body, shape)
             if envelope.kind is Kind.ASK:
@@ -421,7 +442,7 @@ class Inbound:
         except MessageError as error:
             self._report_unreadable(node, envelope.path, envelope.tag, error)
             unreadable = Delivery(
-                Unreadable(envelope.tag, envelope.body), sender, None, envelope.path
+                Unreadable(envelope.tag, envelope.body), sender, None, envelope.path, credit=credit
             )
             self._runtime.dead_letter(unreadable, envelope.path, Why.UNREADABLE)
             if envelope.kind is Kind.ASK:
@@ -433,6 +454,7 @@ class Inbound:
         if envelope.kind is Kind.ASK:
             asker, sender = self._asker(node, envelope, type(message), extras), None
         delivery = Delivery(message, sender, asker, envelope.path, envelope.uid, envelope.hops)
+        delivery.credit, delivery.is_backlog = credit, credit is not None and BACKLOG in extras
         if shape is None:
             self._warn_of_count(node, type(message), envelope.body)
         elif shape.data != SHAPES[type(message)]:

@@ -17,6 +17,7 @@ from node.remote.codec import (
     DEFINE_SHAPE,
     DEFINE_TAG,
     DEFINE_TARGET,
+    FLOW_VERSION,
     HEADS_BYTES_MAX,
     TEMP,
     V2_ENVELOPE_BYTES_MAX,
@@ -174,6 +175,15 @@ class Links:
             self._codec.take_parts()
             return False
         self.transmit(link, payload, item or envelope, envelope.path)
+        return True
+
+    def notify(self, node: NodeId, fields: tuple[object, ...]) -> bool:
+        """Queue a flow control envelope, whose loss its protocol repairs. Return False if there is
+        no link or capacity, or if the peer cannot read it."""
+        link = self.get(node)
+        if link is None or link.version < FLOW_VERSION or not link.takes_answers:
+            return False
+        link.send(self._codec.pack(fields), None, "")
         return True
 
     def transmit(self, link: DataLink, payload: bytes, item: object, path: str) -> None:

@@ -110,6 +110,8 @@ class Settings:
     buffer_size: int = 1000
     frame_bytes_max: int = 8 * 1024 * 1024
     pending_bytes_max: int = 64 * 1024 * 1024
+    send_window_bytes: int = 1024 * 1024
+    keep_expired_asks: bool = False
     blocked_after_s: float = 0.1
 
     def __post_init__(self) -> None:
@@ -195,6 +197,7 @@ class Settings:
             ("buffer_size", 1, COUNT_MAX),
             ("frame_bytes_max", FRAME_BYTES_MIN, COUNT_MAX),
             ("pending_bytes_max", FRAME_BYTES_MIN, COUNT_MAX),
+            ("send_window_bytes", 1024, COUNT_MAX),
         ):
             value = getattr(self, key)
             if value is not None and not least <= value <= most:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Literal, cast
 from gossip.membership import NodeId
 from node.actors.actor import Actor
 from node.actors.ref import ActorRef
-from node.actors.spawning import is_persistent
+from node.actors.spawning import check_bounds, is_persistent
 from node.actors.supervision import Escalate, Restart, Resume, Stop, Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore, ProxyRequested
 from node.errors import SettingsError
@@ -80,6 +80,7 @@ class Singletons:
         acquire_retry_interval_s: float | None = None,
         on_lease_lost: Literal["stop", "drain"] = "stop",
         supervision: Supervision | None = None,
+        mailbox_max: int | None = None,
     ) -> ActorRef[Any]:
         """Make this member a candidate to host `actor(*args)`, and return the singleton's ref.
 
@@ -90,7 +91,7 @@ class Singletons:
             role: Only members with this role host the singleton.
             hand_over_timeout_s: At protection level none, how long a new host waits for members
                 that do not reply. After that, both sides of a partition run an instance.
-            buffer_size: The limit for messages that wait for a host; more become dead letters.
+            buffer_size: The limit for tells and asks that wait for a host; more are dead letters.
             restart_on_termination: Whether an instance that stops by itself is restarted here,
                 after a backoff.
             lease: The instance runs only while it holds this lease: True for the system's store, a
@@ -104,6 +105,8 @@ class Singletons:
                 already run*, unless the loss was noticed late or the member has no contact.
             supervision: Handles the instance's failures, as in `ActorSystem.spawn`. If a failing
                 message stops the instance, its other messages go to the next one.
+            mailbox_max: The limit for the instance's mailbox. Beyond it a tell becomes a dead
+                letter, an ask fails with `MailboxFullError`, and `send` waits.
 
         Raises:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
@@ -113,7 +116,9 @@ class Singletons:
         _check_singleton(type_name)
         check_actor(actor, args)
         check_strategy(supervision, "a singleton")
-        kind = SingletonKind(actor, tuple(args), role, self._chosen_lease(lease), supervision)
+        check_mailbox_max(f"singleton {type_name!r}", mailbox_max)
+        chosen_lease = self._chosen_lease(lease)
+        kind = SingletonKind(actor, tuple(args), role, chosen_lease, supervision, mailbox_max)
         self._check_unchanged(type_name, kind)
         settings = self._settings.singleton(role)
         chosen: dict[str, Any] = {
@@ -362,6 +367,14 @@ def _check_singleton(type_name: str) -> None:
             f"invalid type_name={type_name!r}: the prefix {COORDINATOR_PREFIX!r} is reserved for "
             "shard coordinators; use another name"
         )
+
+
+def check_mailbox_max(what: str, mailbox_max: int | None) -> None:
+    """Raise `SettingsError` for an invalid mailbox limit of the singleton or type `what`."""
+    try:
+        check_bounds(mailbox_max, None, None)
+    except (TypeError, ValueError) as error:
+        raise SettingsError(f"{what}: {error}") from None
 
 
 def check_strategy(supervision: Supervision | None, what: str) -> None:

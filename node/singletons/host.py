@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -43,6 +44,7 @@ class SingletonKind:
     role: str | None
     lease: object = None  # the `lease` argument
     supervision: Supervision | None = None
+    mailbox_max: int | None = None
 
 
 class SingletonHost:
@@ -84,6 +86,7 @@ class SingletonHost:
                 authority=self._leases.authority(name),
                 hand_over=hand_over,
                 supervision=kind.supervision,
+                mailbox_max=kind.mailbox_max,
                 on_started=lambda: self._started(name, attempt),
                 on_stopped=lambda reason: self._ended(key, reason, hand_over.state),
             )
@@ -105,11 +108,11 @@ class SingletonHost:
         reason = StopReason(_STOP_CAUSES[effect.cause], effect.reason)
         self._runtime.stop(ref, reason, at_once=effect.at_once)
 
-    def hurry(self, last_at: float) -> None:
+    def hurry(self, last_at: float, *, has_successor: bool) -> None:
         """Cut the draining of stopping instances short, because the shutdown is running out of
         time.
 
-        An instance stops after its current message once its proxy can buffer the rest, or if it
+        An instance stops after its current message if a successor can handle the rest, or if it
         drains too slowly. At `last_at` (loop time) it stops regardless, with its children.
         """
         loop, reason = self._runtime.loop, StopReason(StopCause.SHUTDOWN)
@@ -123,11 +126,11 @@ class SingletonHost:
             is_slow = had - count < _HURRY_HANDLED_MIN * (loop.time() - since)
             if is_last:
                 cell.stop_without_drain(reason)
-            # Only half, because newer messages wait in the same buffer.
-            elif is_slow or count <= self._proxies.get(name).buffer_size // 2:
+            elif is_slow or has_successor:
                 cell.order_stop(reason, drain=False)
         if self._stopping and not is_last:
-            loop.call_later(_HURRY_EVERY_S, self.hurry, last_at)
+            again = functools.partial(self.hurry, last_at, has_successor=has_successor)
+            loop.call_later(_HURRY_EVERY_S, again)
 
     def _started(self, name: str, attempt: int) -> None:
         self.failures.pop(name, None)
@@ -142,6 +145,7 @@ class SingletonHost:
 
     def _ended(self, key: tuple[str, int], reason: StopReason, state: bytes | None) -> None:
         self._refs.pop(key, None)
+        self._proxies.instance_ended(key[0])
         if key in self._stopping:
             del self._stopping[key]
             self._feed(InstanceStopped(*key, str(reason), state))

@@ -4,7 +4,7 @@
 is buffered and retried every `RETRY_S` and on every new route, since a dead host is noticed later
 than its link. After `HOPS_MAX` hops a message waits `RETRY_S` before each further hop, so views
 that disagree cannot make it circle. Messages that a stopping instance did not handle go to the
-front of the buffer.
+front of every buffer on their way, and the successor waits for them (`node.singletons.transfer`).
 
 Per-sender ordering survives a planned move and a lost lease, but not a crash. After its last
 message to the former host, a proxy sends a `DrainMark`, which is forwarded like any message and
@@ -19,19 +19,23 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections import deque
-from collections.abc import Iterable
+from itertools import chain
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk, RemoteAsk
+from node.actors.backlogs import ITEM_S, can_expire, is_expired
+from node.actors.credits import KEPT
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
 from node.actors.routing import PathRouter
 from node.errors import DeadActorError
 from node.remote.codec import HOPS_MAX as HOPS_COUNTED
-from node.serialization.messages import Ask, message
 from node.serialization.schema import answer_schema
+from node.singletons.transfer import BacklogTransfer
+from node.singletons.transfer import DrainMark as DrainMark
 from singleton.effects import RouteSingleton
 
 if TYPE_CHECKING:
@@ -41,14 +45,10 @@ PREFIX = "/singleton/"
 HOPS_MAX = 3  # to the presumed host, and two more
 DRAIN_TIMEOUT_S = 1.0
 RETRY_S = 0.5
+FORWARDED_TOGETHER, FORWARD_PAUSE_S = 2_000, 0.001  # batches of buffered messages
 NEWS_S = 0.02  # how long a message waits for a new view before returning to its sender
 
 _log = logging.getLogger(__name__)
-
-
-@message("tenure.singleton.drain-mark")
-class DrainMark(Ask[bool]):
-    """A drain marker: it follows the last message to a former host, and the new host replies."""
 
 
 class SingletonProxies(PathRouter):
@@ -122,8 +122,9 @@ class SingletonProxies(PathRouter):
 
     @property
     def held_types(self) -> set[str]:
-        """The singletons that have buffered messages."""
-        return {name for name, proxy in self._proxies.items() if proxy.held_count}
+        """The singletons that have buffered messages, or a backlog on its way."""
+        proxies = self._proxies.items()
+        return {name for name, proxy in proxies if proxy.held_count or proxy.is_sending_backlog}
 
     def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
         """Return an unsent message to its proxy."""
@@ -140,6 +141,11 @@ class SingletonProxies(PathRouter):
             self._runtime.dead_letter(delivery, delivery.path[1:], Why.STOPPED)
         if proxy is not None:
             proxy.hand_back(deliveries)
+
+    def instance_ended(self, type_name: str) -> None:
+        """Tell a singleton's proxy that the local instance has terminated."""
+        if proxy := self._proxies.get(type_name):
+            proxy.instance_ended()
 
     def fail_held(self, why: str) -> None:
         """Fail this member's current and future asks that wait for a host, with `DeadActorError`.
@@ -161,10 +167,11 @@ class SingletonProxy:
 
     It buffers up to `buffer_size` local messages, and `peer_count` times as many from other
     members, which all send to the next host while it waits to start. Further messages become dead
-    letters, with one warning until the buffer has emptied.
+    letters, with one warning until the buffer has emptied. Messages with a credit do not count.
     """
 
     __slots__ = (
+        "_backlog",
         "_drain_timers",
         "_drains",
         "_fails",
@@ -174,12 +181,15 @@ class SingletonProxy:
         "_is_here",
         "_is_pause_over",
         "_is_warned",
+        "_others_count",
         "_own_count",
         "_path",
         "_pause",
         "_retry",
+        "_room_at",
         "_runtime",
         "_sent_hops",
+        "_transfer",
         "buffer_size",
         "dropped_count",
         "forwarded_count",
@@ -201,7 +211,10 @@ class SingletonProxy:
         self._is_here = False
         self._sent_hops: set[int] = set()  # hop counts, on arrival, of messages sent to this host
         self._held: deque[tuple[NodeId | None, Delivery]] = deque()
-        self._own_count = 0  # local messages in the buffer
+        self._own_count = self._others_count = 0  # buffered messages without a credit, by origin
+        self._backlog: deque[tuple[NodeId | None, Delivery]] = deque()  # it precedes `_held`
+        self._transfer = BacklogTransfer(runtime, self._path, self._flush)
+        self._room_at = -inf
         self._is_warned = False
         self._fails = ""  # if set, local asks without a host fail with this text
         self._drains: dict[int, LocalAsk] = {}  # pending markers by hop count
@@ -219,7 +232,12 @@ class SingletonProxy:
     @property
     def held_count(self) -> int:
         """The number of buffered messages."""
-        return len(self._held)
+        return len(self._backlog) + len(self._held)
+
+    @property
+    def is_sending_backlog(self) -> bool:
+        """Whether messages that a local instance handed back have not reached the new host yet."""
+        return self._transfer.is_confirming
 
     @property
     def why_held(self) -> str:
@@ -230,7 +248,7 @@ class SingletonProxy:
         if 0 in self._drains:
             return f"{host.address} hosts it, but messages to the former host are still in flight"
         if self._is_here:
-            return ""
+            return "the former host is still sending its backlog" * self._transfer.is_awaited
         return f"its host {host.address} is unreachable"
 
     def send(self, delivery: Delivery) -> None:
@@ -287,12 +305,17 @@ class SingletonProxy:
 
     def hand_back(self, deliveries: list[Delivery]) -> None:
         """Route the messages that a local instance did not handle, ahead of all later ones."""
-        back = [
-            (each.asker.node if isinstance(each.asker, RemoteAsk) else None, each)
-            for each in deliveries
-        ]
-        self._runtime.count("singleton: handed back", len(back))
-        self._pass_on([*back, *self._take_held()])
+        here = self._runtime.here  # not the asker's node, whose messages would wait for a new view
+        for each in reversed(deliveries):
+            each.credit, each.is_backlog = each.credit or KEPT, True
+            self._backlog.appendleft((here if isinstance(each.asker, RemoteAsk) else None, each))
+        self._runtime.count("singleton: handed back", len(deliveries))
+        self._runtime.backlogs.watch(self)
+        self._pass_on()
+
+    def instance_ended(self) -> None:
+        """Note that a local instance has terminated, so it hands nothing more back."""
+        self._transfer.instance_ended(has_backlog=bool(self._backlog))
 
     def set_route(self, host: NodeId | None, *, former_in_reach: bool) -> None:
         """Set the host, and send it the buffered messages first."""
@@ -302,6 +325,10 @@ class SingletonProxy:
         self._host = host
         self._end_retry()
         was_here, self._is_here = self._is_here, host == self._runtime.here
+        if self._is_here:
+            self._transfer.await_backlog()
+        elif was_here and self._transfer.expect_backlog():
+            self._runtime.backlogs.watch(self)
         sent_hops, self._sent_hops = self._sent_hops, set()
         # A local instance handles its messages before its successor starts, so it needs no marker.
         if former_in_reach and former and not was_here:
@@ -340,7 +367,9 @@ class SingletonProxy:
                 delivery.asker.answer(True)
             return
         cell = self._runtime.cell_at(self._path, 0)
-        if cell is None or cell.closed:  # it stopped by itself, which the machine learns next
+        if (
+            cell is None or cell.closed or (self._transfer.is_awaited and not delivery.is_backlog)
+        ):  # it stopped by itself, which the machine learns next
             self._hold(node, delivery)
         else:
             cell.put(delivery)
@@ -351,13 +380,11 @@ class SingletonProxy:
         if self._fails and is_hostless and node is None and asker is not None:
             asker.fail(DeadActorError(f"{self._recipient}: {self._fails}"))
             return
-        if node is None:
-            has_room = self._own_count < self.buffer_size
-            self._own_count += has_room
-        else:
-            has_room = len(self._held) - self._own_count < self.peer_count * self.buffer_size
-        if has_room:
-            self._held.append((node, delivery))
+        if delivery.credit is not None or self._has_room(node) or self._make_room(node):
+            self._count(node, delivery, 1)
+            (self._backlog if delivery.is_backlog else self._held).append((node, delivery))
+            if asker is not None:
+                self._runtime.backlogs.watch(self)
             return
         self.dropped_count += 1
         self._runtime.dead_letter(delivery, self._recipient, Why.BUFFER_FULL)
@@ -369,21 +396,71 @@ class SingletonProxy:
                 extra={"singleton": self.type_name, "buffer_size": self.buffer_size},
             )
 
-    def _take_held(self) -> deque[tuple[NodeId | None, Delivery]]:
-        held, self._held, self._own_count = self._held, deque(), 0
+    def _has_room(self, node: NodeId | None) -> bool:
+        if node is None:
+            return self._own_count < self.buffer_size
+        return self._others_count < self.peer_count * self.buffer_size
+
+    def _make_room(self, node: NodeId | None) -> bool:
+        """Remove the expired asks, unless that was tried a moment ago."""
+        now = self._runtime.clock()
+        if now >= self._room_at:
+            self._room_at = now + self.held_count * ITEM_S
+            self.sweep(now)
+        return self._has_room(node)
+
+    def _count(self, node: NodeId | None, delivery: Delivery, change: int) -> None:
+        if delivery.credit is None and node is None:
+            self._own_count += change
+        elif delivery.credit is None:
+            self._others_count += change
+
+    def sweep(self, now: float) -> int:
+        """See `node.actors.backlogs.Queue`. It also renews the claim of a draining instance."""
+        expired = [item for item in (*self._backlog, *self._held) if is_expired(item[1], now)]
+        for queue in (self._backlog, self._held) if expired else ():
+            kept = [item for item in queue if not is_expired(item[1], now)]
+            queue.clear()
+            queue.extend(kept)
+        for node, delivery in expired:
+            self._count(node, delivery, -1)
+            self._runtime.dead_letter(delivery, self._recipient, Why.EXPIRED)
+        self._transfer.renew()
+        has_asks = any(can_expire(each) for _, each in chain(self._backlog, self._held))
+        return self.held_count + 1 if has_asks or self._transfer.is_draining else 0
+
+    def _take_held(self) -> list[tuple[NodeId | None, Delivery]]:
+        held = [*self._backlog, *self._held]
+        self._backlog, self._held = deque(), deque()
+        self._own_count = self._others_count = 0
         return held
 
     def _flush(self) -> None:
         """Retry the buffered messages in order."""
-        if self._host is not None and self._held:
-            self._pass_on(self._take_held())
+        if self._host is not None and self.held_count:
+            self._pass_on()
 
-    def _pass_on(self, held: Iterable[tuple[NodeId | None, Delivery]]) -> None:
+    def _pass_on(self) -> None:
+        """Route the buffered messages again. Those for another member leave in batches."""
+        backlog, held = self._backlog, self._held
+        self._backlog, self._held = deque(), deque()
+        had, away = len(backlog), None if self._is_here else self._host
+        count = 0
         self._is_flushing = True
-        for node, delivery in held:
+        while (backlog or held) and not (away and self._retry):
+            node, delivery = (backlog or held).popleft()
+            self._count(node, delivery, -1)
             self.deliver(node, delivery)
+            count += 1
+            if away and (backlog or held) and count - self.held_count >= FORWARDED_TOGETHER:
+                self._retry_later(FORWARD_PAUSE_S)
         self._is_flushing = False
-        if not self._held:
+        backlog.extendleft(reversed(self._backlog))
+        held.extendleft(reversed(self._held))
+        self._backlog, self._held = backlog, held
+        if len(backlog) < had:
+            self._transfer.passed_on(away, is_complete=not backlog)
+        if not self.held_count:
             self._is_warned = False
 
     def _begin_drain(self, former: NodeId, hops: int) -> None:
@@ -412,9 +489,9 @@ class SingletonProxy:
             timer.cancel()
         self._runtime.remote.forget(self._drains.pop(hops))
 
-    def _retry_later(self) -> None:
+    def _retry_later(self, delay_s: float = RETRY_S) -> None:
         if self._retry is None:
-            self._retry = self._runtime.loop.call_later(RETRY_S, self._try_again)
+            self._retry = self._runtime.loop.call_later(delay_s, self._try_again)
 
     def _pause_for(self, s: float) -> None:
         loop = self._runtime.loop

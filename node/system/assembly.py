@@ -133,6 +133,9 @@ def build_runtime(
         explain_timeout=explain_timeout,
         persistence=persistence.get,
     )
+    runtime.windows.size = settings.send_window_bytes
+    if settings.keep_expired_asks:
+        runtime.backlogs.late_part = math.inf
     return runtime
 
 
@@ -173,6 +176,7 @@ class ClusterNode:
         )
         assert isinstance(runtime.remote, Remote)
         self._remote = runtime.remote
+        self._remote.backlog_notices.peers = self._reachable_peers
         self._held = held = SingletonLeases(runtime, self.feed)
         self.log = EventLog(settings, runtime, held.tokens)
         self.core = core = self._build_core(self_id)
@@ -353,6 +357,13 @@ class ClusterNode:
         if node.uid == 0:  # an address alone means its current member
             node = self._member_at.get(node[:2], node)
         return self.transport.data_link(node)
+
+    def _reachable_peers(self) -> list[NodeId]:
+        view = self.view()
+        if view is None:
+            return []
+        others = (node for node in self._member_at.values() if node != view.self_id)
+        return [node for node in others if node not in view.unreachable]
 
     def _explain_timeout(self, ask: LocalAsk, path: str) -> tuple[str, str] | None:
         return self._ask_diagnostics.explain(ask, path)

@@ -108,6 +108,7 @@ class CoordinatedShutdown:
         node, runtime, timeout_s = self._node, self._runtime, self._settings.shutdown_timeout_s
         end, on_timeout = forced or Exit(0, "left"), Exit(exit_codes.BUG, _CUT_SHORT)
         begun, released = self._loop.time(), True
+        unfinished_before = _unfinished_count(runtime)
         try:
             async with asyncio.timeout(timeout_s):
                 if node is not None:
@@ -134,6 +135,9 @@ class CoordinatedShutdown:
         # Forwarding stays possible until here: a member that has not seen the leave may still send.
         runtime.close()
         await self._close()
+        if unfinished := _unfinished_count(runtime) - unfinished_before:
+            text = "the shutdown left messages unhandled, which became dead letters"
+            logger.warning(text, extra={"messages": unfinished})
         if not self._terminated.done():
             self._terminated.set_result(Terminated(end.reason, end.code))
 
@@ -259,7 +263,13 @@ async def call_hook(hook: Hook | None) -> None:
 
 def _hurry(node: ClusterNode, last_at: float) -> None:
     node.regions.end_drains()
-    node.host.hurry(last_at)
+    node.host.hurry(last_at, has_successor=not _is_alone(node))
+
+
+def _unfinished_count(runtime: Runtime) -> int:
+    """Return how many messages were left in mailboxes and buffers so far."""
+    counters = runtime.counters
+    return counters.get("messages unfinished", 0) + counters.get("dead letters: shutdown", 0)
 
 
 def _is_alone(node: ClusterNode) -> bool:

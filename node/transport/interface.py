@@ -86,6 +86,10 @@ class DataLink(Protocol):
     def send_large(self, envelope: bytes, parts: Sequence[bytes], item: object, key: str) -> None:
         """Queue a large message to be sent in chunks (`node.transport.chunking`)."""
 
+    def revise(self, replace: Callable[[object], bytes | None]) -> int:
+        """Offer each queued item to `replace`, which returns None to keep its message, or the bytes
+        to send in its place, if any. Return the number of messages left."""
+
     async def room(self) -> None:
         """Wait until the link accepts messages again or has ended."""
 

@@ -317,6 +317,42 @@ class DataOutbox:
         self.is_dirty = True
         self._wake()
 
+    def revise(self, replace: Callable[[object], bytes | None]) -> int:
+        """See `DataLink`. A large message stays once its first chunk has been sent."""
+        if not self.pending_bytes:
+            return 0
+        before = self.pending_bytes
+        if self._size:
+            self._seal()
+        frames, self._frames = self._frames, deque()
+        for payloads, items, cost in frames:
+            self._sealed_cost -= cost
+            if isinstance(payloads, Piece):
+                if replace(items[0]) is None:
+                    self._frames.append((payloads, items, cost))
+                    self._sealed_cost += cost
+                continue
+            for payload, item in zip(payloads, items, strict=True):
+                other = replace(item)
+                if other != b"":
+                    self._payloads.append(other or payload)
+                    self._items.append(None if other else item)
+                    self._size += len(other or payload)
+            if self._size:
+                self._seal()
+        mixed, self._mixed = self._mixed, deque()
+        for waiting in mixed:
+            if replace(waiting.item) is None:
+                self._mixed.append(waiting)
+            elif isinstance(waiting.payload, _Stream):
+                self._sealed_cost -= waiting.payload.cost
+            else:
+                self._sealed_cost -= len(waiting.payload) + ITEM_BYTES
+        self._sent_cost += before - self.pending_bytes
+        self._update_takes_short()
+        self._wake_first()
+        return len(self._mixed) + sum(len(items) for _, items, _ in self._frames)
+
     async def room(self) -> None:
         """Wait for capacity, in FIFO order. Return immediately if the link is barred or closed.
 

@@ -17,7 +17,17 @@ from tests.docs.pages import section
 # The members that have no leading underscore only because other packages of tenure use them.
 INTERNAL = {
     Actor: set(),
-    ActorRef: {"dispatch", "link", "names", "route", "silence", "target"},
+    ActorRef: {
+        "destination",
+        "post",
+        "window_group",
+        "dispatch",
+        "link",
+        "names",
+        "route",
+        "silence",
+        "target",
+    },
     ActorSystem: {"daemon", "runtime"},
     Cluster: {"ended", "view_changed"},
     Context: set(),

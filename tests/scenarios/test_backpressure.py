@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from node import Actor, ActorRef, Ask, DeadLetter, message, on
+from node import Actor, ActorRef, Ask, DeadLetter, Settings, message, on
 from node.testkit import World
 
 BODY = b"x" * 1000
@@ -166,7 +166,7 @@ def test_messages_sent_before_a_graceful_leave_arrive() -> None:
 
 
 def test_send_yields_to_the_loop_even_when_it_never_blocks() -> None:
-    scene = Scene(World(seed=9, nodes="a b"))
+    scene = Scene(World(seed=9, nodes="a b", settings=Settings(send_window_bytes=8 << 20)))
     rounds = 0
 
     async def others() -> None:

@@ -113,6 +113,10 @@ class Wire:
     def send_large(self, envelope: bytes, parts: Sequence[bytes], item: object, key: str) -> None:
         self.large.append((envelope, parts))
 
+    def revise(self, replace: object) -> int:
+        """Do nothing: messages are never queued."""
+        return 0
+
     async def room(self) -> None:
         """Return at once: the link is never full."""
 

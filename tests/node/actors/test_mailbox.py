@@ -159,7 +159,7 @@ def test_wait_policy_blocks_asks_until_their_timeout() -> None:
     stage.run_for(1.0)
     # Asks that timed out while blocked were not handled.
     assert len(seen) <= 6
-    assert stage.letters == []
+    assert stage.whys() == ["EXPIRED"] * (11 - len(seen))
 
 
 def test_send_that_times_out_delivers_nothing() -> None:
@@ -196,7 +196,7 @@ def test_cancelled_sender_does_not_block_the_next() -> None:
 
 
 @pytest.mark.parametrize("end", ["stop", "fail", "now"])
-def test_stop_releases_blocked_senders_and_dead_letters_their_messages(end: str) -> None:
+def test_stop_fails_blocked_senders_and_dead_letters_their_messages(end: str) -> None:
     class Breaks(Slow):
         @on(Greet)
         def greet(self, msg: Greet) -> None:
@@ -220,8 +220,7 @@ def test_stop_releases_blocked_senders_and_dead_letters_their_messages(end: str)
         stage.settle()
         stage.runtime.abandon_all()
     stage.settle()
-    assert all(task.done() and task.exception() is None for task in sends)
-    assert all(isinstance(task.exception(), DeadActorError) for task in asks)
+    assert all(isinstance(task.exception(), DeadActorError) for task in (*sends, *asks))
     stage.run_for(1.0)
     assert seen == ([Item("first", 0), Item("second", 0)] if end == "stop" else [])
     waited = [letter.message for letter in stage.letters]
@@ -306,7 +305,8 @@ def test_send_validates_its_message() -> None:
     ref = stage.runtime.spawn(Collector, [])
     with pytest.raises(MessageError):
         stage.run(ref.send(Add("one")))  # type: ignore[arg-type]  # that is the test
-    stage.run(stage.runtime.resolve("/user/nobody").send(Greet("x")))
+    with pytest.raises(DeadActorError, match="user/nobody"):
+        stage.run(stage.runtime.resolve("/user/nobody").send(Greet("x")))
     assert stage.whys() == ["NO_ACTOR"]
 
 

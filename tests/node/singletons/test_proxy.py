@@ -650,7 +650,7 @@ def test_returned_messages_are_forwarded_at_once_if_the_next_host_is_known(trio:
     assert trio.log == ["a1", "a2"]
 
 
-def test_returned_messages_displace_the_newest_from_a_full_buffer(trio: Trio) -> None:
+def test_returned_messages_take_no_space_from_newer_ones(trio: Trio) -> None:
     proxy = trio.proxies[A].get(TYPE, buffer_size=3)
     trio.start(A)
     trio.route(A)
@@ -660,8 +660,9 @@ def test_returned_messages_displace_the_newest_from_a_full_buffer(trio: Trio) ->
     trio.route(None)
     trio.greet(A, "3", "4")
     revoke_and_stop(trio, A)
-    assert proxy.held_count == 3
-    assert [letter.message for letter in trio.letters] == [Greet("4")]
+    trio.greet(A, "5", "6")
+    assert proxy.held_count == 5
+    assert [letter.message for letter in trio.letters] == [Greet("6")]
 
 
 @pytest.mark.parametrize(

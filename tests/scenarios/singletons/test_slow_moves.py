@@ -185,11 +185,11 @@ def test_leaving_host_forwards_the_messages_it_has_no_time_for(is_moving: bool) 
         assert shop.began_with == [0, shop.steps.count("a") - 1]
 
 
-def test_leaving_host_keeps_working_until_the_rest_fits_the_proxies() -> None:
+def test_leaving_host_passes_on_more_than_fits_the_proxies() -> None:
     with Shop(job_s=0.0025) as shop:
         shop.pile_up(5500)
         assert shop.leave("a").exit_code == 0
-        shop.run_for(s=3.0)
+        shop.run_for(s=4.0)
         assert shop.done == list(range(5500))
 
 

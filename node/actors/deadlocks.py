@@ -1,0 +1,181 @@
+"""Find and break cycles of actors that wait in `send` for each other.
+
+An actor dequeues nothing while its handler waits, so two actors can fill each other's windows for
+good. A window that makes no progress sends a probe to its recipient. If that actor, or one of its
+descendants, waits for a window too, the probe continues to that window's recipient, also on another
+member. A probe that returns to its own window has found a cycle. The handler that closes the cycle
+may then exceed its windows by a number of messages, which doubles with each further deadlock.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextvars
+import gc
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from node.actors.gating import frames
+
+if TYPE_CHECKING:
+    from gossip.membership import NodeId
+    from node.actors.cell import Cell
+    from node.actors.runtime import Runtime
+    from node.actors.windows import Task, Window, Windows
+
+CHECK_S = 0.25
+CHECKS_PER_PROBE_MAX = 8
+HOPS_MAX = 64
+OVERDRAFT = 1024  # messages
+
+
+@dataclass(slots=True, eq=False)
+class _Overdraft:
+    """The messages that a handler may send beyond its windows, and the tasks that it awaits."""
+
+    cell: Cell
+    size: int = OVERDRAFT // 2
+    left: int = 0
+    awaited: object = None  # what the handler was waiting for when `tasks` was computed
+    tasks: set[Task] = field(default_factory=set)
+
+
+class Deadlocks:
+    """The deadlock detector of one runtime. Its timer runs only while a sender waits."""
+
+    def __init__(self, runtime: Runtime, windows: Windows) -> None:
+        self._runtime = runtime
+        self._windows = windows
+        self._context = contextvars.Context()
+        self._timer: asyncio.TimerHandle | None = None
+        self._number = 0
+        self._numbers: dict[Window, int] = {}  # of the stalled windows
+        self._seen: set[tuple[NodeId, int, str]] = set()
+        self._overdrafts: dict[Task, _Overdraft] = {}  # by the handler's task
+        self._delegating: dict[Task, _Overdraft] = {}  # those whose handlers send from other tasks
+
+    def watch(self) -> None:
+        """Check the waiting senders from now on."""
+        if self._timer is None:
+            self._timer = self._runtime.loop.call_later(CHECK_S, self._check, context=self._context)
+
+    def close(self) -> None:
+        """Cancel the timer."""
+        if self._timer is not None:
+            self._timer.cancel()
+
+    def may_overdraw(self, task: Task) -> bool:
+        """Return whether the task may exceed a window by one more message, and count that."""
+        if not self._overdrafts:
+            return False
+        overdraft = self._overdrafts.get(task) or self._delegated_to(task)
+        if overdraft is None or not overdraft.left:
+            return False
+        overdraft.left -= 1
+        return True
+
+    def _delegated_to(self, task: Task) -> _Overdraft | None:
+        for handler, overdraft in self._delegating.items():
+            awaited = getattr(handler, "_fut_waiter", None)
+            if awaited is not overdraft.awaited:
+                overdraft.awaited, overdraft.tasks = awaited, set(_tasks_of(overdraft.cell))
+            if task in overdraft.tasks:
+                return overdraft
+        return None
+
+    def _check(self) -> None:
+        self._timer = None
+        self._seen.clear()
+        for handler in [task for task in self._overdrafts if task.done()]:
+            del self._overdrafts[handler]
+            self._delegating.pop(handler, None)
+        known, self._numbers = self._numbers, {}
+        for window in dict.fromkeys(self._windows.waiting.values()):
+            self._number += 1
+            self._numbers[window] = known.get(window, self._number)
+        for window, number in self._numbers.items():
+            stalls = window.stalls
+            window.stalls += 1
+            if stalls in (1, 2, 4) or (stalls and stalls % CHECKS_PER_PROBE_MAX == 0):
+                self._pass_on(self._runtime.here, number, window, 0)
+        if self._numbers or self._overdrafts:
+            self.watch()
+
+    def _pass_on(self, origin: NodeId, number: int, window: Window, hops: int) -> None:
+        ref = window.blocker()
+        node = ref.destination()
+        if node is None:
+            self.probe(origin, number, ref.path, hops)
+        else:
+            self._runtime.remote.credits.probe(node, origin, number, ref.path, hops)
+
+    def probe(self, origin: NodeId, number: int, path: str, hops: int) -> None:
+        """Follow the probe of window `number` of `origin` from the actor at `path`."""
+        waiting, root = self._windows.waiting, self._runtime.cell_at(path, 0)
+        if not waiting or root is None or hops >= HOPS_MAX or (origin, number, path) in self._seen:
+            return
+        self._seen.add((origin, number, path))
+        cells = [root]
+        for cell in cells:  # grows while it is read
+            cells.extend(cell.children)
+            tasks = _tasks_of(cell)
+            for window in dict.fromkeys(waiting[task] for task in tasks if task in waiting):
+                if not window.stalls or not window.waiters:
+                    continue
+                if origin == self._runtime.here and self._numbers.get(window) == number:
+                    self._break(cell, tasks, window)
+                    return
+                self._pass_on(origin, number, window, hops + 1)
+
+    def _break(self, cell: Cell, tasks: list[Task], window: Window) -> None:
+        handler, waiting = tasks[0], self._windows.waiting
+        overdraft = self._overdrafts.setdefault(handler, _Overdraft(cell))
+        overdraft.left = overdraft.size = 2 * overdraft.size
+        if handler not in waiting:
+            self._delegating[handler] = overdraft
+        self._runtime.count("send deadlocks")
+        self._runtime.log(
+            "actors wait in send for each other, so this one may exceed its window; use tell for "
+            "one direction",
+            cell.path,
+            recipient=window.ref.path,
+        )
+        window.stalls = 0
+        self._windows.overdraw(window, set(tasks))
+
+
+def _tasks_of(cell: Cell) -> list[Task]:
+    """Return the task of the actor's running handler or hook, and the tasks that it waits for."""
+    running = cell.running
+    if running is None:
+        return []
+    found: dict[Task, None] = {running[0]: None}
+    queue = [running]
+    for task, coroutine in queue:  # grows while it is read
+        for each in _awaited(task, coroutine):
+            if each not in found:
+                found[each] = None
+                queue.append((each, each.get_coro()))
+    return list(found)
+
+
+def _awaited(task: Task, coroutine: object) -> Iterator[Task]:
+    """Yield the tasks behind an `await` of a task, `gather`, `wait`, `wait_for` or `TaskGroup`."""
+    values: list[Any] = [getattr(task, "_fut_waiter", None)]
+    for call in frames.stack_of(getattr(coroutine, "coroutine", coroutine)):  # inside its guard
+        frame = frames.frame_of(call)
+        if (
+            frame is not None
+            and frames.package_of(frame.f_globals.get("__name__", "")) == "asyncio"
+        ):
+            values += gc.get_referents(call)
+    for value in values:  # grows while it is read
+        if isinstance(value, asyncio.Task):
+            yield value
+        elif isinstance(value, asyncio.TaskGroup):
+            yield from getattr(value, "_tasks", ())
+        elif type(value) is set:
+            yield from (each for each in value if isinstance(each, asyncio.Task))
+        elif isinstance(value, asyncio.Future):
+            values += getattr(value, "_children", ())
