@@ -64,8 +64,8 @@ _EXPECTED: dict[type, str] = {
 class Settings:
     """The settings of one member. Times are in seconds. Invalid values raise `SettingsError`.
 
-    Without `port` the system is local: it has no sockets and no cluster. `host` is both bound and
-    advertised.
+    Without `port` the system is local: it has no sockets and no cluster. `host`, `port` and
+    `data_port` are advertised, and also bound unless their `bind_` setting differs.
     """
 
     cluster_name: str = "tenure"
@@ -74,6 +74,9 @@ class Settings:
     host: str = "127.0.0.1"
     port: int | None = None
     data_port: int = 0
+    bind_host: str | None = None
+    bind_port: int | None = None
+    bind_data_port: int | None = None
     seeds: tuple[str, ...] = ()
     discovery: str = _Implied("seeds")
     store: str | None = None
@@ -81,6 +84,7 @@ class Settings:
     found: bool = False
     seed_stable_s: float | None = None
     min_contacts: int = 1
+    cluster_key: str | None = None
     keys: str | None = None
     insecure: bool = False
     app: str | None = None
@@ -150,8 +154,8 @@ class Settings:
             # Control characters could forge lines in logs and tables.
             if not 0 < len(text) <= TEXT_MAX or not is_unicode(text) or not text.isprintable():
                 raise invalid(key, text, f"1 to {TEXT_MAX} printable characters")
-        paths = ("state_dir", "keys", "http_token_file", "history")
-        for key in (*paths, "app", "http", "store", "lease", "protection"):
+        paths = ("state_dir", "cluster_key", "keys", "http_token_file", "history")
+        for key in (*paths, "bind_host", "app", "http", "store", "lease", "protection"):
             if getattr(self, key) == "":
                 raise SettingsError(f"{key}='' is empty: set a value, or omit {key}")
         for key in paths:
@@ -193,6 +197,8 @@ class Settings:
         for key, least, most in (
             ("port", 0, 65_535),
             ("data_port", 0, 65_535),
+            ("bind_port", 1, 65_535),
+            ("bind_data_port", 1, 65_535),
             ("min_contacts", 1, GossipSettings().remembered_max),
             ("buffer_size", 1, COUNT_MAX),
             ("frame_bytes_max", FRAME_BYTES_MIN, COUNT_MAX),
@@ -220,6 +226,11 @@ class Settings:
             raise SettingsError(
                 f"keys={shown(self.keys)} conflicts with insecure: keys admit only trusted "
                 "members, while insecure admits any; remove --keys or --insecure"
+            )
+        if self.cluster_key is not None and self.insecure:
+            raise SettingsError(
+                "cluster_key conflicts with insecure: the key admits only members that have it, "
+                "while insecure admits any; remove --cluster-key or --insecure"
             )
 
     def _check_level(self) -> None:
@@ -275,14 +286,21 @@ class Settings:
 
     def _check_addresses(self) -> None:
         # The transport rejects a wildcard with a more specific error.
-        if not is_wildcard(self.host) and not is_host(without_brackets(self.host)):
-            examples = "127.0.0.1, ::1 or node-1.example"
-            raise invalid("host", self.host, f"an IP address or host name, such as {examples}")
+        for key, host in (("host", self.host), ("bind_host", self.bind_host or self.host)):
+            if not is_wildcard(host) and not is_host(without_brackets(host)):
+                examples = "127.0.0.1, ::1 or node-1.example"
+                raise invalid(key, host, f"an IP address or host name, such as {examples}")
         if self.http is not None:
             parse_address("http", self.http)
         for seed in self.seeds:
             split_seed(seed)
         if self.port is None:
+            for key in ("bind_port", "bind_data_port"):
+                if getattr(self, key) is not None:
+                    raise SettingsError(
+                        f"{key}={getattr(self, key)} needs a port: set the port at which peers "
+                        f"reach this member, or omit {key} for a local system"
+                    )
             if self.seeds:
                 raise SettingsError(
                     f"seeds={shown(list(self.seeds))} needs a port: set port={DEFAULT_PORT}, "
@@ -296,12 +314,19 @@ class Settings:
             )
 
     def given_ports(self) -> dict[str, tuple[str, int]]:
-        """Return (host, port) by setting for each fixed port. Overlapping hosts compare equal."""
-        ports = {"port": (self.host, self.port or 0), "data_port": (self.host, self.data_port)}
+        """Return (host, port) by setting for each fixed port that is bound.
+
+        Overlapping hosts compare equal.
+        """
+        bound = self.bind_host or self.host
+        keys = [
+            f"bind_{key}" if getattr(self, f"bind_{key}") else key for key in ("port", "data_port")
+        ]
+        ports = {key: (bound, getattr(self, key) or 0) for key in keys}
         if self.http is not None:
             host, port = parse_address("http", self.http)
-            is_same = share_ports(without_brackets(self.host), host)
-            ports["http"] = (self.host if is_same else host, port)
+            is_same = share_ports(without_brackets(bound), host)
+            ports["http"] = (bound if is_same else host, port)
         return {key: (host, port) for key, (host, port) in ports.items() if port}
 
     def _check_ports(self) -> None:
@@ -393,7 +418,7 @@ class Settings:
         none = strategy is None
         unstable_s = timings.down_all_when_unstable_s
         return (
-            ("protection", "none" if self.keys is None else "keys"),
+            ("protection", "none" if self.keys is None and self.cluster_key is None else "keys"),
             ("downing", "none" if none else str(strategy)),
             ("down_after_s", "-" if none else f"{timings.down_after_s:g}"),
             ("contact_s", "-" if none else f"{timings.contact_s:g}"),

@@ -85,6 +85,10 @@ async def build_environment(settings: Settings) -> Environment:
         data_port=settings.data_port,
         insecure=settings.insecure,
         keys=settings.keys,
+        cluster_key=settings.cluster_key,
+        bind_host=settings.bind_host,
+        bind_port=settings.bind_port,
+        bind_data_port=settings.bind_data_port,
         frame_bytes_max=settings.frame_bytes_max,
         limits=TransportLimits(
             data_pending_bytes_max=settings.pending_bytes_max,
