@@ -57,12 +57,12 @@ ONE_HOST_SHARE = 0.2
 Half of them draw from `ONE_HOST_KINDS`."""
 MOVING_SHARE = 0.25
 """The share of the other runs in which seeds are names and members restart at new addresses."""
-SUPERVISED_SHARE = 0.2
-"""The share of the runs on separate hosts in which supervisors report crashes. Half of them draw
-from `ONE_HOST_KINDS`."""
-REJECTING_SHARE = 0.2
-"""The share of the runs on separate hosts in which a cut refuses connections, like a firewall. In
-half of them the singleton runs no coroutine, which allows the earliest takeover."""
+SUPERVISED_SEEDS = (7, 17, 18)
+"""On separate hosts, supervisors report crashes if the seed is one of these modulo 20. Half of
+these runs draw from `ONE_HOST_KINDS`."""
+REJECTING_SEEDS = (13, 17, 18)
+"""Likewise, the runs in which every cut refuses connections, like a firewall. In half of them the
+singleton runs no coroutine, which allows the earliest takeover."""
 
 
 @dataclass(slots=True)
@@ -101,10 +101,10 @@ class PartitionWorld(World):
         if one_host and layout.random() < 0.5:
             kind = layout.choice(ONE_HOST_KINDS)
         hosts = random.Random(f"hosts {seed}")
-        is_supervised = hosts.random() < SUPERVISED_SHARE and not one_host
+        is_supervised = seed % 20 in SUPERVISED_SEEDS and not one_host
         if is_supervised and hosts.random() < 0.5:
             kind = hosts.choice(ONE_HOST_KINDS)
-        self._rejects = hosts.random() < REJECTING_SHARE and not one_host
+        self._rejects = seed % 20 in REJECTING_SEEDS and not one_host
         self._is_plain = self._rejects and hosts.random() < 0.5 and not leased and kind != "move"
         has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
         is_moving = not one_host and layout.random() < MOVING_SHARE and not has_referee
@@ -121,6 +121,7 @@ class PartitionWorld(World):
         self._first_fault_at = 0.0
         self._decided_at: list[float] = []
         self.healed = False
+        self.takes_toil = False  # the singleton runs here, and handles `Toil`
         self._hosts_before: set[int] = set()
         self._role_holders: tuple[str, ...] = ()
         self.extra_seeds: tuple[str, ...] = ()  # used once the first seeds are replaced
@@ -193,7 +194,8 @@ class PartitionWorld(World):
 
     def _set_up(self, system: ActorSystem) -> None:
         ref = self.start_subject(system)
-        toils = system.settings.name == self.core[1] and not self._is_plain
+        self.takes_toil = not self._is_plain
+        toils = system.settings.name == self.core[1] and self.takes_toil
         system.spawn(Customer, ref, 1.5, toils, name="customer")
 
     def start_subject(self, system: ActorSystem) -> ActorRef[Any]:

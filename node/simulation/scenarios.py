@@ -11,7 +11,7 @@ from gossip.membership import Status
 from node.simulation.workloads import SUBJECT
 from node.system.actor_system import ActorSystem
 from node.testkit.stores import SimStore
-from node.testkit.subject import Toil
+from node.testkit.subject import IN_WAIT, Toil
 from singleton.machine import CANDIDATE
 
 if TYPE_CHECKING:
@@ -187,6 +187,9 @@ def _leaves(world: PartitionWorld) -> None:
 def _pause(world: PartitionWorld) -> None:
     name = world.host if world.dice.random() < 0.6 else world.dice.choice(world.core)
     pause_s = world.draw_pause_s()
+    if world.takes_toil:  # pause inside a task that only the gate can stop
+        world.try_call(name, lambda system: _give_work(system, turn=IN_WAIT))
+        world.run_for(s=0.7)
     world.try_pause(name, pause_s)
     world.wait(5.0, 15.0 + pause_s)
 
@@ -416,8 +419,9 @@ def _has_two_candidates(world: PartitionWorld) -> bool:
     return candidates > 1
 
 
-def _give_work(system: ActorSystem) -> None:
-    system.cluster.singleton.start_proxy(type_name=SUBJECT).tell(Toil(resumes=10, pause_s=0.1))
+def _give_work(system: ActorSystem, turn: int = 0) -> None:
+    toil = Toil(resumes=10, pause_s=0.1, turn=turn)
+    system.cluster.singleton.start_proxy(type_name=SUBJECT).tell(toil)
 
 
 async def _move_quietly(system: ActorSystem, address: str) -> None:

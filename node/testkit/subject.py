@@ -14,6 +14,9 @@ from node.actors.supervision import StopReason
 from node.serialization.messages import Ask, message
 from node.testkit.checkers import StepLog
 
+IN_WAIT = 4
+"""The turn of `work_in_tasks` that uses `asyncio.wait`, which does not pass a cancellation on."""
+
 
 @message("tenure.testkit.work")
 class Work(Ask[int]):
@@ -22,10 +25,14 @@ class Work(Ask[int]):
 
 @message("tenure.testkit.toil")
 class Toil(Ask[int]):
-    """Like `Work`, but in a coroutine that resumes `resumes` times, `pause_s` apart."""
+    """Like `Work`, but in a coroutine that resumes `resumes` times, `pause_s` apart.
+
+    `turn` is passed to `work_in_tasks`. By default each message takes the next one.
+    """
 
     resumes: int = 300
     pause_s: float = 0.01
+    turn: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +105,8 @@ class Subject(PlainSubject):
     async def toil(self, order: Toil) -> int:
         """Record a step at each resumption."""
         self._toils += 1
-        await work_in_tasks(self._life.step, order.resumes, order.pause_s, self._toils)
+        turn = order.turn or self._toils
+        await work_in_tasks(self._life.step, order.resumes, order.pause_s, turn)
         return self._life.number
 
 

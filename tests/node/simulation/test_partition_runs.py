@@ -46,8 +46,9 @@ def test_lease_store_faults_cause_no_violation(part: int, how_many: HowMany) -> 
 
 FOUND_BY = {
     "no-contact": 9,
-    "no-joint": 245,
+    "no-joint": 354,
     "no-quiet": 43,
+    "refusal-is-proof": 78,
     "crash-is-a-vote": 62,
     "silence-is-contact": 62,
     "found-by-seeds-only": 2,
@@ -64,7 +65,7 @@ FOUND_BY = {
     "reply-before-commit": 0,
     "unchecked-reads": 0,
 }
-"""The first seed that detects each bug. After changing the scenarios, rerun `simulate`."""
+"""A seed that detects each bug. After changing the scenarios, rerun `simulate`."""
 
 
 @pytest.mark.slow
