@@ -62,7 +62,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--presets", type=flags.names(hosts.PRESETS), default=hosts.PRESETS, metavar="NAME,…",
         help=", ".join(hosts.PRESETS))  # fmt: skip
     add("--soak-s", type=flags.above(0, float), metavar="S",
-        help="inject no fault: count false downings under load, at the last preset and level")  # fmt: skip
+        help="count false downings under load, at the last preset and level")  # fmt: skip
 
 
 def run(arguments: argparse.Namespace) -> int:

@@ -10,7 +10,6 @@ from __future__ import annotations
 import argparse
 import contextlib
 import queue
-import secrets
 import sys
 import tempfile
 import threading
@@ -29,6 +28,7 @@ from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, Samples
 from node.settings.model import Settings
+from node.transport.cluster_key import generate_file
 
 FAULTS = {
     "supervised": "Process killed under the supervisor",
@@ -87,8 +87,7 @@ class Site:
         self._hosts = hosts
         self._store = store
         self._key = directory / "cluster.key"
-        self._key.touch(0o600)
-        self._key.write_text(f"{secrets.token_hex(32)}\n")
+        generate_file(self._key)
         self._free: queue.SimpleQueue[range] = queue.SimpleQueue()
         for first in range(1, len(hosts.addresses), nodes):  # host 0 has the store
             self._free.put(range(first, first + nodes))
@@ -105,7 +104,8 @@ class Site:
             self._free.put(numbers)
 
     def flags(self, preset: str, level: str) -> list[str]:
-        flags = ["--preset", preset, "--protection", LEVELS[level], "--insecure"]
+        flags = ["--preset", preset, "--protection", LEVELS[level]]
+        flags += ["--cluster-key", str(self._key)]
         return flags + (["--lease", self._store] if level == "lease" else [])
 
 
@@ -221,8 +221,10 @@ def tables(cells: Sequence[Cell], rows: Sequence[Row]) -> list[str]:
     for preset in dict.fromkeys(cell.preset for cell in cells):
         heads = [LEVELS[level].replace("+", " + ") for level in levels]
         lines = [[f"Fault (preset `{preset}`)", *heads], ["---"] * (len(levels) + 1)]
-        for fault in dict.fromkeys(cell.fault for cell in cells):
-            lines.append([FAULTS[fault], *(shown(Cell(preset, fault, each)) for each in levels)])
+        lines += (
+            [FAULTS[fault], *(shown(Cell(preset, fault, each)) for each in levels)]
+            for fault in dict.fromkeys(cell.fault for cell in cells)
+        )
         found.append("\n".join(f"| {' | '.join(line)} |" for line in lines))
     return found
 

@@ -99,9 +99,10 @@ class HostedCluster(ProcessGroup):
         files = self.directory.glob("*.history")
         return Counter(json.loads(line)["event"] for file in files for line in Tail(file).read())
 
-    def kill_supervised(self) -> None:
-        """Kill the process of `m0` and leave its supervisor running."""
-        os.kill(_child_of(_child_of(self.processes[0].process.pid)), signal.SIGKILL)
+    def kill_supervised(self, name: str = "m0") -> None:
+        """Kill the process of a member and leave its supervisor running."""
+        (container,) = (one for one in self.processes if one.name == name)
+        os.kill(_child_of(_child_of(container.process.pid)), signal.SIGKILL)
 
     def kill(self) -> None:
         """Kill everything in the container of `m0`. Its host then refuses connections."""

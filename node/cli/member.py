@@ -118,6 +118,7 @@ async def _run_member(settings: Settings, signals: Signals, guard_fd: int | None
 async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> ActorSystem:
     """Bind the sockets, set up the application and start joining."""
     from node.system.actor_system import ActorSystem  # slow; admin commands do not need it
+    from node.system.supervised import inform_supervisor
 
     report = None
     if guard_fd is not None:
@@ -136,6 +137,8 @@ async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> 
     system = ActorSystem(settings, report=report)
 
     async def before_join() -> None:
+        if report is not None:
+            inform_supervisor(system, report.offer)
         if http is not None:
             http.open(system)
         if application is not None:

@@ -1,8 +1,8 @@
 """`python -m node --processes N`: run and supervise N member processes on one host.
 
 A member that crashed, was removed or was downed by a strategy is restarted with exponential
-backoff. Once a failed member's whole process group is gone, the crash guard releases its leases.
-The supervisor itself is not part of the cluster.
+backoff. Once a failed member's whole process group is gone, the supervisor reports its exit to the
+other members, and the crash guard releases its leases. The supervisor itself is not a member.
 """
 
 from __future__ import annotations
@@ -13,10 +13,13 @@ import logging
 import os
 import signal
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
+from node.cli.exit_reporting import send_exit_report
 from node.cli.parser import without_own_flags
+from node.control.exit_report import SHUTDOWN_LINE, ExitReport, parse_exit_report
 from node.errors import SettingsError
 from node.exit_codes import BUG, DOWNED_BY_STRATEGY, REMOVED
 from node.leases.crash_guard import Guard, Reported, parse
@@ -31,6 +34,9 @@ BACKOFF_RESET_S = 60.0
 """The backoff resets after a member has run this long."""
 EMPTY_TIMEOUT_S = 5.0
 """If a killed process group outlives this timeout, its leases are left to expire."""
+KILL_AFTER_S = 5.0
+"""The time that a member gets beyond its shutdown timeout, to close its stores and sockets."""
+ORPHANS_EVERY_S = 1.0
 PR_SET_CHILD_SUBREAPER = 36
 RESTART_CODES = frozenset({DOWNED_BY_STRATEGY, REMOVED, BUG})
 PROCESSES_MAX = 1000
@@ -43,7 +49,7 @@ MEMBER_COMMAND = (sys.executable, "-m", "node")
 
 @dataclass
 class Member:
-    """A supervised member, its current process and the leases that the process reported."""
+    """A supervised member, its current process and what that process has reported."""
 
     number: int
     flags: list[str]
@@ -51,6 +57,8 @@ class Member:
     leases: list[Reported] = field(default_factory=list)
     started_at: float = 0.0
     failures: int = 0
+    exit_report: ExitReport | None = None
+    kill_timer: asyncio.TimerHandle | None = None  # set once the process should shut down
 
 
 def check_processes(count: int, settings: Settings) -> None:
@@ -89,7 +97,11 @@ def supervise_members(
         given = without_own_flags(arguments)
         has_seeds = settings.seeds != UNNAMED_SEEDS
         supervisor = Supervisor(given, settings, processes, has_seeds=has_seeds, restarts=restarts)
-        return await supervisor.run()
+        reaping = asyncio.create_task(supervisor.reap_orphans())
+        try:
+            return await supervisor.run()
+        finally:
+            reaping.cancel()
 
     return asyncio.run(supervise())
 
@@ -100,10 +112,9 @@ def flags_of(number: int, count: int, settings: Settings, *, has_seeds: bool) ->
     The default seeds are the first `SEEDS_MAX` members, so a restarted one finds the others.
     """
     flags = []
-    if settings.port:
-        flags += ["--port", str(settings.port + number)]
-    if settings.data_port:
-        flags += ["--data-port", str(settings.data_port + number)]
+    for key in ("port", "data_port", "bind_port", "bind_data_port"):
+        if first := getattr(settings, key):
+            flags += [flag_name(key), str(first + number)]
     if settings.http is not None:
         host, _, port = settings.http.rpartition(":")
         flags += ["--http", f"{host}:{int(port) + number if int(port) else 0}"]
@@ -133,6 +144,7 @@ class Supervisor:
         restarts: bool = True,
     ) -> None:
         self._given = list(given)
+        self._settings = settings
         self._restarts = restarts
         self._members = []
         for number in range(count):
@@ -142,6 +154,7 @@ class Supervisor:
                 os.makedirs(os.path.join(settings.state_dir, str(number)), exist_ok=True)
         self._guard = Guard()
         self._stopping = asyncio.Event()
+        self._tasks: set[asyncio.Task[None]] = set()  # exit reports and lease releases
 
     async def run(self) -> int:
         """Run until no member is left, and return the highest exit code."""
@@ -149,35 +162,57 @@ class Supervisor:
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self._on_signal, number)
-        releases: list[asyncio.Task[None]] = []
         try:
-            codes = await asyncio.gather(
-                *(self._supervise(member, releases) for member in self._members)
-            )
-            if releases:
+            codes = await asyncio.gather(*map(self._supervise, self._members))
+            if self._tasks:
                 # Bounded, so that an external restart is not delayed.
-                await asyncio.wait(releases, timeout=2.0)
+                await asyncio.wait(self._tasks, timeout=2.0)
             return max(codes)
         finally:
-            for task in releases:
+            for task in self._tasks:
                 task.cancel()
             for member in self._members:
                 _kill_group(member)
             await self._guard.close()
 
+    async def reap_orphans(self) -> None:
+        """Keep reaping adopted processes, as an init does. Only the owner of a process may."""
+        while sys.platform == "linux":
+            await asyncio.sleep(ORPHANS_EVERY_S)
+            processes = [member.process for member in self._members]
+            if all(processes):  # otherwise a member is starting, and its pid is unknown
+                _reap_all_but({process.pid for process in processes if process is not None})
+
     def _on_signal(self, number: signal.Signals) -> None:
         """Forward the signal to every member."""
         self._stopping.set()
         for member in self._members:
-            if member.process is not None and member.process.returncode is None:
-                with contextlib.suppress(ProcessLookupError):
-                    member.process.send_signal(number)
+            self._signal(member, number)
 
-    async def _supervise(self, member: Member, releases: list[asyncio.Task[None]]) -> int:
+    def _signal(self, member: Member, number: signal.Signals) -> None:
+        if member.process is not None and member.process.returncode is None:
+            with contextlib.suppress(ProcessLookupError):
+                member.process.send_signal(number)
+            self._limit_shutdown(member)
+
+    def _limit_shutdown(self, member: Member) -> None:
+        """Kill the process unless it exits in time. Blocked code can defeat its own timeout."""
+        limit_s = self._settings.shutdown_timeout_s + KILL_AFTER_S
+
+        def kill() -> None:
+            fields = {"member": member.number, "limit_s": limit_s}
+            logger.error("killing a member that did not shut down in time", extra=fields)
+            _kill_group(member)
+
+        is_running = member.process is not None and member.process.returncode is None
+        if is_running and member.kill_timer is None:
+            member.kill_timer = asyncio.get_running_loop().call_later(limit_s, kill)
+
+    async def _supervise(self, member: Member) -> int:
         """Run a member, restarting it as needed, and return its last exit code."""
         loop = asyncio.get_running_loop()
         while True:
-            code = await self._run_once(member, releases)
+            code = await self._run_once(member)
             again = self._restarts and (code < 0 or code in RESTART_CODES)
             logger.log(
                 logging.INFO if code == 0 else logging.WARNING,
@@ -195,10 +230,11 @@ class Supervisor:
             if self._stopping.is_set():
                 return 0
 
-    async def _run_once(self, member: Member, releases: list[asyncio.Task[None]]) -> int:
-        """Run one process of a member, then release its leases if it failed."""
+    async def _run_once(self, member: Member) -> int:
+        """Run one process of a member. If it fails, report its exit and release its leases."""
+        loop = asyncio.get_running_loop()
         reads, writes = os.pipe()
-        member.leases = []
+        member.process, member.leases, member.exit_report = None, [], None
         try:
             member.process = await asyncio.create_subprocess_exec(
                 *(*MEMBER_COMMAND, *self._given, *member.flags),
@@ -208,33 +244,57 @@ class Supervisor:
             )
         finally:
             os.close(writes)
-        member.started_at = asyncio.get_running_loop().time()
-        listening = asyncio.get_running_loop().create_task(_read_reports(reads, member.leases))
+        member.started_at = loop.time()
+        if self._stopping.is_set():  # the signal came during the start
+            self._signal(member, signal.SIGTERM)
+        listening = loop.create_task(_read_lines(reads, lambda line: self._on_line(member, line)))
         try:
             code = await member.process.wait()
+            if member.kill_timer is not None:
+                member.kill_timer.cancel()
+                member.kill_timer = None
+            if code == 0:
+                return code  # it announced its leave and released its own leases
+            is_gone = await _end_group(member.process.pid)
         finally:
             # Drain the pipe, but not until EOF: a surviving child may have inherited it.
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(0.2):
                     await asyncio.shield(listening)
             listening.cancel()
-        if code == 0:
-            return code  # it released its own leases
-        if await _end_group(member.process.pid):
-            for lease in member.leases:
-                task = asyncio.get_running_loop().create_task(self._guard.give_back(lease))
-                releases.append(task)
-                task.add_done_callback(releases.remove)
-        elif member.leases:
+        if is_gone:
+            self._announce_exit(member)
+        elif member.leases or member.exit_report:
             logger.error(
-                "processes of an exited member are still running; its leases are left to expire",
+                "processes of an exited member are still running; its exit is not reported, and "
+                "its leases are left to expire",
                 extra={"member": member.number, "group": member.process.pid},
             )
         return code
 
+    def _on_line(self, member: Member, line: bytes) -> None:
+        if line == SHUTDOWN_LINE:
+            self._limit_shutdown(member)
+        elif (lease := parse(line)) is not None:
+            member.leases.append(lease)
+            self._spawn(self._guard.prepare(lease))
+        else:
+            member.exit_report = parse_exit_report(line) or member.exit_report
 
-async def _read_reports(descriptor: int, leases: list[Reported]) -> None:
-    """Collect a member's lease reports until EOF."""
+    def _announce_exit(self, member: Member) -> None:
+        if member.exit_report is not None:
+            self._spawn(send_exit_report(member.exit_report, self._settings))
+        for lease in member.leases:
+            self._spawn(self._guard.give_back(lease))
+
+    def _spawn(self, work: Coroutine[Any, Any, None]) -> None:
+        task = asyncio.get_running_loop().create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+
+
+async def _read_lines(descriptor: int, on_line: Callable[[bytes], None]) -> None:
+    """Read what a member reports, until EOF."""
     reader = asyncio.StreamReader()
     loop = asyncio.get_running_loop()
     transport, _ = await loop.connect_read_pipe(
@@ -249,9 +309,7 @@ async def _read_reports(descriptor: int, leases: list[Reported]) -> None:
                 continue
             if not line:
                 return
-            found = parse(line)
-            if found is not None:
-                leases.append(found)
+            on_line(line)
     finally:
         transport.close()
 
@@ -279,6 +337,15 @@ def _reap(group: int) -> None:
     with contextlib.suppress(ChildProcessError):
         while os.waitpid(-group, os.WNOHANG)[0]:
             pass
+
+
+def _reap_all_but(members: set[int]) -> None:
+    """Reap the children that have exited. The event loop reaps `members`, and needs their codes."""
+    with contextlib.suppress(ChildProcessError):
+        while child := os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+            if child.si_pid in members:
+                return
+            os.waitpid(child.si_pid, os.WNOHANG)
 
 
 def _kill_group(member: Member) -> None:

@@ -1,0 +1,43 @@
+"""The supervisor's side of an exit report: sending it with the keys of its member."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+
+from gossip.membership import NodeId
+from node.control.exit_report import ExitReport
+from node.errors import SettingsError
+from node.settings.model import Settings
+from node.transport.cluster_key import ClusterKey
+from node.transport.keys import KeyDirectory
+from node.transport.zeromq.exit_notice import Curve, send_as
+
+logger = logging.getLogger(__name__)
+
+
+async def send_exit_report(report: ExitReport, settings: Settings) -> None:
+    """Tell the peers that the member's process is gone. Call it only once that is certain."""
+    if settings.crash_evidence == "never" or not report.peers:
+        return
+    fields = {"member": str(report.member), "peers": len(report.peers)}
+    try:
+        routes = _routes(report, settings)
+    except SettingsError as error:
+        text = "cannot report the exit of a member; the others have to detect it"
+        logger.warning(text, extra={**fields, "error": str(error)})
+        return
+    logger.info("reporting the exit of a member", extra=fields)
+    await asyncio.to_thread(send_as, report.member, report.data_port, report.frame(), routes)
+
+
+def _routes(report: ExitReport, settings: Settings) -> list[tuple[NodeId, Curve | None]]:
+    """Pair each peer with the keys to try. They are read now, as they may have been rotated."""
+    routes: list[tuple[NodeId, Curve | None]] = []
+    if settings.cluster_key is not None:
+        pairs = [key.pair for key in ClusterKey(settings.cluster_key).keys]
+        routes += [(peer, (pair, pair.public)) for peer, _ in report.peers for pair in pairs]
+    if settings.keys is not None:
+        own = KeyDirectory(settings.keys).pair
+        routes += [(peer, (own, key)) for peer, key in report.peers]
+    return routes or [(peer, None) for peer, _ in report.peers]

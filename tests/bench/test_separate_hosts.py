@@ -1,0 +1,38 @@
+"""Real failovers between emulated hosts, where each supervisor or member is PID 1."""
+
+from __future__ import annotations
+
+import json
+import sys
+
+import pytest
+
+from bench.failover import hosts
+from bench.harness.processes import spawn
+
+pytestmark = pytest.mark.namespaces
+
+
+def test_supervisors_report_and_release_replace_every_timeout() -> None:
+    """The TTL is longer than the wait, and no strategy decides, so no timeout was needed."""
+    times = ("--down-after-s", "600", "--contact-s", "40", "--lease-ttl-s", "600")
+    with hosts.open_site(1, 3, "sqlite") as site, site.cluster() as cluster:
+        flags = site.flags("lan", "lease")
+        flags += ["--processes", "1", "--bind-host", "0.0.0.0", "--discovery", "lease", *times]
+        cluster.start(flags)
+        old = cluster.latest()["singleton"]
+        cluster.kill_supervised(old.member)
+        cluster.wait("a successor", lambda: cluster.latest()["singleton"] is not old, 120.0)
+        assert cluster.overlap_s() == 0
+        assert cluster.events()["downing_decided"] == 0
+
+
+def test_quick_run_reports_both_gaps(tmp_path) -> None:
+    result, log = tmp_path / "hosts.json", tmp_path / "log"
+    command = [sys.executable, "-m", "bench", "failover", "--separate-hosts", "lost", "--quick"]
+    command += ["--presets", "lan", "--levels", "downing", "--out", str(tmp_path)]
+    assert spawn([*command, "--json", str(result)], log).wait(timeout=240) == 0, log.read_text()
+    rows = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
+    assert rows.pop("lan_lost_downing_overlap_s") == 0
+    assert sorted(rows) == ["lan_lost_downing_entity_s", "lan_lost_downing_singleton_s"]
+    assert "| Machine lost |" in (tmp_path / "failover-hosts.md").read_text()
