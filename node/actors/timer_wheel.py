@@ -55,6 +55,10 @@ class TimerWheel:
     def __len__(self) -> int:
         return sum(map(len, self._buckets.values()))
 
+    def entries(self) -> list[Entry]:
+        """Return the entries that have not expired."""
+        return [entry for bucket in self._buckets.values() for entry in bucket]
+
     def add(self, entry: Entry, timeout_s: float) -> float:
         """Call `entry.expire()` after `timeout_s` seconds, unless the entry is removed first.
 

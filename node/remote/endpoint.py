@@ -322,7 +322,7 @@ class Remote:
             else:
                 self.death_watch.dropped(node, item)
         elif isinstance(item, tuple) and item[0] is ANSWERED:
-            self._replies.dropped(node, item[1])
+            self._replies.dropped(node, *item[1:])
 
     def _unsent(self, node: NodeId, delivery: Delivery, link: DataLink | None = None) -> None:
         """Return a message to its router, or make it a dead letter. `link` refused it, if given."""

@@ -35,7 +35,6 @@ from node.serialization.payloads import (
 from node.serialization.schema import (
     ANSWERS,
     LARGE_BYTES_MIN,
-    ValueSchema,
     schema_of,
 )
 from node.serialization.shapes import SHAPES
@@ -68,7 +67,7 @@ class Replies:
                 schema.check(value)  # names the limit of an int
                 raise unpackable("answer", error) from error
             if len(payload) < LARGE_BYTES_MIN and len(payload) <= self._short_bytes_max:
-                link.send_short(payload, (ANSWERED, value))
+                link.send_short(payload, (ANSWERED, value, cls))
                 link.urgent_count = count = link.urgent_count + 1
                 if count >= ANSWERS_TOGETHER:
                     link.hurry()
@@ -81,15 +80,15 @@ class Replies:
         else:
             schema.check(value)
             shape = SHAPES[schema]
-            if link is not None and self._send_short_reply(link, corr, schema, shape, value):
+            if link is not None and self._send_short_reply(link, corr, cls, shape, value):
                 return
             body = [schema.pack_with_large(value) if takes_large(link) else schema.pack(value)]
         envelope = Envelope(Kind.REPLY, TEMP, 0, None, corr, tag, body, 0)
-        if not self._links.post(node, envelope, (ANSWERED, value), shape):
-            self.dropped(node, value)
+        if not self._links.post(node, envelope, (ANSWERED, value, cls), shape):
+            self.dropped(node, value, cls)
 
     def _send_short_reply(
-        self, link: DataLink, corr: int, schema: ValueSchema, shape: bytes, value: object
+        self, link: DataLink, corr: int, cls: type, shape: bytes, value: object
     ) -> bool:
         """Send a reply in short form, or return False if it needs the general form."""
         if not link.takes_short:
@@ -97,7 +96,7 @@ class Replies:
         codec = self._codec
         field = self._links.shape_field(link, shape)
         try:
-            packed = schema.pack_with_large(value)
+            packed = ANSWERS[cls].pack_with_large(value)
             payload = codec.pack(
                 (SHORT_REPLY, corr, packed) if field is None else (SHORT_REPLY, corr, packed, field)
             )
@@ -107,7 +106,7 @@ class Replies:
         if codec.taken or len(payload) > self._short_bytes_max:
             codec.take_parts()
             return False
-        link.send_short(payload, (ANSWERED, value))
+        link.send_short(payload, (ANSWERED, value, cls))
         return True
 
     def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None:
@@ -116,8 +115,13 @@ class Replies:
         if not self._links.post(node, Envelope(Kind.FAIL, TEMP, 0, None, corr, "", body, 0)):
             self.dropped(node, Unreadable("fail", body))
 
-    def dropped(self, node: NodeId, reply: object) -> None:
-        """Report a reply that was not sent as a dead letter."""
+    def dropped(self, node: NodeId, reply: object, cls: type | None = None) -> None:
+        """Report a reply that was not sent as a dead letter. `cls` is the class of its ask."""
+        diagnostics = self._runtime.diagnostics
+        if cls in diagnostics.internal_messages:
+            # A member that leaves does not wait for the replies to its drain markers.
+            diagnostics.count("own messages lost: not_sent")
+            return
         lost = Delivery(reply, None, None, TEMP)
         self._runtime.dead_letter(lost, f"{node.address}{TEMP}", Why.NOT_SENT)
 

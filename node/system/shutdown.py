@@ -2,7 +2,7 @@
 
 1. Singletons and shards stop and move to other members.
 2. All other actors drain their mailboxes and stop.
-3. Buffered messages are forwarded.
+3. Buffered messages are forwarded, and the asks sent from here get time for their replies.
 4. The leave is announced, which tells the cluster that no singleton or entity runs here.
 5. Stores and sockets close. The control listener is last, because peers take a refused connection
    to mean that this process runs nothing.
@@ -17,6 +17,7 @@ from dataclasses import dataclass
 
 from gossip.events import Exit, LeaveRequested
 from node import exit_codes
+from node.actors.ask import LocalAsk
 from node.actors.runtime import Runtime
 from node.control.core import AllReleased
 from node.environment.interface import Environment
@@ -33,6 +34,7 @@ HOSTED_PART = 0.75  # phase 1 ends after this fraction of the shutdown timeout
 SENDING_PART = 0.9  # and phase 3 after this one
 FAIL_HELD_S = 1.0  # the wait for a successor, which normally takes milliseconds
 FORWARD_S, FORWARD_ROUNDS_MAX = 0.1, 10
+REPLY_POLL_S = 0.01
 _NOT_STOPPED = "a singleton or a shard did not stop, so the leave was not announced"
 _CUT_SHORT = "the graceful shutdown timed out, so the leave was not announced"
 _NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
@@ -124,6 +126,7 @@ class CoordinatedShutdown:
                     end = Exit(exit_codes.BUG, _NOT_STOPPED)
                 elif forced is None and node is not None:
                     on_timeout = Exit(0, _NOT_ACKNOWLEDGED)
+                    await self._await_replies(node, begun + HOSTED_PART * timeout_s)
                     end = await self._announce_leave(node)
         except TimeoutError:
             end = forced or on_timeout
@@ -208,6 +211,17 @@ class CoordinatedShutdown:
         if number:
             # The link to a new host may still be connecting, and closes with the membership.
             await node.transport.flush(FLUSH_TIMEOUT_S)
+
+    async def _await_replies(self, node: ClusterNode, until: float) -> None:
+        """Wait for the asks that have been sent to other members so far, such as those of a web
+        request. The wait lasts at most one stop timeout, and ends at `until` (loop time)."""
+        until = min(until, self._loop.time() + self._settings.stop_timeout_s)
+        entries = self._runtime.ask_timers.entries()
+        asks = [ask for ask in entries if isinstance(ask, LocalAsk) and ask.corr]
+        while asks and self._loop.time() < until and not (self._exit.done() or _is_alone(node)):
+            await asyncio.sleep(REPLY_POLL_S)
+            while asks and asks[-1].future.done():
+                asks.pop()
 
     async def _announce_leave(self, node: ClusterNode) -> Exit:
         node.feed(LeaveRequested())

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import asyncio
 import dataclasses
 import logging
 
 import pytest
 
 from downing.events import ContactChanged
-from node import ActorSystem
+from node import Actor, ActorSystem, Ask, DeadActorError, on
 from node.logs import TextFormatter
 from node.settings.model import Settings
+from node.singletons.proxy import DrainMark
 from node.testkit import World
 from tests.deployment.ledger import Account, Add, Echo
 
@@ -123,3 +125,53 @@ def test_a_new_member_that_never_grants_contact_is_a_warning(caplog) -> None:
         world.start("d")
         world.run_for(s=5)
         assert any("still suspended" in text for text in warnings(caplog))
+
+
+class Slow(Actor):
+    """Takes `delay_s` to start, as an actor that recovers a long stream does."""
+
+    def __init__(self, delay_s: float) -> None:
+        self.delay_s = delay_s
+
+    async def pre_start(self) -> None:
+        await asyncio.sleep(self.delay_s)
+
+    @on(Add)
+    def add(self, command: Add) -> int:
+        return 1
+
+    @on(DrainMark)
+    def mark(self, marker: DrainMark) -> bool:
+        return True
+
+
+def ask_and_leave(world: World, delay_s: float, message: Ask) -> asyncio.Task:
+    """Member b asks an actor on a from outside any actor, and leaves at once."""
+    world.until_all_up()
+    world.spawn(Slow, delay_s, name="slow", node="a")
+    ref = world["b"].call(world.system("b").resolve, f"{world['a'].address}/user/slow")
+    ask = world["b"].call(world["b"].loop.create_task, ref.ask(message, timeout_s=600))
+    assert world.leave("b").exit_code == 0
+    return ask
+
+
+def test_a_leaving_member_gets_the_replies_to_its_asks() -> None:
+    with World(seed=1, nodes="a b") as world:
+        assert ask_and_leave(world, delay_s=3, message=Add()).result() == 1
+
+
+def test_an_unanswered_ask_delays_a_leave_by_one_stop_timeout() -> None:
+    with World(seed=1, nodes="a b") as world:
+        assert isinstance(
+            ask_and_leave(world, delay_s=500, message=Add()).exception(), DeadActorError
+        )
+        assert world.now < world.settings.stop_timeout_s + 2
+
+
+@pytest.mark.parametrize(("ask", "lost"), [(Add(), [1]), (DrainMark(), [])])
+def test_a_late_reply_is_a_dead_letter_unless_its_ask_was_internal(ask, lost) -> None:
+    with World(seed=1, nodes="a b") as world:
+        ask_and_leave(world, delay_s=8, message=ask)
+        world.run_for(s=8)
+        assert [letter.message for letter in world.dead_letters] == lost
+        assert world.system("a").counters()["own messages lost: not_sent"] == 1 - len(lost)
