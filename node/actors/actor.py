@@ -319,6 +319,8 @@ class Context:
         cell = self._cell
         if cell.timers is None:
             cell.timers = Timers(cell)
+            if cell.has_stopped:
+                cell.timers.end()
         return cell.timers
 
     @property

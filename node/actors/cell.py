@@ -1308,6 +1308,11 @@ class Cell:
             cell.order_stop(reason, drain=False)
 
     @property
+    def has_stopped(self) -> bool:
+        """True once the actor has terminated."""
+        return self.state is State.STOPPED
+
+    @property
     def waits_for_children(self) -> bool:
         """True if the actor is stopping and some of its children have not stopped yet."""
         return self.state is State.STOPPING and bool(self.children)
@@ -1412,6 +1417,14 @@ class Cell:
         callbacks, self.on_stopped = self.on_stopped, None
         for callback in callbacks or ():
             self.runtime.isolate(callback, reason)
+        self._break_cycles()
+
+    def _break_cycles(self) -> None:
+        """Let reference counting free this cell, which may be frozen (see `node.tuning`)."""
+        self.ref = ActorRef(self.runtime, None, self.path, self.ref.uid)
+        self.timers = self._behaviour = None
+        if self._gate is not None:
+            self._gate.tasks = None
 
     def _end_timers(self) -> None:
         # The ended `Timers` stays in place, so that the remaining hooks cannot start timers.

@@ -274,6 +274,9 @@ class Supervisor:
 
     def _on_line(self, member: Member, line: bytes) -> None:
         if line == SHUTDOWN_LINE:
+            if member.kill_timer is not None:  # the line is repeated while entities keep stopping
+                member.kill_timer.cancel()
+                member.kill_timer = None
             self._limit_shutdown(member)
         elif (lease := parse(line)) is not None:
             member.leases.append(lease)

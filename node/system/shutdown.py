@@ -33,8 +33,10 @@ FLUSH_TIMEOUT_S = 1.0
 HOSTED_PART = 0.75  # phase 1 ends after this fraction of the shutdown timeout
 SENDING_PART = 0.9  # and phase 3 after this one
 FAIL_HELD_S = 1.0  # the wait for a successor, which normally takes milliseconds
+STOP_ALLOWANCE_S, PROGRESS_POLL_S = 0.005, 0.25  # see `_await_release`
 FORWARD_S, FORWARD_ROUNDS_MAX = 0.1, 10
 REPLY_POLL_S = 0.01
+PATHS_LOGGED_MAX = 100
 _NOT_STOPPED = "a singleton or a shard did not stop, so the leave was not announced"
 _CUT_SHORT = "the graceful shutdown timed out, so the leave was not announced"
 _NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
@@ -53,6 +55,11 @@ class Terminated:
 @dataclass(frozen=True, slots=True)
 class ShutdownStarted:
     """Published once, when the shutdown begins."""
+
+
+@dataclass(frozen=True, slots=True)
+class ShutdownPostponed:
+    """Published for each second by which stopping actors postpone the shutdown's deadline."""
 
 
 class CoordinatedShutdown:
@@ -78,6 +85,8 @@ class CoordinatedShutdown:
         self._released: asyncio.Future[None] = self._loop.create_future()
         self._task: asyncio.Task[None] | None = None
         self._rounds_forwarded = 0
+        self._extra_s = 0.0  # by how much all deadlines have been postponed
+        self._fewest_actors = 0
         runtime.events.subscribe(AllReleased, self._all_released)
 
     @property
@@ -112,10 +121,13 @@ class CoordinatedShutdown:
         begun, released = self._loop.time(), True
         unfinished_before = _unfinished_count(runtime)
         try:
-            async with asyncio.timeout(timeout_s):
+            async with asyncio.timeout(timeout_s) as limit:
                 if node is not None:
                     node.log.write("leaving", end.reason)
-                    released = await self._stop_hosting(node, begun + HOSTED_PART * timeout_s)
+                    released = await self._stop_hosting(
+                        node, begun + HOSTED_PART * timeout_s, limit
+                    )
+                    begun += self._extra_s
                     self._fail_held_soon(node)
                 # A handler and the `post_stop` after it each get the stop timeout.
                 in_time = await runtime.stop_actors(2 * self._settings.stop_timeout_s)
@@ -131,9 +143,14 @@ class CoordinatedShutdown:
         except TimeoutError:
             end = forced or on_timeout
             self._leases.releases_at_close = False
+            not_ended = runtime.abandon_all()
             logger.error(
                 "the graceful shutdown timed out; abandoning the remaining actors",
-                extra={"shutdown_timeout_s": timeout_s, "not_ended": runtime.abandon_all()},
+                extra={
+                    "shutdown_timeout_s": timeout_s,
+                    "not_ended": not_ended[:PATHS_LOGGED_MAX],
+                    "count": len(not_ended),
+                },
             )
         # Forwarding stays possible until here: a member that has not seen the leave may still send.
         runtime.close()
@@ -144,7 +161,7 @@ class CoordinatedShutdown:
         if not self._terminated.done():
             self._terminated.set_result(Terminated(end.reason, end.code))
 
-    async def _stop_hosting(self, node: ClusterNode, until: float) -> bool:
+    async def _stop_hosting(self, node: ClusterNode, until: float, limit: asyncio.Timeout) -> bool:
         """Return whether all singletons and shards stopped by `until` (loop time)."""
         if node.daemon.closed:
             return True  # a machine failed; the next phase stops all actors
@@ -155,20 +172,40 @@ class CoordinatedShutdown:
         stop_s = self._settings.stop_timeout_s
         limit_s = min((5 if had_shards else 3) * stop_s, until - self._loop.time())
         spare_s = min(stop_s, limit_s / 2)
-        last_at = self._loop.time() + limit_s - spare_s / 5
-        hurry = self._loop.call_later(limit_s - spare_s, _hurry, node, last_at)
-        try:
-            async with asyncio.timeout(limit_s):
-                await asyncio.shield(self._released)
-        except TimeoutError:
+        end_at, self._fewest_actors = self._loop.time() + limit_s, self._runtime.actor_count
+        if not await self._await_release(end_at - spare_s, limit):
+            _hurry(node, end_at + self._extra_s - spare_s / 5)
+        if not await self._await_release(end_at, limit):
             logger.error("timed out stopping singletons and shards", extra=_still_hosted(node))
             return False
-        finally:
-            hurry.cancel()
+        until += self._extra_s
         # Other members may still address this one as the previous or the next host.
         is_addressed = had_shards or any(m.is_offered for m in node.core.singletons.values())
         if is_addressed or self._awaits_host(node):
             await self._forward_buffered(node, until - stop_s)  # leave time for the other actors
+        return True
+
+    async def _await_release(self, until: float, limit: asyncio.Timeout) -> bool:
+        """Return whether all singletons and shards stop by `until` plus `_extra_s`.
+
+        The time limits are meant for actors that hang, not for a member that has many. In a
+        graceful leave, each actor that stops therefore excuses up to `STOP_ALLOWANCE_S` of the
+        time that has just passed, and postpones `limit` by as much.
+        """
+        while not self._released.done():
+            since = self._loop.time()
+            left_s = until + self._extra_s - since
+            if left_s < 0.001:  # the resolution of uvloop's timers
+                return False
+            await asyncio.wait([self._released], timeout=min(left_s, PROGRESS_POLL_S))
+            stopped = self._fewest_actors - self._runtime.actor_count
+            if stopped > 0 and not self._exit.done():
+                self._fewest_actors -= stopped
+                extra_s = min(stopped * STOP_ALLOWANCE_S, self._loop.time() - since)
+                if int(self._extra_s + extra_s) > int(self._extra_s):
+                    self._runtime.events.publish(ShutdownPostponed())
+                self._extra_s += extra_s
+                limit.reschedule((limit.when() or since) + extra_s)
         return True
 
     def _fail_held_soon(self, node: ClusterNode) -> None:

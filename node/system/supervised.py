@@ -9,11 +9,11 @@ from gossip.membership import MembershipView
 from node.control.core import LabelChanged
 from node.control.exit_report import SHUTDOWN_LINE, ExitReport, exit_report
 from node.system.actor_system import ActorSystem
-from node.system.shutdown import ShutdownStarted
+from node.system.shutdown import ShutdownPostponed, ShutdownStarted
 
 
 def inform_supervisor(system: ActorSystem, write: Callable[[bytes], bool]) -> None:
-    """Pass each new `ExitReport`, and the start of the shutdown, to `write` as a line.
+    """Pass each new `ExitReport`, and the progress of the shutdown, to `write` as a line.
 
     Call it before the system joins. `write` returns whether the line was delivered.
     """
@@ -26,10 +26,11 @@ def inform_supervisor(system: ActorSystem, write: Callable[[bytes], bool]) -> No
             if report != written and write(report.line()):
                 written = report
 
-    def shutdown_started(_event: ShutdownStarted) -> None:
+    def shutdown_progressed(_event: object) -> None:
         write(SHUTDOWN_LINE)
 
     # The label makes all members keep grants, which they need to continue after a proven crash.
     system.daemon.feed(LabelChanged("the supervisor", SUPERVISED))
     system.events.subscribe(MembershipView, view_changed)
-    system.events.subscribe(ShutdownStarted, shutdown_started)
+    system.events.subscribe(ShutdownStarted, shutdown_progressed)
+    system.events.subscribe(ShutdownPostponed, shutdown_progressed)

@@ -1,6 +1,8 @@
 """Members with many entities do a bounded amount of work in each turn of the event loop."""
 
 import asyncio
+import contextlib
+import gc
 from collections import Counter
 
 import pytest
@@ -9,6 +11,7 @@ from node import Actor, Ask, Settings, message, on
 from node.actors.cell import Cell
 from node.entities import lifecycle, pacing, remembering
 from node.entity_stores.store import MemoryEntityStore
+from node.system.shutdown import STOP_ALLOWANCE_S, ShutdownPostponed
 from node.testkit import World
 from sharding.settings import shard_of
 
@@ -159,3 +162,48 @@ def test_entities_beyond_a_limit_run_with_one_warning(monkeypatch, caplog, limit
         world.fill(20)
     (record,) = [each for each in caplog.records if "too many entities" in each.message]
     assert limit.partition("_")[0].lower() in record.message
+
+
+@pytest.mark.parametrize(("save_s", "is_complete"), [(0.004, True), (0.04, False)])
+def test_leave_outlasts_its_timeout_only_while_entities_stop_quickly(save_s, is_complete):
+    settings = Settings(stop_timeout_s=0.5, shutdown_timeout_s=1.0)
+    with Items(save_s=save_s, pool=1, settings=settings) as world:
+        world.fill()
+        system, begun, postponed = world.system("a"), world.now, []
+        world["a"].call(system.events.subscribe, ShutdownPostponed, postponed.append)
+        with contextlib.nullcontext() if is_complete else pytest.raises(Exception, match="leave"):
+            world.leave_and_wait()
+        assert (len(world.saved) == COUNT) is is_complete
+        assert bool(postponed) is is_complete
+        assert world.now - begun < 1.5 + COUNT * STOP_ALLOWANCE_S
+
+
+class Restless(Item):
+    def pre_start(self):
+        self.context.timers.every("poll", 1.0, Touch())
+        self.context.become(self.busy)
+
+    async def busy(self, msg):
+        await asyncio.sleep(0)
+
+
+def test_stopped_entities_are_freed_without_the_cycle_collector():
+    def cells():
+        return sum(isinstance(each, Cell) for each in gc.get_objects())
+
+    with Items(idle_s=4.0) as world:
+        world.until_all_up()
+        start = world.system("a").cluster.sharding.start
+        others = world["a"].call(start, type_name="r", actor=Restless, args=(world,), idle_s=4.0)
+        gc.collect()
+        gc.disable()
+        try:
+            before = cells()
+            world.fill(20)
+            for number in range(20):
+                world["a"].call(others[str(number)].tell, Touch())
+            world.run_for(s=10)
+            assert len(world.saved) == 40
+            assert cells() <= before
+        finally:
+            gc.enable()
