@@ -3,6 +3,7 @@ PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.set-up
+DEMO_STAMP := $(VENV)/.demo-set-up
 JSON ?= smoke.json
 MESSAGING_JSON ?= messaging.json
 PARTITION_JSON ?= partition.json
@@ -22,7 +23,9 @@ PYTEST := $(BIN)/python -m pytest --ignore tests/style
 PARALLEL := --numprocesses $(WORKERS) --dist worksteal
 STOCK_LOOP := TENURE_TEST_LOOP=asyncio
 INSTALL := tests/support/install.sh
-VENV_313 := $(VENV)/python3.13
+# `make test-python VERSION=3.12` picks another version than the newest supported one.
+VERSION := 3.14
+OTHER_VENV := $(VENV)/python$(VERSION)
 
 # `make test-all` skips what needs root or a missing program. With REQUIRE_ALL=1 it fails instead.
 REQUIRE_ALL ?=
@@ -39,7 +42,7 @@ unexport PYTHONDONTWRITEBYTECODE
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help setup demo demo-sharding check clean \
-	test test-all test-rest test-uvloop test-slow test-stock-loop test-python313 test-long \
+	test test-all test-rest test-uvloop test-slow test-stock-loop test-python test-long \
 	test-style test-etcd test-kubernetes test-deployment compile-tests \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
 	bench-scale bench-persistence-faults bench-persistence-speed
@@ -50,12 +53,12 @@ help:
 	@echo 'make demo-sharding    sharded carts while members join, leave and crash'
 	@echo 'make check            lint, format, types, import layers and style tests'
 	@echo 'make test             the fast tests; needs no root and no server'
-	@echo 'make test-all         also slow tests, the stock event loop, servers and Python 3.13'
+	@echo 'make test-all         also slow tests, the stock event loop, servers and Python $(VERSION)'
 	@echo 'make test-long        large seed and round counts'
 	@echo 'make test-etcd        install etcd if needed and run its tests'
 	@echo 'make test-kubernetes  install an API server if needed and run its tests'
 	@echo 'make test-deployment  run the Helm chart, Compose file and systemd unit; needs root'
-	@echo 'make test-python313   install Python 3.13 if needed and run the asyncio tests on it'
+	@echo 'make test-python      install Python $(VERSION) if needed and run the asyncio tests on it'
 	@echo 'make bench            start, join, failover and memory, written to $$(JSON)'
 	@echo 'make bench-gossip     membership, simulated and with processes'
 	@echo 'make bench-partition  partitions, pauses and crashes; uses network namespaces as root'
@@ -69,20 +72,27 @@ help:
 
 setup: $(STAMP)
 
-# The stamp depends on pyproject.toml, so a changed dependency triggers a reinstall.
-$(STAMP): pyproject.toml
-	test -x $(BIN)/python || $(PYTHON) -m venv $(VENV) || { \
+$(BIN)/python:
+	$(PYTHON) -m venv $(VENV) || { rm -f $@; \
 	  echo "cannot create .venv with $(PYTHON): Python 3.11 or later with venv is required" >&2; \
 	  echo "(Debian: apt-get install python3-venv). To use another interpreter: make PYTHON=…" >&2; exit 1; }
+
+# The stamps depend on pyproject.toml, so a changed dependency triggers a reinstall.
+$(STAMP): pyproject.toml | $(BIN)/python
 	$(BIN)/python -m pip install --quiet --editable '.[dev]'
 	@# Precompile: under PYTHONDONTWRITEBYTECODE every member would otherwise compile at startup.
 	$(BIN)/python -m compileall -q node gossip downing lease sharding singleton bench examples
+	touch $@ $(DEMO_STAMP)
+
+# The demos need no development tools, and import little of what they install.
+$(DEMO_STAMP): pyproject.toml | $(BIN)/python
+	$(BIN)/python -m pip install --quiet --no-compile --editable .
 	touch $@
 
-demo: $(STAMP)
+demo: $(DEMO_STAMP)
 	$(BIN)/python -m bench.demo
 
-demo-sharding: $(STAMP)
+demo-sharding: $(DEMO_STAMP)
 	$(BIN)/python -m bench.demo_sharding
 
 # Compile the test modules once, before the workers would each do it at the same time.
@@ -99,9 +109,9 @@ test-style: $(STAMP)
 
 # Everything in test-all that neither `make check` nor `make test` runs.
 test-rest: test-slow test-stock-loop
-	@if [ -n "$(REQUIRE_ALL)" ] || $(INSTALL) --find python3.13 >/dev/null; \
-	then $(MAKE) test-python313; \
-	else echo 'SKIPPED: Python 3.13 is not installed: run `make test-python313`'; fi
+	@if [ -n "$(REQUIRE_ALL)" ] || $(INSTALL) --find python$(VERSION) >/dev/null; \
+	then $(MAKE) test-python; \
+	else echo 'SKIPPED: Python $(VERSION) is not installed: run `make test-python`'; fi
 	$(PYTEST) $(KUBERNETES_TESTS) $(IF_AVAILABLE)
 	$(PYTEST) $(DEPLOYMENT_TESTS) $(IF_AVAILABLE)
 	$(PYTEST) $(ETCD_TESTS) $(IF_AVAILABLE)
@@ -116,14 +126,14 @@ test-stock-loop: compile-tests
 	$(STOCK_LOOP) $(PYTEST) $(PARALLEL) $(WITH_SERVERS) -m 'real_loop and not alone'
 	$(STOCK_LOOP) $(PYTEST) $(WITH_SERVERS) -m 'real_loop and alone'
 
-$(VENV_313)/.set-up: $(STAMP)
-	python="$$($(INSTALL) python3.13)" && "$$python" -m venv $(VENV_313)
-	$(VENV_313)/bin/python -m pip install --quiet --editable '.[dev]'
+$(OTHER_VENV)/.set-up: $(STAMP)
+	python="$$($(INSTALL) python$(VERSION))" && "$$python" -m venv $(OTHER_VENV)
+	$(OTHER_VENV)/bin/python -m pip install --quiet --no-compile --editable '.[dev]'
 	touch $@
 
-test-python313: $(VENV_313)/.set-up
-	$(VENV_313)/bin/python -m pytest $(WITH_SERVERS) -m asyncio_versions
-	$(STOCK_LOOP) $(VENV_313)/bin/python -m pytest $(WITH_SERVERS) \
+test-python: $(OTHER_VENV)/.set-up
+	$(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) -m asyncio_versions
+	$(STOCK_LOOP) $(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) \
 	  -m 'asyncio_versions and real_loop'
 
 test-long: compile-tests
