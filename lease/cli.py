@@ -31,6 +31,7 @@ from lease.settings import LeaseSettings
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
 from lease.urls import from_url
+from lease.version import VERSION
 
 OK, SAYS_NO, USAGE, NOT_REACHABLE, NOT_FOUND, INTERRUPTED = 0, 1, 2, 69, 127, 130
 RETRY_S = 1.0
@@ -137,6 +138,7 @@ def _parser() -> argparse.ArgumentParser:
         "refused or lost; 2 usage; 69 store unavailable.",
         allow_abbrev=False,
     )
+    parser.add_argument("--version", action="version", version=f"tenure {VERSION}")
     commands = parser.add_subparsers(metavar="COMMAND", required=True, parser_class=_Parser)
     for name, run, text in (
         ("show", _show, "Show the holder, acquisition time, fencing token and expiry."),

@@ -6,6 +6,7 @@ import argparse
 import os
 from collections.abc import Sequence
 
+from lease.version import VERSION
 from node.cli.admin import COMMANDS
 from node.cli.keygen import KEYGEN, KEYGEN_TEXT
 from node.cli.member import LOOPS
@@ -156,6 +157,7 @@ def member_parser() -> argparse.ArgumentParser:
         action="store_true",
         help="with --processes: do not restart members that exit",
     )
+    parser.add_argument("--version", action="version", version=f"tenure {VERSION}")
     parser.add_argument("--guard-fd", type=int, help=argparse.SUPPRESS)
     parser.add_argument(
         "--loop",
@@ -189,7 +191,8 @@ def unknown_command(word: str) -> int:
 
 def unknown_flag(word: str) -> int:
     """Report the error and return the exit code."""
-    flags = [*(flag_name(name) for name in setting_types()), "--config", "--loop", "--help"]
+    flags = [*(flag_name(name) for name in setting_types()), "--config", "--loop"]
+    flags += ["--help", "--version"]
     bare = {flag.removeprefix("--"): flag for flag in flags}
     guess = nearest(word.partition("=")[0].lstrip("-"), bare)
     hint = f"did you mean {bare[guess]}?" if guess else "see `python -m node --help`"

@@ -1,0 +1,3 @@
+"""The version of tenure. The build reads it from here."""
+
+VERSION = "0.2.0.dev0"
