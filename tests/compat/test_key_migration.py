@@ -24,7 +24,7 @@ from tests.node.transport.zeromq.secure_stage import (
 def test_migration_and_rotation_fail_no_ask(old_source, tmp_path):
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, [])
-        ports = {slot: cluster.ports[slot] for slot in "ab"}
+        ports = cluster.ports
         keys = {slot: key_directory(tmp_path / f"keys-{slot}", port=ports[slot]) for slot in ports}
         lines = [*map(public_line, keys.values())]
         lines += [f"{derive(OLD).pair.public.hex()} 127.0.0.1:{port}" for port in ports.values()]
@@ -36,7 +36,8 @@ def test_migration_and_rotation_fail_no_ask(old_source, tmp_path):
             paths = {"--keys": keys[slot], "--cluster-key": files[slot]}
             cluster.flags = [f"{flag}={paths[flag]}" for flag in settings]
             cluster.start(slot, version)
-            cluster.wait_for_answers()
+            if len(cluster.running) == len(ports):
+                cluster.wait_for_answers()
 
         def update(slot, *secrets):
             mount_secret(files[slot].parent, *secrets)
@@ -44,20 +45,21 @@ def test_migration_and_rotation_fail_no_ask(old_source, tmp_path):
             cluster.wait(f"{slot} reloads", lambda: logged in cluster.running[slot].log())
             cluster.wait_for_answers()
 
-        for slot in "ab":
+        for slot in "abc":
             trust(keys[slot], lines)
             start(slot, "old", "--keys")
         start("b", "new", "--keys", "--cluster-key")
         old, new = cluster.running["a"], cluster.running["b"]
         assert f"names={old.name}@{old.address}" in new.log()
-        start("a", "new", "--keys", "--cluster-key")
-        for slot in "ba":
+        for slot in "ac":
+            start(slot, "new", "--keys", "--cluster-key")
+        for slot in "bac":
             start(slot, "new", "--cluster-key")
         for secrets in ((OLD, NEW), (NEW, OLD), (NEW,)):
-            for slot in "ab":
+            for slot in "abc":
                 update(slot, *secrets)
         start("b", "new", "--cluster-key")  # its seed has never restarted with the new key
-        for slot in "ba":
+        for slot in "bac":
             cluster.stop(slot)
 
     assert cluster.named("failed") == []
