@@ -34,10 +34,11 @@ async def send_exit_report(report: ExitReport, settings: Settings) -> None:
 def _routes(report: ExitReport, settings: Settings) -> list[tuple[NodeId, Curve | None]]:
     """Pair each peer with the keys to try. They are read now, as they may have been rotated."""
     routes: list[tuple[NodeId, Curve | None]] = []
+    pairs = []
     if settings.cluster_key is not None:
         pairs = [key.pair for key in ClusterKey(settings.cluster_key).keys]
         routes += [(peer, (pair, pair.public)) for peer, _ in report.peers for pair in pairs]
     if settings.keys is not None:
-        own = KeyDirectory(settings.keys).pair
+        own = pairs[0] if pairs else KeyDirectory(settings.keys).pair  # as the member did
         routes += [(peer, (own, key)) for peer, key in report.peers]
     return routes or [(peer, None) for peer, _ in report.peers]
