@@ -64,6 +64,8 @@ if TYPE_CHECKING:
     )
     from node.journal.errors import JournalError, JournalUnavailableError
     from node.journal.store import Journal
+    from node.management.registry import register_metrics
+    from node.management.tracing import enable_tracing
     from node.persistence.actor import PersistentActor, Reminders
     from node.persistence.errors import IdempotencyKeyError, PersistError, RecoveryError
     from node.serialization.domain_errors import DomainError
@@ -103,6 +105,8 @@ _HOMES = {
     "node.actors.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
     "node.journal.errors": ("JournalError", "JournalUnavailableError"),
     "node.journal.store": ("Journal",),
+    "node.management.registry": ("register_metrics",),
+    "node.management.tracing": ("enable_tracing",),
     "node.persistence.actor": ("PersistentActor", "Reminders"),
     "node.persistence.errors": ("IdempotencyKeyError", "PersistError", "RecoveryError"),
     "node.serialization.messages": ("Ask", "message"),
@@ -195,8 +199,10 @@ __all__ = [
     "WrongProcessError",
     "WrongThreadError",
     "embed",
+    "enable_tracing",
     "message",
     "on",
+    "register_metrics",
     "settings_from_environment",
     "terminate_process",
 ]

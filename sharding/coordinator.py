@@ -31,6 +31,7 @@ from sharding.events import (
     RebalanceRequested,
     RegionRequested,
     Resign,
+    ShardsFreed,
     ShardsNotProven,
     TermBegan,
 )
@@ -373,6 +374,8 @@ class CoordinatorMachine:
         self._lost.pop(node, None)
         self._waiting.pop(node, None)
         self._regions.pop(node, None)
+        if count := sum(entry.node == node for _, entry in self._map):
+            self._out.publish(ShardsFreed(self.type_name, count, node))
         self._map.drop_node(node, now)
         self._check_complete(now)
         self._allocate_wanted(now)

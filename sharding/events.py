@@ -115,6 +115,15 @@ class ShardsMoved:
 
 
 @dataclass(frozen=True, slots=True)
+class ShardsFreed:
+    """Published by the coordinator: `count` shards of a lost member may now be allocated again."""
+
+    type_name: str
+    count: int
+    node: NodeId
+
+
+@dataclass(frozen=True, slots=True)
 class TermBegan:
     """Published by the coordinator: it rebuilds its map under a new term."""
 

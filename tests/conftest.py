@@ -27,7 +27,7 @@ LOOPS: dict[str, Callable[[], asyncio.AbstractEventLoop]] = {
 }
 
 
-SERVERS = ("etcd", "kubernetes", "postgresql", "namespaces", "deployment")
+SERVERS = ("etcd", "kubernetes", "postgresql", "namespaces", "deployment", "chromium", "promtool")
 
 _LOOP_NAME = os.environ.get("TENURE_TEST_LOOP", "uvloop")
 _running: list[pytest.Item] = []

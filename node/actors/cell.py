@@ -534,14 +534,16 @@ class Cell:
     def _work(self) -> Driven | None:
         """Handle up to `BATCH` messages within the time slice. Return the first coroutine met."""
         mailbox, gate = self.mailbox, self._gate
-        actor = self.actor
-        left = BATCH
+        actor, meters = self.actor, self.runtime.meters
+        left = BATCH  # counted when the turn ends, which costs nothing per message
         while True:
             if gate is not None and not self._may_begin(gate):
+                meters.handled += BATCH - left
                 return None
-            pace = self._pace
-            for _ in range(pace if pace < left else left):
+            pace = self._pace if self._pace < left else left
+            for done in range(pace):
                 if not mailbox:
+                    meters.handled += BATCH - left + done
                     self._scheduled = False
                     return None
                 item = message = mailbox.popleft()
@@ -550,7 +552,8 @@ class Cell:
                     if type(item) is Delivery and type(item.message) is not Terminated:
                         message, asker = item.message, item.asker
                         if item.credit is None and (
-                            asker is None or asker.late_at > self.runtime.looked_at
+                            asker is None
+                            or (asker.late_at > self.runtime.looked_at and asker.trace is None)
                         ):
                             handler = self._handlers.get(type(message))
                             if handler is not None:
@@ -559,6 +562,7 @@ class Cell:
                         message, handler = self._open(item)
                         if handler is None:
                             if self.state is not State.RUNNING:
+                                meters.handled += BATCH - left + done
                                 return None
                             continue
                 self.current = item
@@ -567,15 +571,18 @@ class Cell:
                 except BaseException as error:  # noqa: BLE001 - user code; supervision decides
                     self._fail(error, message)
                     if self.state is not State.RUNNING:
+                        meters.handled += BATCH - left + done + 1
                         return None
                     continue
                 if result is not None and type(result) is CoroutineType:
+                    meters.handled += BATCH - left + done + 1
                     return result
                 if self._asker is not None:
                     self.answer(result)
             left -= pace
             if self.look() or left <= 0:
                 break
+        meters.handled += BATCH - left
         self.runtime.ready(self.turn)
         return None
 
@@ -611,12 +618,16 @@ class Cell:
             message = self._open_pipe(item)
             if message is None:
                 return None, None
+        kind, tracer, asker = type(message), self.runtime.tracer, self._asker
+        handler: Handler | None
         if self._behaviour is not None:
-            return message, self._behave
-        kind = type(message)
-        handler = self._handlers.get(kind) or find_handler(self.cls, kind)
+            handler = self._behave
+        else:
+            handler = self._handlers.get(kind) or find_handler(self.cls, kind)
         if handler is None:
             self._unhandled(item, message)
+        elif tracer is not None and asker is not None and asker.trace is not None:
+            handler = tracer.handler(handler, asker, self.path)
         return message, handler
 
     def _accept(self, item: Delivery) -> bool:
@@ -877,7 +888,9 @@ class Cell:
         """
         message, item, mailbox = self._message(), self.current, self.mailbox
         handler: object = self._behaviour or find_handler(self.cls, type(message))
-        if getattr(handler, "__code__", None) is not getattr(coroutine, "cr_code", coroutine):
+        tracer = self.runtime.tracer
+        is_own = getattr(handler, "__code__", None) is getattr(coroutine, "cr_code", coroutine)
+        if not (is_own or (tracer is not None and tracer.is_deferred(coroutine))):
             return False
         coroutine.close()
         assert mailbox is not None

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+from bisect import bisect_left
 from threading import get_ident
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.actors.mailbox import BATCH, Delivery
+from node.actors.meters import ASK_BOUNDS_S
 from node.actors.retrying import ask_with_retries
 from node.errors import SendTimeoutError
 from node.serialization.messages import KEYED, Ask
@@ -227,6 +229,8 @@ class ActorRef(Extension, Generic[M_contra]):
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         now = runtime.ask_timers.add(pending, timeout_s)
         pending.life_s, pending.late_at = timeout_s, now + timeout_s * runtime.backlogs.late_part
+        if runtime.tracer is not None:
+            runtime.tracer.ask(pending, message)
         try:
             cell = self._cell  # `dispatch`, inlined
             if cell is not None:
@@ -243,7 +247,12 @@ class ActorRef(Extension, Generic[M_contra]):
                 pending.bucket.pop(pending, None)
             if pending.corr:
                 runtime.remote.forget(pending)
+        took_s = runtime.clock() - now  # `Meters.ask_ended`, inlined
+        asks = runtime.meters.local_asks if pending.node is None else runtime.meters.remote_asks
+        asks.counts[bisect_left(ASK_BOUNDS_S, took_s)] += 1
+        asks.sum += took_s
         if pending.error is not None:
+            runtime.meters.ask_failed(pending.error)
             raise pending.error
         answer: T = pending.value
         return answer

@@ -96,9 +96,12 @@ async def ask_with_retries(
     runtime: Runtime, ref: ActorRef[Any], message: object, timeout_s: float
 ) -> Any:
     """Ask `ref` until a reply, a final error or the timeout."""
-    deadline, delay_s = runtime.clock() + timeout_s, RETRY_S
+    began_at = runtime.clock()
+    deadline, delay_s, is_remote = began_at + timeout_s, RETRY_S, False
     while True:
         attempt = _Attempt(runtime, ref, message, timeout_s, deadline)
+        if runtime.tracer is not None:
+            runtime.tracer.ask(attempt, message)
         try:
             ref.dispatch(message, attempt)
             attempt.arm()
@@ -108,17 +111,24 @@ async def ask_with_retries(
             for each in (attempt, *attempt.copies):
                 if each.corr:
                     runtime.remote.forget(each)
-        error = attempt.error
+        error, is_remote = attempt.error, is_remote or attempt.node is not None
         if error is None:
-            return attempt.value
+            break
         has_successor = runtime.router(ref.path, ref.uid) is not None and not runtime.is_closing
         if not isinstance(error, AuthorityLostError) and not (
             has_successor and isinstance(error, DeadActorError)
         ):
-            raise error
+            break
         left_s = deadline - runtime.clock()
         await asyncio.sleep(min(delay_s, left_s))
         if left_s <= delay_s:
             text = f"no answer from {ref.address} within {timeout_s:g} s; the last attempt: {error}"
-            raise AskTimeoutError(text) from error
+            last, error = error, AskTimeoutError(text)
+            error.__cause__ = last
+            break
         delay_s = min(2 * delay_s, RETRY_MAX_S)
+    runtime.meters.ask_ended(runtime.clock() - began_at, is_remote=is_remote)
+    if error is not None:
+        runtime.meters.ask_failed(error)
+        raise error
+    return attempt.value

@@ -17,6 +17,7 @@ import re
 import weakref
 from collections import deque
 from collections.abc import Callable, Iterable
+from itertools import islice
 from threading import get_ident
 from typing import Any, NoReturn, cast
 
@@ -30,11 +31,13 @@ from node.actors.diagnostics import Diagnostics
 from node.actors.events import Why
 from node.actors.hand_over import HandOver
 from node.actors.mailbox import Delivery, WhenFull
+from node.actors.meters import Meters
 from node.actors.ref import ActorRef
 from node.actors.routing import OutputGate, PathRouter, Remoting
 from node.actors.spawning import Constructors, check_bounds, check_supervision
 from node.actors.supervision import DEFAULT_SUPERVISION, StopCause, StopReason, Supervision
 from node.actors.timer_wheel import TimerWheel
+from node.actors.tracer import Tracer
 from node.actors.windows import Windows
 from node.errors import MessageError, WrongProcessError, WrongThreadError
 from node.serialization.payloads import PATH_MAX
@@ -100,12 +103,14 @@ class Runtime:
         "looked_at",
         "loop",
         "loop_blocked",
+        "meters",
         "output",
         "persistence",
         "remote",
         "rng",
         "self_id",
         "stop_timeout_s",
+        "tracer",
         "turns",
         "until",
         "windows",
@@ -140,6 +145,8 @@ class Runtime:
         self.events, self.counters = report.events, report.counters
         self.count, self.log, self.isolate = report.count, report.log, report.isolate
         self.abandon, self.loop_blocked = report.abandon, report.loop_blocked
+        self.meters = Meters()
+        self.tracer: Tracer | None = None
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
@@ -180,6 +187,10 @@ class Runtime:
     def is_closing(self) -> bool:
         """Whether the shutdown has reached the actors."""
         return self._is_closing
+
+    def oldest_cells(self, count: int) -> list[Cell]:
+        """Return the first `count` of the actors that have not terminated."""
+        return list(islice(self._cells.values(), count))
 
     def add_router(self, router: PathRouter) -> None:
         """Let `router` take over the paths below its prefix."""

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from aiohttp import typedefs, web
 
+from node.management.dashboard import SECURITY_HEADERS
 from node.management.messages import BODY_BYTES_MAX, BODY_TIMEOUT_S, Answer, Request, RequestError
 from node.management.routes import ROUTES, Handler, Routes, no_route
 
@@ -45,6 +46,7 @@ async def _json_errors(request: web.Request, handler: typedefs.Handler) -> web.S
 
 async def _set_headers(request: web.Request, response: web.StreamResponse) -> None:
     response.headers.update({"Cache-Control": "no-store", "Server": "tenure"})  # hides versions
+    response.headers.update(SECURITY_HEADERS)
 
 
 def _response(answer: Answer) -> web.Response:

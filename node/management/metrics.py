@@ -9,14 +9,21 @@ import math
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from itertools import accumulate
 from typing import TYPE_CHECKING, Any
+
+from gossip.membership import Status
+from node.entities.entity import PREFIX as ENTITIES
+from node.singletons.proxy import PREFIX as SINGLETONS
 
 if TYPE_CHECKING:
     from prometheus_client import Metric
 
+    from node.actors.meters import Histogram
     from node.system.actor_system import ActorSystem
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
+_KINDS = {ENTITIES: "entity", SINGLETONS: "singleton"}
 
 
 def exposition(system: ActorSystem) -> bytes:
@@ -26,13 +33,20 @@ def exposition(system: ActorSystem) -> bytes:
 
     class Snapshot(Collector):
         def collect(self) -> Iterable[Metric]:
-            yield from _counters(system.counters())
-            yield from _gauges(system)
+            return families(system)
 
     registry = CollectorRegistry()
     registry.register(Snapshot())
     ProcessCollector(registry=registry)
     return generate_latest(registry)
+
+
+def families(system: ActorSystem) -> list[Metric]:
+    """Read the metrics of a cluster member or a local system, on its event loop's thread."""
+    found = [*_counters(system.counters()), *_messages(system), *_leases(system), *_own(system)]
+    if system.reporter is not None:
+        found += (*_cluster(system), *_sharding(system), _failovers(system))
+    return found
 
 
 def metric_name(counter: str) -> str:
@@ -43,45 +57,118 @@ def metric_name(counter: str) -> str:
 def _counters(counters: Mapping[str, float]) -> Iterable[Metric]:
     from prometheus_client.core import CounterMetricFamily
 
-    for name, value in sorted(counters.items()):
-        text = f"{name.replace('_', ' ')}, since this process started"
-        yield CounterMetricFamily(metric_name(name), text, value=value)
+    merged: dict[str, float] = {}  # two spellings of a name must not give two metrics
+    for counter, value in counters.items():
+        name = metric_name(counter)
+        merged[name] = merged.get(name, 0) + value
+    for name, value in sorted(merged.items()):
+        text = f"{name.removeprefix('tenure_').replace('_', ' ')}, since this process started"
+        yield CounterMetricFamily(name, text, value=value)
 
 
-def _gauges(system: ActorSystem) -> Iterable[Metric]:
+def _gauge(name: str, text: str, value: float) -> Metric:
     from prometheus_client.core import GaugeMetricFamily
 
-    def gauge(name: str, text: str, value: float) -> Metric:
-        return GaugeMetricFamily(f"tenure_{name}", text, value=value)
+    return GaugeMetricFamily(f"tenure_{name}", text, value=value)
+
+
+def _with_alias(metric: Metric) -> Iterable[Metric]:
+    """Yield a `_seconds` metric, and a copy under the `_s` name that release 0.1 used."""
+    from prometheus_client import Metric
+
+    old = metric.name.removesuffix("_seconds") + "_s"
+    alias = Metric(old, f"deprecated: use {metric.name}", metric.type)
+    for sample in metric.samples:
+        alias.add_sample(sample.name.replace(metric.name, old), sample.labels, sample.value)
+    return metric, alias
+
+
+def _histogram(name: str, text: str, labels: list[str], series: Mapping[Any, Histogram]) -> Metric:
+    from prometheus_client.core import HistogramMetricFamily
+
+    family = HistogramMetricFamily(f"tenure_{name}", text, labels=labels)
+    for values, histogram in series.items():
+        bounds = [*map(str, histogram.bounds), "+Inf"]
+        buckets = list(zip(bounds, accumulate(histogram.counts), strict=True))
+        family.add_metric(values, buckets, histogram.sum)
+    return family
+
+
+def _messages(system: ActorSystem) -> Iterable[Metric]:
+    from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
+
+    runtime = system.runtime
+    meters = runtime.meters
+    asks = {("local",): meters.local_asks, ("remote",): meters.remote_asks}
+    yield _histogram("ask_duration_seconds", "time from an ask to its outcome", ["route"], asks)
+    for name, text, value in (
+        ("ask_timeouts", "asks that got no reply in time", meters.ask_timeouts),
+        ("ask_failures", "asks that ended with another error", meters.ask_failures),
+        ("messages_handled", "messages that actors took from their mailboxes", meters.handled),
+    ):
+        yield CounterMetricFamily(f"tenure_{name}", text, value=value)
+    lost = CounterMetricFamily("tenure_undelivered_messages", "dead letters", labels=["reason"])
+    for reason, count in system.monitor.dead_letter_counts().items():
+        lost.add_metric([reason], count)
+    yield lost
+    longest = dict.fromkeys(("actor", "entity", "singleton"), 0)
+    for cell in system.monitor.waiting():
+        kind = _KINDS.get(cell.path[: cell.path.find("/", 1) + 1], "actor")
+        longest[kind] = max(longest[kind], cell.waiting_count)
+    depth = GaugeMetricFamily("tenure_mailbox_depth_max", "the longest mailbox", labels=["kind"])
+    for kind, count in longest.items():
+        depth.add_metric([kind], count)
+    yield depth
+    yield _gauge("actors", "actors on this member, including entities", runtime.actor_count)
+
+
+def _failovers(system: ActorSystem) -> Metric:
+    text = "time from the first sign of a host's loss until this member took over"
+    durations = system.monitor.failovers.durations
+    return _histogram("failover_duration_seconds", text, ["kind", "cause"], durations)
+
+
+def _own(system: ActorSystem) -> Iterable[Metric]:
+    yield _gauge("ready", "1 while /health/ready returns 200", system.ready()[0])
+    if (journal := system.journal_state()) is not None:
+        yield _gauge("journal_available", "1 while the journal works here", not journal["problem"])
+        yield _gauge("journal_excluded", "1 if the journal cannot be used", journal["excluded"])
+        yield _gauge("journal_actors", "persistent actors on this member", journal["actors"])
+        yield _gauge("journal_pending_bytes", "unconfirmed commits", journal["pending_bytes"])
+
+
+def _cluster(system: ActorSystem) -> Iterable[Metric]:
+    from prometheus_client.core import GaugeMetricFamily
 
     state: dict[str, Any] = system.cluster.state()
     members = state["members"]
     by_status = GaugeMetricFamily("tenure_members", "members by status", labels=["status"])
-    for status, count in sorted(Counter(member["status"] for member in members).items()):
-        by_status.add_metric([status], count)
+    counts = Counter(member["status"] for member in members)
+    for status in (each.name.lower() for each in Status if each is not Status.REMOVED):
+        by_status.add_metric([status], counts[status])
     yield by_status
     unreachable = sum(not member["reachable"] for member in members)
     suspects = sum(member["suspect"] for member in members)
-    yield gauge("members_suspect", "members that this member suspects", suspects)
+    yield _gauge("members_suspect", "members that this member suspects", suspects)
     silent = sum(member["unresponsive"] for member in members)
-    yield gauge("members_unresponsive", "suspects that still complete handshakes", silent)
-    yield gauge("local_health_score", "local health; 0 is healthy", state["local_health"])
-    yield gauge("members_unreachable", "members that any member cannot reach", unreachable)
-    yield gauge("converged", "1 while the membership view is converged", bool(state["converged"]))
+    yield _gauge("members_unresponsive", "suspects that still complete handshakes", silent)
+    yield _gauge("local_health_score", "local health; 0 is healthy", state["local_health"])
+    yield _gauge("members_unreachable", "members that any member cannot reach", unreachable)
+    yield _gauge("converged", "1 while the membership view is converged", bool(state["converged"]))
     links = sum(
         lane["lane"] == "control" and lane["state"] == "up" for lane in state.get("lanes", ())
     )
-    yield gauge("control_links_open", "established outgoing control connections", links)
-    yield gauge("ready", "1 while /health/ready returns 200", system.ready()[0])
+    yield _gauge("control_links_open", "established outgoing control connections", links)
     downing = state["downing"]
     if downing is not None:
-        yield gauge("downing_doomed", "members about to be downed", len(downing["doomed"]))
+        yield _gauge("downing_doomed", "members about to be downed", len(downing["doomed"]))
         contact = downing["contact"]
         if contact is not None:
-            yield gauge("contact_wanted", "1 while this member needs contact", contact["asked"])
-            yield gauge("contact_held", "1 while this member has contact", contact["held"])
+            yield _gauge("contact_wanted", "1 while this member needs contact", contact["asked"])
+            yield _gauge("contact_held", "1 while this member has contact", contact["held"])
             for_s = math.inf if contact["for_s"] is None else contact["for_s"]
-            yield gauge("contact_remaining_s", "seconds until contact expires", for_s)
+            text = "seconds until contact expires"
+            yield from _with_alias(_gauge("contact_remaining_seconds", text, for_s))
     running = GaugeMetricFamily(
         "tenure_singleton_running", "1 while the instance runs on this member", labels=["singleton"]
     )
@@ -95,13 +182,6 @@ def _gauges(system: ActorSystem) -> Iterable[Metric]:
         unproven.add_metric([row["name"]], len(row["unproven"]))
     yield running
     yield unproven
-    yield from _sharding(system)
-    yield from _leases(system)
-    if (journal := system.journal_state()) is not None:
-        yield gauge("journal_available", "1 while the journal works here", not journal["problem"])
-        yield gauge("journal_excluded", "1 if the journal cannot be used", journal["excluded"])
-        yield gauge("journal_actors", "persistent actors on this member", journal["actors"])
-        yield gauge("journal_pending_bytes", "unconfirmed commits", journal["pending_bytes"])
 
 
 def _sharding(system: ActorSystem) -> Iterable[Metric]:
@@ -126,10 +206,10 @@ def _leases(system: ActorSystem) -> Iterable[Metric]:
 
     held = GaugeMetricFamily("tenure_lease_held", "1 while this member holds it", labels=["lease"])
     remaining = GaugeMetricFamily(
-        "tenure_lease_remaining_s", "seconds until the lease expires", labels=["lease"]
+        "tenure_lease_remaining_seconds", "seconds until the lease expires", labels=["lease"]
     )
     took = SummaryMetricFamily(
-        "tenure_lease_acquire_s", "seconds taken to acquire the lease", labels=["lease"]
+        "tenure_lease_acquire_seconds", "seconds taken to acquire the lease", labels=["lease"]
     )
     for name, leases in sorted(system.leases.by_name().items()):
         held.add_metric([name], any(lease.check_alive() for lease in leases))
@@ -137,5 +217,5 @@ def _leases(system: ActorSystem) -> Iterable[Metric]:
         grants = sum(lease.counts["grants"] for lease in leases)
         took.add_metric([name], grants, sum(lease.acquire_s_sum for lease in leases))
     yield held
-    yield remaining
-    yield took
+    yield from _with_alias(remaining)
+    yield from _with_alias(took)

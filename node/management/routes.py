@@ -13,10 +13,12 @@ from typing import TYPE_CHECKING
 
 from node.errors import BootstrapRefusedError
 from node.management.auth import authorize
+from node.management.dashboard import page_file
 from node.management.messages import Answer, Request, RequestError, json_answer, parse_body
 from node.management.metrics import CONTENT_TYPE, exposition
 
 if TYPE_CHECKING:
+    from node.monitoring.overview import Overview
     from node.system.actor_system import ActorSystem
 
 logger = logging.getLogger(__name__)
@@ -30,6 +32,7 @@ class Routes:
     def __init__(self, system: ActorSystem, token_file: str | None) -> None:
         self._system = system
         self._token_file = token_file
+        self._overview: Overview | None = None
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def call(self, handler: Handler, request: Request) -> Answer:
@@ -48,6 +51,18 @@ class Routes:
         if handler is None or method != {"HEAD": "GET"}.get(request.method, request.method):
             return no_route(request, method)
         return await self.call(handler, request)
+
+    def _page(self, request: Request) -> Answer:
+        return page_file(request.path)
+
+    async def _dashboard_state(self, request: Request) -> Answer:
+        from node.monitoring.overview import Overview
+
+        reporter = self._system.reporter
+        if reporter is None:
+            raise RequestError(404, "a local system has no cluster", "pass port= and seeds=")
+        self._overview = self._overview or Overview(reporter)
+        return json_answer(await self._overview.read())
 
     def _live(self, request: Request) -> Answer:
         return json_answer({"live": True})
@@ -133,6 +148,11 @@ class Routes:
 
 
 ROUTES: dict[str, tuple[str, Handler]] = {
+    "/": ("GET", Routes._page),
+    "/dashboard/script": ("GET", Routes._page),
+    "/dashboard/style": ("GET", Routes._page),
+    "/dashboard/icon": ("GET", Routes._page),
+    "/dashboard/state": ("GET", Routes._dashboard_state),
     "/health/live": ("GET", Routes._live),
     "/health/ready": ("GET", Routes._ready),
     "/metrics": ("GET", Routes._metrics),

@@ -309,6 +309,7 @@ class PersistentCell(Cell):
                 self.book.failed(reminder)
             return None
         runtime, receipts, result = self.runtime, self._receipts, None
+        runtime.meters.handled += 1
         transaction = self.transaction = Transaction(runtime, self._asker)
         self.current, self._asker = item, cast(Any, transaction)
         thread = runtime.hold_output(transaction)

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from node.actors.ask import Asker
     from node.actors.ref import ActorRef
     from node.actors.runtime import Runtime
+    from node.actors.tracer import EndSpan
     from node.persistence.reminders import Entry
 
 COMMIT_BYTES_MAX = 1 << 20
@@ -42,6 +43,7 @@ class Transaction(Change):
         "actions",
         "asker",
         "coroutine",
+        "end_span",
         "error",
         "failure",
         "has_reply",
@@ -60,6 +62,7 @@ class Transaction(Change):
         self.asker = asker
         self.has_reply = self.is_applying = False
         self.is_ending = False  # of `pre_restart` or `post_stop`, which can only send
+        self.end_span: EndSpan | None = None  # of its commit, if the ask is traced
         self.reply: object = None
         self.failure: TenureError | None = None
         self.error: BaseException | None = None
@@ -152,6 +155,8 @@ class Transaction(Change):
 
     def release(self) -> None:
         """Send the output. Raises `MessageError` if the reply cannot be serialized."""
+        if self.end_span is not None:
+            self.end_span(None)
         if self.actions is not None:
             for action, _, _ in self.actions:
                 self.runtime.isolate(action)
@@ -163,6 +168,8 @@ class Transaction(Change):
 
     def abandon(self, error: TenureError) -> None:
         """Discard the output, and fail the ask with `error`."""
+        if self.end_span is not None:
+            self.end_span(error)
         self.roll_back()
         if self.asker is not None:
             self.asker.fail(error)

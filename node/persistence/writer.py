@@ -73,7 +73,9 @@ class StreamWriter:
 
     def submit(self, transaction: Transaction) -> None:
         """Queue a transaction, or abandon it if the claim is known to be lost."""
-        claim = self.claim
+        claim, tracer, asker = self.claim, transaction.runtime.tracer, transaction.asker
+        if tracer is not None and asker is not None and asker.trace is not None:
+            transaction.end_span = tracer.commit(asker, len(transaction.events))
         if claim is None or claim.is_fenced:
             self._abandon(transaction, _FENCED)
             return

@@ -24,6 +24,8 @@ from node.environment.interface import Environment
 from node.errors import SettingsError
 from node.leases.registry import Leases
 from node.logs import dropped_lines
+from node.monitoring.monitor import Monitor
+from node.monitoring.reporter import Reporter, Sources
 from node.serialization.messages import report_unsupported
 from node.settings.loader import ignored_variables
 from node.settings.model import Settings, settings_from
@@ -78,6 +80,8 @@ class ActorSystem:
         self._leases: Leases | None = None
         self._runtime: Runtime | None = None
         self._node: ClusterNode | None = None
+        self._monitor: Monitor | None = None
+        self.reporter: Reporter | None = None  # of a member, for the dashboard
         self._shutdown: CoordinatedShutdown | None = None
 
     @classmethod
@@ -131,6 +135,12 @@ class ActorSystem:
             node = self._node = await self._bind(environment, leases, persistence)
             runtime = node.runtime if node else build_runtime(settings, environment, persistence)
             self._runtime = runtime
+            self._monitor = Monitor(runtime)
+            if node is not None:
+                parts = (node.core, node.cluster, node.singleton_leases, node.regions)
+                self.reporter = Reporter(
+                    self._monitor, Sources(settings, runtime, *parts, self.ready)
+                )
             self._shutdown = CoordinatedShutdown(
                 settings, runtime, node, leases, close, self._terminated
             )
@@ -211,6 +221,11 @@ class ActorSystem:
     def events(self) -> EventStream:
         """The event stream: dead letters, failures, membership and singleton changes."""
         return self.runtime.events
+
+    @property
+    def monitor(self) -> Monitor:
+        """The recent failovers and dead letters, for the metrics and the dashboard."""
+        return _opened(self._monitor)
 
     @property
     def leases(self) -> Leases:

@@ -181,7 +181,7 @@ class ClusterNode:
         assert isinstance(runtime.remote, Remote)
         self._remote = runtime.remote
         self._remote.backlog_notices.peers = self._reachable_peers
-        self._held = held = SingletonLeases(runtime, self.feed)
+        self.singleton_leases = held = SingletonLeases(runtime, self.feed)
         self.log = EventLog(settings, runtime, held.tokens)
         self.core = core = self._build_core(self_id)
         self.arbiter = LeaseArbiter(
@@ -258,8 +258,8 @@ class ClusterNode:
             gossip,
             downing,
             self._environment.rng,
-            may_act=self._held.may_act,
-            token_of=lambda singleton: self._held.tokens.get(singleton, 0),
+            may_act=self.singleton_leases.may_act,
+            token_of=lambda singleton: self.singleton_leases.tokens.get(singleton, 0),
         )
 
     def _performers(self) -> dict[type, Callable[[Any], None]]:
@@ -272,15 +272,15 @@ class ClusterNode:
             StartInstance: self.host.start_instance,
             StopInstance: self.host.stop_instance,
             RouteSingleton: self.proxies.route,
-            WantLease: self._held.want,
-            DropLease: self._held.drop,
-            WatchLease: self._held.watch,
+            WantLease: self.singleton_leases.want,
+            DropLease: self.singleton_leases.drop,
+            WatchLease: self.singleton_leases.watch,
             **dict.fromkeys(get_args(RegionEffect), self.regions.perform),
         }
 
     def _set_contact(self, effect: SetContact) -> None:
         self.runtime.gate.grace_limit_s = effect.grace_limit_s
-        self._held.set_contact(effect.until)
+        self.singleton_leases.set_contact(effect.until)
 
     def feed(self, event: object) -> None:
         """Pass an event to the driver, for the components that are built before it."""

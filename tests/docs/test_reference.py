@@ -24,7 +24,8 @@ DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
     "README.md": ["actor", "cluster"],
     "docs/getting-started.md": ["counter", "app"],
-    "docs/observability.md": ["events"],
+    "docs/observability.md": ["events", "registry"],
+    "docs/tracing.md": ["tracing"],
 }
 
 
@@ -69,7 +70,7 @@ def test_every_command_is_documented() -> None:
 
 def test_documented_routes_are_those_served() -> None:
     served = {f"{method} {path}" for path, (method, _) in ROUTES.items()}
-    documented = re.findall(r"(?m)^\| `((?:GET|POST) /[a-z/-]+)` \|", page("docs/http-api.md"))
+    documented = re.findall(r"(?m)^\| `((?:GET|POST) /[a-z/-]*)` \|", page("docs/http-api.md"))
     assert set(documented) == served
 
 
@@ -130,6 +131,13 @@ def test_the_program_prints_what_is_shown() -> None:
 def test_the_event_example_prints_what_is_shown() -> None:
     path = "docs/observability.md"
     assert output_of(block(path, "events")) == block(path, "events-output")
+
+
+@pytest.mark.slow
+def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
+    assert output_of(block("docs/observability.md", "registry")) == "1.0\n"
+    path = "docs/tracing.md"
+    assert output_of(block(path, "tracing")) == block(path, "tracing-output")
 
 
 def test_the_embedding_example_configures_the_process() -> None:

@@ -3,7 +3,7 @@
 #
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), helm, docker-compose, postgresql,
-#         pgbouncer, iproute2, tini, systemd-analyze, python3.13
+#         pgbouncer, iproute2, tini, systemd-analyze, chromium, promtool, python3.13
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -12,6 +12,7 @@ set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.13'
+known+=' chromium promtool'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -20,11 +21,11 @@ fail() {
 
 candidates() {
   case $1 in
-    etcd | kube-apiserver | helm | docker-compose) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    etcd | kube-apiserver | helm | docker-compose | promtool) command -v "$1" || echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     iproute2) command -v ip ;;
-    tini | systemd-analyze) command -v "$1" ;;
+    tini | systemd-analyze | chromium) command -v "$1" ;;
     python3.13)
       command -v python3.13 || true
       compgen -G "${PYENV_ROOT:-$HOME/.pyenv}/versions/3.13.*/bin/python3.13" || true
@@ -62,6 +63,18 @@ from_conda_forge() {
   "$client" create --quiet --yes --prefix "$programs/$1" --override-channels -c conda-forge "$2"
 }
 
+# Debian 12 has promtool only in the server's package, whose installation would start a service.
+unpack_promtool() {
+  can_use_apt || fail "promtool is missing: install it, or run this script as root on Debian or Ubuntu"
+  apt-get update -qq
+  local folder=$programs/promtool
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  (cd "$folder" && { apt-get download -qq promtool 2>/dev/null || apt-get download -qq prometheus; })
+  dpkg-deb --fsys-tarfile "$folder"/*.deb | tar -x -C "$folder" --strip-components 2 ./usr/bin/promtool
+  rm "$folder"/*.deb
+}
+
 install() {
   echo "install.sh: installing $1"
   case $1 in
@@ -70,8 +83,9 @@ install() {
     helm) from_conda_forge helm kubernetes-helm ;;
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
+    promtool) unpack_promtool ;;
     python3.13) from_conda_forge python3.13 'python=3.13' ;;
-    postgresql | pgbouncer | iproute2 | tini) from_debian "$1" ;;
+    postgresql | pgbouncer | iproute2 | tini | chromium) from_debian "$1" ;;
   esac
 }
 

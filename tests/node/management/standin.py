@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any, ClassVar
 
 from gossip.membership import NodeId
+from node.actors.meters import Meters
 
 MEMBERS: list[dict[str, Any]] = [
     {
@@ -179,6 +181,11 @@ class StandInSystem:
         self.cluster = StandInCluster()
         self.is_ready = (False, "waiting for 127.0.0.1:25521")
         self.leaves = 0
+        self.reporter = object()
+        self.runtime = SimpleNamespace(meters=Meters(), actor_count=0)
+        self.monitor = SimpleNamespace(
+            dead_letter_counts=dict, waiting=list, failovers=SimpleNamespace(durations={})
+        )
 
     def ready(self) -> tuple[bool, str]:
         return self.is_ready

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 import socket
 from collections.abc import AsyncIterator, Mapping
 from pathlib import Path
@@ -105,6 +106,18 @@ async def test_shards_can_be_listed_and_rebalanced(api: Api) -> None:
     assert (await api.ask("POST", "/shards/rebalance", b"{}")).status == 400
 
 
+async def test_dashboard_files_are_served_read_only_under_a_strict_policy(api: Api) -> None:
+    page = await api.ask("GET", "/")
+    assert page.headers["content-type"] == "text/html; charset=utf-8"
+    assert "unsafe" not in page.headers["content-security-policy"]
+    links = set(re.findall(r'(?:src|href)="([^"]+)"', page.body))
+    assert links == {"dashboard/icon", "dashboard/script", "dashboard/style"}
+    for path in ("", *links):
+        reply = await api.ask("GET", f"/{path}")
+        assert (reply.status, reply.headers["x-content-type-options"]) == (200, "nosniff")
+        assert (await api.ask("POST", f"/{path}")).status == 405
+
+
 async def test_metrics_are_prometheus_text(api: Api) -> None:
     reply = await api.ask("GET", "/metrics")
     assert reply.status == 200
@@ -133,6 +146,9 @@ async def test_metrics_are_prometheus_text(api: Api) -> None:
         'tenure_lease_remaining_s{lease="jobs"} 12.5',
         'tenure_lease_acquire_s_count{lease="jobs"} 2.0',
         'tenure_lease_acquire_s_sum{lease="jobs"} 0.5',
+        "tenure_contact_remaining_seconds 2.0",
+        'tenure_lease_remaining_seconds{lease="jobs"} 12.5',
+        'tenure_lease_acquire_seconds_sum{lease="jobs"} 0.5',
     ):
         assert line in lines
 

@@ -7,6 +7,8 @@ from bench.harness.namespaces import can_make_networks
 from tests.support.servers import pgbouncer, postgresql
 
 PROGRAMS = {
+    "chromium": ("chromium",),
+    "promtool": ("promtool",),
     "etcd": ("etcd",),
     "kubernetes": ("etcd", "kube-apiserver"),
     "deployment": ("etcd", "kube-apiserver", "helm", "docker-compose", "tini", "systemd-analyze"),

@@ -1,0 +1,180 @@
+# promtool test rules alerts.test.yml
+# Each alert stays silent while its condition is brief or mild, and fires later.
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'up{job="tenure",instance="a"}'
+        values: 1x5 0x20
+      - series: 'up{job="other",instance="b"}'
+        values: 0x25
+    alert_rule_test:
+      - {alertname: TenureMemberNotScraped, eval_time: 7m}
+      - alertname: TenureMemberNotScraped
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tenure, instance: a}
+            exp_annotations:
+              summary: "Prometheus cannot scrape a, so the other alerts omit it."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_ready{instance="a"}'
+        values: 0 0 1x3 0x20
+    alert_rule_test:
+      - {alertname: TenureMemberNotReady, eval_time: 9m}
+      - alertname: TenureMemberNotReady
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a is not ready. /health/ready gives the reason."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_members_unreachable{job="shop",instance="a"}'
+        values: 0 1 0x3 1x20
+      - series: 'tenure_members_unreachable{job="shop",instance="b"}'
+        values: 0x5 1x20
+    alert_rule_test:
+      - {alertname: TenureMemberUnreachable, eval_time: 2m}
+      - alertname: TenureMemberUnreachable
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop}
+            exp_annotations:
+              summary: "A member is unreachable and has not been downed. It blocks convergence."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_singleton_running{job="shop",instance="a",singleton="jobs"}'
+        values: 1 1 0x20
+      - series: 'tenure_singleton_running{job="shop",instance="b",singleton="jobs"}'
+        values: 0 0 0 1x3 0x10
+    alert_rule_test:
+      - {alertname: TenureSingletonNotRunning, eval_time: 4m}
+      - alertname: TenureSingletonNotRunning
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop, singleton: jobs}
+            exp_annotations:
+              summary: "No member runs jobs. The dashboard gives the reason."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_singleton_running{job="shop",instance="a",singleton="jobs"}'
+        values: 1 1 0x3 1x10
+      - series: 'tenure_singleton_running{job="shop",instance="b",singleton="jobs"}'
+        values: 0 1x20
+    alert_rule_test:
+      - {alertname: TenureSingletonRunsTwice, eval_time: 2m}
+      - alertname: TenureSingletonRunsTwice
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop, singleton: jobs}
+            exp_annotations:
+              summary: "Several members run jobs, which suggests a split brain."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_contact_wanted{instance="a"}'
+        values: 0x5 1x10
+      - series: 'tenure_contact_held{instance="a"}'
+        values: 0x15
+    alert_rule_test:
+      - {alertname: TenureContactLost, eval_time: 5m}
+      - alertname: TenureContactLost
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "Singletons and entities are suspended on a."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_ask_timeouts_total{job="shop"}'
+        values: 0+1x10 100+100x20
+      - series: 'tenure_ask_duration_seconds_count{job="shop",route="local"}'
+        values: 0+500x30
+      - series: 'tenure_ask_duration_seconds_count{job="shop",route="remote"}'
+        values: 0+500x30
+    alert_rule_test:
+      - {alertname: TenureAsksTimingOut, eval_time: 10m}
+      - alertname: TenureAsksTimingOut
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop}
+            exp_annotations:
+              summary: "More than 1 % of asks time out."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_ask_duration_seconds_bucket{job="shop",le="1.0"}'
+        values: 0+100x15 1550+50x20
+      - series: 'tenure_ask_duration_seconds_bucket{job="shop",le="2.5"}'
+        values: 0+100x36
+      - series: 'tenure_ask_duration_seconds_bucket{job="shop",le="+Inf"}'
+        values: 0+100x36
+    alert_rule_test:
+      - {alertname: TenureAsksSlow, eval_time: 15m}
+      - alertname: TenureAsksSlow
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop}
+            exp_annotations:
+              summary: "More than 1 % of asks take longer than a second."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_mailbox_depth_max{instance="a",kind="entity"}'
+        values: 5000 5000 0x3 5000x10
+    alert_rule_test:
+      - {alertname: TenureMailboxBacklog, eval_time: 6m}
+      - alertname: TenureMailboxBacklog
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, kind: entity}
+            exp_annotations:
+              summary: "A mailbox on a stays long. The dashboard names the actor."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_undelivered_messages_total{job="shop",reason="mailbox_full"}'
+        values: 0+10x15 1000+1000x20
+    alert_rule_test:
+      - {alertname: TenureDeadLetters, eval_time: 15m}
+      - alertname: TenureDeadLetters
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, reason: mailbox_full}
+            exp_annotations:
+              summary: "Messages keep becoming dead letters (mailbox_full)."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_failover_duration_seconds_count{job="shop"}'
+        values: 0x2 1x5 2x10
+      - series: 'tenure_failover_duration_seconds_bucket{job="shop",le="60.0"}'
+        values: 0x2 1x16
+    alert_rule_test:
+      - {alertname: TenureFailoverSlow, eval_time: 7m}
+      - alertname: TenureFailoverSlow
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop}
+            exp_annotations:
+              summary: "A recent failover took longer than a minute."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_journal_available{instance="a"}'
+        values: 1 0 1x3 0x10
+    alert_rule_test:
+      - {alertname: TenureJournalUnavailable, eval_time: 2m}
+      - alertname: TenureJournalUnavailable
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "Persistent actors on a cannot commit. /journal gives the reason."

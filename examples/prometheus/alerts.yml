@@ -1,0 +1,94 @@
+# Alert rules for a tenure cluster. They expect one scrape job per cluster, and the target-down
+# alert expects the job's name to contain "tenure". Adjust the thresholds to your service.
+groups:
+  - name: tenure
+    rules:
+      - alert: TenureMemberNotScraped
+        expr: up{job=~".*tenure.*"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}, so the other alerts omit it."
+
+      - alert: TenureMemberNotReady
+        expr: tenure_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready. /health/ready gives the reason."
+
+      - alert: TenureMemberUnreachable
+        expr: max by (job) (tenure_members_unreachable) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A member is unreachable and has not been downed. It blocks convergence."
+
+      - alert: TenureSingletonNotRunning
+        expr: sum by (job, singleton) (tenure_singleton_running) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No member runs {{ $labels.singleton }}. The dashboard gives the reason."
+
+      - alert: TenureSingletonRunsTwice
+        # Members are scraped at different moments, so a hand-over can briefly look like this.
+        expr: sum by (job, singleton) (tenure_singleton_running) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Several members run {{ $labels.singleton }}, which suggests a split brain."
+
+      - alert: TenureContactLost
+        expr: tenure_contact_wanted == 1 and tenure_contact_held == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Singletons and entities are suspended on {{ $labels.instance }}."
+
+      - alert: TenureAsksTimingOut
+        expr: >
+          sum by (job) (rate(tenure_ask_timeouts_total[5m]))
+          / sum by (job) (rate(tenure_ask_duration_seconds_count[5m])) > 0.01
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than 1 % of asks time out."
+
+      - alert: TenureAsksSlow
+        expr: >
+          histogram_quantile(0.99, sum by (job, le) (rate(tenure_ask_duration_seconds_bucket[5m])))
+          > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than 1 % of asks take longer than a second."
+
+      - alert: TenureMailboxBacklog
+        expr: tenure_mailbox_depth_max > 1000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A mailbox on {{ $labels.instance }} stays long. The dashboard names the actor."
+
+      - alert: TenureDeadLetters
+        expr: sum by (job, reason) (rate(tenure_undelivered_messages_total[5m])) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages keep becoming dead letters ({{ $labels.reason }})."
+
+      - alert: TenureFailoverSlow
+        expr: >
+          sum by (job) (increase(tenure_failover_duration_seconds_count[15m]))
+          > sum by (job) (increase(tenure_failover_duration_seconds_bucket{le=~"60(\\.0)?"}[15m]))
+        labels: {severity: warning}
+        annotations:
+          summary: "A recent failover took longer than a minute."
+
+      - alert: TenureJournalUnavailable
+        expr: tenure_journal_available == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Persistent actors on {{ $labels.instance }} cannot commit. /journal gives the reason."

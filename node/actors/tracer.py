@@ -1,0 +1,21 @@
+"""The interface through which the runtime reports spans. `Runtime.tracer` is None while off."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Protocol
+
+if TYPE_CHECKING:
+    from node.actors.actor import Handler
+    from node.actors.ask import Asker, LocalAsk
+
+EndSpan = Callable[[BaseException | None], None]
+
+
+class Tracer(Protocol):
+    """`node.management.tracing` implements and documents it."""
+
+    def ask(self, ask: LocalAsk, message: object) -> None: ...
+    def handler(self, handler: Handler, asker: Asker, path: str) -> Handler: ...
+    def is_deferred(self, coroutine: object) -> bool: ...
+    def commit(self, asker: Asker, events: int) -> EndSpan: ...

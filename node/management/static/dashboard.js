@@ -1,0 +1,341 @@
+// Polls `dashboard/state` and draws it. Every string from the cluster becomes a text node.
+
+const POLL_MS = 1000;
+const STALE_MS = 3500;
+const TIMEOUT_MS = 5000;
+const HISTORY_MAX = 60;
+const COORDINATOR = "sharding.";
+const COLOURS = ["#4c6ef5", "#12a594", "#e8890c", "#ab4aba", "#d6409f", "#5c940d", "#0c8ce0", "#a1703f"];
+const LEVELS = {
+  none: ["warn", "Both sides of a network partition may run a singleton or an entity."],
+  downing: ["good", "One side of a network partition stops."],
+  "downing+lease": ["good", "One side of a network partition stops, and singletons also need a lease."],
+};
+const SINGLETON_TONES = { running: "good", suspended: "bad", "not running": "bad" };
+
+const history = { messages: [], asks: [], timeouts: [], dead_letters: [] };
+const colours = new Map(); // by address; a member keeps its colour while the page is open
+const names = new Map();
+let updatedAt = null;
+let failure = "";
+
+// Building blocks
+
+const byId = (id) => document.getElementById(id);
+
+function element(tag, className, ...children) {
+  const node = document.createElement(tag);
+  if (className) node.className = className;
+  node.append(...children.flat(3).filter((child) => child != null && child !== false));
+  return node;
+}
+
+const badge = (text, tone = "") => element("span", `badge ${tone}`, text);
+const muted = (...text) => element("span", "muted", text);
+const code = (text) => element("code", "", text);
+const bold = (text) => element("b", "", text);
+const empty = (text) => element("p", "empty", text);
+const sum = (items, value) => items.reduce((total, item) => total + (value(item) ?? 0), 0);
+const count = (value) => (value == null ? "–" : Math.round(value).toLocaleString("en-US"));
+const plural = (value, one, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`;
+const rate = (value) => (value > 0 && value < 10 ? value.toFixed(1) : count(value));
+
+const collator = new Intl.Collator("en", { numeric: true });
+const byName = (a, b) => collator.compare(names.get(a) || a, names.get(b) || b);
+
+function duration(seconds) {
+  if (seconds == null) return "–";
+  if (seconds < 0.9995) return `${Number((seconds * 1000).toPrecision(seconds < 0.1 ? 2 : 3))} ms`;
+  return seconds < 10 ? `${seconds.toFixed(1)} s` : age(seconds);
+}
+
+function age(seconds) {
+  if (seconds < 120) return `${Math.round(seconds)} s`;
+  if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86400)} d`;
+}
+
+function coloured(node, address) {
+  if (!colours.has(address)) colours.set(address, COLOURS[colours.size % COLOURS.length]);
+  node.style.setProperty("--colour", colours.get(address));
+  return node;
+}
+
+function member(address) {
+  if (address == null) return muted("–");
+  const node = coloured(element("span", "member", names.get(address) || address), address);
+  node.title = `${names.get(address) ?? ""} ${address}`.trim();
+  return node;
+}
+
+// Each column is [heading, class, function of a row].
+function table(columns, rows, rowClass = () => "") {
+  const heading = ([text, kind]) => element("th", kind === "number" ? kind : "", text);
+  const line = (row) =>
+    element("tr", rowClass(row), columns.map(([, kind, cell]) => element("td", kind, cell(row))));
+  const head = element("thead", "", element("tr", "", columns.map(heading)));
+  return element("table", "", head, element("tbody", "", rows.map(line)));
+}
+
+function sparkline(values) {
+  const create = (tag) => document.createElementNS("http://www.w3.org/2000/svg", tag);
+  const [svg, area, line] = ["svg", "polygon", "polyline"].map(create);
+  const top = Math.max(...values, 1);
+  const points = values.map((value, at) => `${at},${22 - (20 * value) / top}`).join(" ");
+  svg.setAttribute("viewBox", `0 0 ${values.length - 1} 24`);
+  svg.setAttribute("preserveAspectRatio", "none");
+  svg.setAttribute("aria-hidden", "true");
+  area.setAttribute("points", `0,24 ${points} ${values.length - 1},24`);
+  line.setAttribute("points", points);
+  svg.append(area, line);
+  return svg;
+}
+
+// Replaces a panel's content, unless it is unchanged or the user is selecting text in it.
+function show(id, ...children) {
+  const panel = byId(id);
+  const next = element("div", "", children);
+  const selection = getSelection();
+  if (!selection.isCollapsed && panel.contains(selection.anchorNode)) {
+    panel.style.opacity = "0.6"; // it is paused, so it must not look live
+    return;
+  }
+  panel.style.opacity = "";
+  if (next.innerHTML !== panel.innerHTML) panel.replaceChildren(...next.childNodes);
+}
+
+// Panels
+
+function drawHeader(state) {
+  const [tone, meaning] = LEVELS[state.protection] ?? ["", ""];
+  const level = badge(`protection: ${state.protection}`, tone);
+  const strategy = state.downing.strategy;
+  level.title = meaning;
+  document.title = `${state.cluster} · tenure`;
+  show("cluster", state.cluster);
+  show("protection", level, strategy !== "none" && badge(strategy));
+  show("source", "as seen by ", member(state.self.address));
+}
+
+function drawNotices(state) {
+  const silent = state.members.filter((row) => row.report !== "fresh").length;
+  const link = (row, at) => [at > 0 && ", ", member(row.observer), " → ", member(row.subject)];
+  const notices = [
+    !state.converged && ["warn", `Membership has not converged: ${state.explain}`],
+    state.members.some((row) => !row.reachable) && ["bad", state.downing.explain],
+    ...state.downing.warnings.map((text) => ["warn", text]),
+    state.links.length > 0 && ["warn", ["Failing connections: ", state.links.map(link)]],
+    silent > 0 && ["warn", `The figures omit ${plural(silent, "member")} without a current report.`],
+    state.truncated && ["warn", "There are too many singletons or sharded types to list them all."],
+  ];
+  show("notices", notices.filter(Boolean).map(([tone, text]) => element("p", `notice ${tone}`, text)));
+}
+
+function tile(label, value, note, tone = "", values = []) {
+  const parts = [muted(label), element("strong", "", value), element("small", "", note)];
+  return element("div", `tile ${tone}`, parts, values.length > 1 && sparkline(values));
+}
+
+function drawSummary(state) {
+  const { members, singletons } = state;
+  const measured = members.filter((row) => row.rates);
+  const now = {};
+  for (const [key, values] of Object.entries(history)) {
+    now[key] = measured.length ? sum(measured, (row) => row.rates[key]) : null;
+    if (now[key] != null) values.push(now[key]);
+    if (values.length > HISTORY_MAX) values.shift();
+  }
+  const up = members.filter((row) => row.status === "up" && row.reachable).length;
+  const unknown = singletons.filter((row) => row.state === "unknown").length;
+  const running = singletons.filter((row) => row.instances === 1).length;
+  const fresh = members.filter((row) => row.report === "fresh");
+  const toneOf = (part, all) => (part === all ? "good" : "warn");
+  const rateTile = (label, key, note, isFault) =>
+    tile(label, rate(now[key]), note, isFault && now[key] > 0 ? "bad" : "", history[key]);
+  show(
+    "summary",
+    tile("Members up", `${up} of ${members.length}`, state.converged ? "converged" : "not converged",
+      members.length ? toneOf(up, members.length) : "warn"),
+    tile("Singletons running", `${running} of ${singletons.length}`,
+      unknown ? `${unknown} unknown` : "with shard coordinators", toneOf(running, singletons.length)),
+    rateTile("Messages / s", "messages", `on ${plural(sum(fresh, (row) => row.actors), "actor")}`),
+    rateTile("Asks / s", "asks", "sent by members"),
+    rateTile("Ask timeouts / s", "timeouts", "no reply in time", true),
+    rateTile("Dead letters / s", "dead_letters", `${count(sum(fresh, (row) => row.dead_letters))} in total`, true),
+  );
+}
+
+function reachability(row) {
+  if (!row.reachable) return badge("unreachable", "bad");
+  if (row.status === "down") return muted("–");
+  if (row.unresponsive) return badge("unresponsive", "warn");
+  return row.suspect ? badge("suspect", "warn") : badge("reachable", "good");
+}
+
+function reportOf(row) {
+  if (row.report === "stale") return badge(`stale: ${age(row.age_s)} old`, "bad");
+  if (row.report === "missing") return badge("no report", "warn");
+  if (row.report === "unsupported") return badge("older release: no report");
+  if (row.reason === "up") return muted("ready");
+  const reason = element("span", "clipped", row.reason);
+  reason.title = row.reason;
+  return [!row.ready && badge("not ready", "warn"), " ", reason];
+}
+
+function drawMembers(state) {
+  const statusTone = (status) => ({ up: "good", down: "bad" })[status] ?? "warn";
+  const p99 = (rates) => (rates?.ask_p99_s ? `≤ ${duration(rates.ask_p99_s)}` : rates?.asks ? "> 30 s" : "–");
+  const columns = [
+    ["Member", "", (row) => [bold(member(row.address)), " ", row.address === state.leader && badge("leader")]],
+    ["Address", "", (row) => code(row.address)],
+    ["Status", "keep", (row) => [badge(row.status.replace("_", " "), statusTone(row.status)), reachability(row)]],
+    ["Roles", "", (row) => row.roles.join(", ") || muted("–")],
+    ["Uptime", "number", (row) => (row.uptime_s == null ? "–" : age(row.uptime_s))],
+    ["Actors", "number", (row) => count(row.actors)],
+    ["Messages / s", "number", (row) => rate(row.rates?.messages)],
+    ["Asks / s", "number", (row) => rate(row.rates?.asks)],
+    ["Ask p99", "number", (row) => p99(row.rates)],
+    ["Health", "keep", reportOf],
+  ];
+  const rowClass = (row) => (row.report === "stale" ? "is-stale" : "");
+  const content = state.members.length ? table(columns, state.members, rowClass) : null;
+  show("members", content ?? empty("This member has not joined a cluster yet."));
+}
+
+function subject(name) {
+  const isCoordinator = name.startsWith(COORDINATOR);
+  return isCoordinator ? [bold(name.slice(COORDINATOR.length)), muted(" shard coordinator")] : bold(name);
+}
+
+function leaseOf({ lease }) {
+  if (!lease) return muted("none");
+  if (lease.store_answers === false) return badge("store unavailable", "bad");
+  if (lease.at_risk) return badge("at risk", "bad");
+  if (lease.valid_for_s != null) return `held, ${duration(lease.valid_for_s)} left`;
+  return lease.holder == null ? muted("no holder seen") : ["held by ", member(lease.holder)];
+}
+
+function drawSingletons({ singletons }) {
+  const stateOf = (row) =>
+    row.instances > 1 ? badge(`${row.instances} instances`, "bad") : badge(row.state, SINGLETON_TONES[row.state] ?? "warn");
+  const why = (row) => {
+    const routine = /^runs here: (?:this is )?([^;]*)$/.exec(row.explain);
+    return routine ? muted(routine[1]) : [row.explained_by && [member(row.explained_by), ": "], row.explain];
+  };
+  const columns = [
+    ["Name", "wrap", (row) => subject(row.name)],
+    ["State", "", stateOf],
+    ["Host", "", (row) => member(row.host)],
+    ["Running for", "number", (row) => (row.running_for_s == null ? "–" : age(row.running_for_s))],
+    ["Lease", "", leaseOf],
+    ["Fencing token", "", (row) => (row.lease?.token ? code(row.lease.token) : muted("–"))],
+    ["Explanation", "wrap wide", why],
+  ];
+  show("singletons", singletons.length ? table(columns, singletons) : empty("No member has started a singleton."));
+}
+
+function shardedType(type) {
+  const hosts = type.members.filter((part) => part.shards > 0).sort((a, b) => byName(a.member, b.member));
+  const allocated = sum(hosts, (part) => part.shards);
+  const isSettled = /^term \d+: \d+ shards are allocated$/.test(type.explain);
+  const segment = (shards, className) => {
+    const node = element("span", className, count(shards));
+    node.title = plural(shards, "shard");
+    node.style.flexGrow = shards;
+    return node;
+  };
+  const bar = hosts.map((part) => coloured(segment(part.shards, part.entities == null ? "unconfirmed" : ""), part.member));
+  if (allocated < type.shard_count) bar.push(segment(type.shard_count - allocated, "unallocated"));
+  const entities = (value) => plural(value, "entity", "entities");
+  const legend = hosts.map((part) =>
+    element("span", "", member(part.member), " ",
+      muted(part.entities == null ? "unconfirmed" : entities(part.entities))));
+  const totals = ` ${count(allocated)} of ${plural(type.shard_count, "shard")} allocated, ${entities(sum(hosts, (part) => part.entities))} `;
+  return element("div", "type", bold(type.name), muted(totals),
+    type.buffered > 0 && badge(`${count(type.buffered)} buffered`, "warn"),
+    element("div", "stack", bar), element("div", "legend", legend), !isSettled && muted(type.explain));
+}
+
+function failover(row) {
+  const what = row.shards ? [bold(row.name), muted(` ${plural(row.shards, "shard")}`)] : subject(row.name);
+  const route = row.shards ? ["freed from ", member(row.former)] : ["moved from ", member(row.former), " to ", member(row.member)];
+  const tone = row.cause === "handed over" ? "good" : "warn";
+  const when = element("time", "", `${age(row.ago_s)} ago`);
+  const detail = element("div", "", route, " in ", bold(duration(row.took_s)));
+  return element("li", tone, when, what, " ", badge(row.cause, tone), detail);
+}
+
+function drawMailboxes({ mailboxes }) {
+  const meter = (row) => {
+    const level = element("div");
+    level.style.width = `${(100 * row.depth) / mailboxes[0].depth}%`;
+    return element("div", "meter", level);
+  };
+  const columns = [
+    ["Actor", "wrap", (row) => code(row.path)],
+    ["Member", "", (row) => member(row.member)],
+    ["Messages", "number", (row) => count(row.depth)],
+    ["", "", meter],
+  ];
+  show("mailboxes", mailboxes.length ? table(columns, mailboxes) : empty("No messages are waiting."));
+}
+
+function drawDeadLetters({ dead_letters: rows }) {
+  const columns = [
+    ["Message", "wrap", (row) => [bold(row.message), muted(" to "), code(row.recipient.replace(`${row.member}/`, "/"))]],
+    ["Reason", "", (row) => badge(row.why.replaceAll("_", " "), "warn")],
+    ["Member", "", (row) => member(row.member)],
+    ["Count", "number", (row) => count(row.repeats)],
+    ["Last", "number", (row) => muted(`${age(row.ago_s)} ago`)],
+  ];
+  show("dead-letters", rows.length ? table(columns, rows) : empty("There are no dead letters."));
+}
+
+function draw(state) {
+  for (const row of state.members) names.set(row.address, row.name);
+  state.members.sort((a, b) => byName(a.address, b.address));
+  for (const row of state.members) member(row.address); // assigns the colours in this order
+  const panels = [drawHeader, drawNotices, drawSummary, drawMembers, drawSingletons, drawMailboxes, drawDeadLetters];
+  for (const panel of panels) panel(state);
+  show("sharded", state.sharded.length ? state.sharded.map(shardedType) : empty("No member has started a sharded type."));
+  const timeline = element("ol", "timeline", state.failovers.map(failover));
+  show("failovers", state.failovers.length ? timeline : empty("No member has reported a failover."));
+}
+
+// Polling
+
+function drawFreshness() {
+  const ageMs = updatedAt == null ? null : Date.now() - updatedAt;
+  const isStale = failure !== "" || ageMs > STALE_MS;
+  const text = ageMs == null ? "No data has arrived" : `This page is out of date: its data is ${age(ageMs / 1000)} old`;
+  document.body.classList.toggle("is-stale", isStale);
+  byId("stale").hidden = !isStale;
+  byId("stale").textContent = isStale ? `${text}. ${failure || "The member has not replied yet."}` : "";
+  byId("freshness").className = `badge ${isStale ? "bad" : ageMs == null ? "" : "good"}`;
+  byId("freshness").textContent = isStale ? "Stale" : ageMs == null ? "Connecting" : "Live";
+}
+
+async function refresh() {
+  let response, state;
+  try {
+    response = await fetch("dashboard/state", { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    state = await response.json();
+  } catch {
+    return response?.ok === false
+      ? `The server replied with status ${response.status}.`
+      : `${location.host} does not reply; try another member's dashboard.`;
+  }
+  if (!response.ok) return `The member replied: ${state.error}.`;
+  draw(state);
+  updatedAt = Date.now();
+  return "";
+}
+
+async function poll() {
+  if (!document.hidden) failure = await refresh().catch((error) => `Drawing failed: ${error}.`);
+  drawFreshness();
+  setTimeout(poll, POLL_MS);
+}
+
+setInterval(drawFreshness, 500);
+poll();

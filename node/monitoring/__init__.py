@@ -1,0 +1,1 @@
+"""What members record about themselves, and how one member collects that from all of them."""

@@ -1,0 +1,54 @@
+"""The recent history that every system keeps for its metrics and the dashboard."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from node.actors.events import DeadLetter, Unreadable, Why
+from node.monitoring.failovers import Failovers
+
+if TYPE_CHECKING:
+    from node.actors.cell import Cell
+    from node.actors.runtime import Runtime
+
+DEAD_LETTERS_MAX = 10
+SCANNED_MAX = 2_000
+
+
+class Monitor:
+    """Records failovers and dead letters. It keeps no message contents.
+
+    `dead_letters` maps a class name, recipient and reason to the latest time and the count.
+    """
+
+    def __init__(self, runtime: Runtime) -> None:
+        self.started_at = runtime.clock()
+        self.failovers = Failovers(runtime.events, runtime.clock)
+        self.dead_letters: dict[tuple[str, str, Why], tuple[float, int]] = {}  # oldest first
+        self._runtime = runtime
+        runtime.events.subscribe(DeadLetter, self._dead_letter)
+
+    def dead_letter_counts(self) -> dict[str, int]:
+        """Return the number of dead letters for every reason, including zeros."""
+        reasons = (why.name.lower() for why in Why)
+        return {why: self._runtime.counters.get(f"dead letters: {why}", 0) for why in reasons}
+
+    def waiting(self) -> list[Cell]:
+        """Return actors that have messages, longest mailbox first, without visiting every actor.
+
+        These are the `SCANNED_MAX` oldest actors, and those that the runtime watches because their
+        mailbox is long.
+        """
+        runtime = self._runtime
+        cells = dict.fromkeys([*runtime.oldest_cells(SCANNED_MAX), *runtime.backlogs.cells()])
+        waiting = (cell for cell in cells if cell.waiting_count)
+        return sorted(waiting, key=lambda cell: cell.waiting_count, reverse=True)
+
+    def _dead_letter(self, event: DeadLetter) -> None:
+        content = event.message
+        kind = content.tag if isinstance(content, Unreadable) else type(content).__name__
+        key = (kind, event.recipient, event.why)
+        _, count = self.dead_letters.pop(key, (0.0, 0))
+        self.dead_letters[key] = (self._runtime.clock(), count + 1)
+        if len(self.dead_letters) > DEAD_LETTERS_MAX:
+            del self.dead_letters[next(iter(self.dead_letters))]

@@ -1,0 +1,227 @@
+"""Merge the members' reports and the local view into the document that the dashboard shows.
+
+A report older than `STALE_S` is never taken as evidence that something runs now.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from gossip.membership import Status
+from node.actors.meters import ASK_BOUNDS_S
+from node.cluster.api import SUSPENDED
+from node.control.core import COORDINATOR_PREFIX
+from node.monitoring.collector import Collector, Peer, can_report
+from node.monitoring.report import ROWS_MAX, LeaseRow, Report, ShardsRow, SingletonRow
+from node.settings.model import LEVELS
+from singleton.state import State
+
+if TYPE_CHECKING:
+    from gossip.membership import Member
+    from node.monitoring.reporter import Reporter
+
+STALE_S = 3.0
+LISTED_MAX = 10  # mailboxes, and dead letters
+UNKNOWN, NOT_RUNNING = "unknown", "not running"
+# The member that is furthest along explains best why a singleton does not run.
+_PROGRESS = (
+    State.RUNNING, SUSPENDED, State.STARTING, State.STOPPING, State.RELEASING, State.ACQUIRING,
+    State.ASKING, State.LATCHED, State.STANDBY,
+)  # fmt: skip
+_RANK: dict[str, int] = {state: rank for rank, state in enumerate(_PROGRESS)}
+
+Json = dict[str, Any]
+
+
+class Overview:
+    """The whole cluster as one member can see it."""
+
+    def __init__(self, reporter: Reporter) -> None:
+        self._sources = reporter.sources
+        self._collector = Collector(reporter)
+
+    async def read(self) -> Json:
+        """Refresh the reports, and return the document. It waits less than a second."""
+        await self._collector.refresh()
+        sources, peers = self._sources, self._collector.peers
+        settings, view, now = sources.settings, sources.cluster.view, sources.runtime.clock()
+        state, members = sources.cluster.state(), () if view is None else view.members
+        down = {member.id for member in members if member.status >= Status.DOWN}
+        present = {sources.cluster.self_id, *(member.id for member in members)} - down
+        fresh = {
+            node.address: (now - peer.received_at, peer.report)
+            for node, peer in peers.items()
+            if peer.report is not None and now - peer.received_at < STALE_S and node in present
+        }
+        rows = [
+            _member(row, member, peers.get(member.id, Peer()), now)
+            for row, member in zip(state["members"], members, strict=True)
+        ]
+        silent = {row["address"]: row["report"] for row in rows if row["report"] != "fresh"}
+        singletons = _singletons(fresh, silent)
+        level = 2 if settings.leases_singletons else int(settings.strategy() is not None)
+        return {
+            **{key: state[key] for key in ("cluster", "self", "leader", "converged", "explain")},
+            "protection": LEVELS[level],
+            "downing": {key: state["downing"][key] for key in ("strategy", "explain", "warnings")},
+            "links": state["links"][:LISTED_MAX],
+            "members": rows,
+            "singletons": singletons[:ROWS_MAX],
+            "sharded": _sharded(fresh, singletons, self._unreported_shards(set(fresh)))[:ROWS_MAX],
+            "truncated": len(singletons) > ROWS_MAX
+            or any(report.is_truncated for _, report in fresh.values()),
+            "mailboxes": sorted(_mailboxes(fresh), key=lambda row: -row["depth"])[:LISTED_MAX],
+            "dead_letters": sorted(_dead_letters(fresh), key=lambda row: row["ago_s"])[:LISTED_MAX],
+            "failovers": sorted(self._failovers(now), key=lambda row: row["ago_s"]),
+        }
+
+    def _unreported_shards(self, reported: set[str]) -> dict[str, dict[str, int]]:
+        """Count the shards that the local regions believe to be on members without a report."""
+        view = self._sources.cluster.view
+        silent = {m.id for m in (view.members if view else ()) if m.id.address not in reported}
+        found: dict[str, dict[str, int]] = {}
+        for name, machine in self._sources.core.regions.items() if silent else ():
+            counts = found[name] = {}
+            for node in machine.homes().values():
+                if node in silent:
+                    counts[node.address] = counts.get(node.address, 0) + 1
+        return found
+
+    def _failovers(self, now: float) -> Iterator[Json]:
+        for (node, _), (at, row) in self._collector.failovers.items():
+            yield {**row._asdict(), "ago_s": now - at, "member": node.address}
+
+
+Fresh = dict[str, tuple[float, Report]]  # by address, with the report's age
+
+
+def _member(row: Json, member: Member, peer: Peer, now: float) -> Json:
+    report, age_s = peer.report, now - peer.received_at
+    row = {key: value for key, value in row.items() if key != "types"}
+    if report is None:
+        return row | {"report": "missing" if can_report(member) else "unsupported"}
+    is_fresh = age_s < STALE_S and member.status < Status.DOWN
+    return row | {
+        "report": "fresh" if is_fresh else "stale",
+        "age_s": age_s,
+        "uptime_s": report.uptime_s,
+        "ready": report.ready,
+        "reason": report.reason,
+        "actors": report.actors,
+        "dead_letters": report.dead_letter_count,
+        "rates": _rates(peer.previous, report) if is_fresh and peer.previous else None,
+    }
+
+
+def _rates(before: Report, after: Report) -> Json:
+    """Return the rates per second between two reports, and a bound for the ask latency."""
+    span_s = after.uptime_s - before.uptime_s
+    asks = [new - old for new, old in zip(after.ask_counts, before.ask_counts, strict=False)]
+    return {
+        "messages": (after.handled - before.handled) / span_s,
+        "asks": sum(asks) / span_s,
+        "timeouts": (after.ask_timeouts - before.ask_timeouts) / span_s,
+        "dead_letters": (after.dead_letter_count - before.dead_letter_count) / span_s,
+        "ask_p99_s": _bound_of(asks, 0.99),
+    }
+
+
+def _bound_of(counts: list[int], share: float) -> float | None:
+    """Return the upper bound of the bucket that contains a quantile, if it has one."""
+    left = sum(counts) * share
+    for count, bound in zip(counts, ASK_BOUNDS_S, strict=False):
+        left -= count
+        if count and left <= 0:
+            return bound
+    return None
+
+
+def _singletons(fresh: Fresh, silent: dict[str, str]) -> list[Json]:
+    seen: dict[str, list[tuple[str, SingletonRow]]] = {}
+    for address, (_, report) in fresh.items():
+        for row in report.singletons:
+            seen.setdefault(row.name, []).append((address, row))
+    return [_singleton(name, seen[name], silent) for name in sorted(seen)]
+
+
+def _singleton(name: str, seen: list[tuple[str, SingletonRow]], silent: dict[str, str]) -> Json:
+    """Combine the members' rows. The first row is this member's, if it knows the singleton."""
+    address, row = min(seen, key=lambda item: _RANK.get(item[1].state, len(_RANK)))
+    running = [where for where, each in seen if each.state == State.RUNNING]
+    state, host, explain = row.state, address, row.explain
+    if state in (State.LATCHED, State.STANDBY):
+        presumed = next((each.host for _, each in seen if each.host in silent), None)
+        if presumed is None:
+            # An elected member that is out of reach may well be running it.
+            is_elected = any(each.expects_host for _, each in seen)
+            state, host = UNKNOWN if is_elected else NOT_RUNNING, ""
+        else:
+            state, host = UNKNOWN, presumed
+            is_old = silent[presumed] == "unsupported"
+            why = "runs a release that sends no reports" if is_old else "does not report"
+            address, explain = "", f"the members route to {presumed}, which {why}"
+    elif len(running) > 1:
+        address, explain = "", f"it runs on several members: {', '.join(running)}"
+    leases = [each.lease for _, each in seen if each.lease is not None]
+    return {
+        "name": name,
+        "state": state,
+        "host": host or None,
+        "instances": len(running),
+        "running_for_s": row.running_for_s,
+        "explain": explain,
+        "explained_by": address or None,
+        "lease": _lease(row.lease or leases[0]) if leases else None,
+    }
+
+
+def _lease(lease: LeaseRow) -> Json:
+    is_endless = lease.valid_for_s == math.inf  # a custom backend; JSON has no infinity
+    return (lease._replace(valid_for_s=None) if is_endless else lease)._asdict()
+
+
+def _sharded(
+    fresh: Fresh, singletons: list[Json], unreported: dict[str, dict[str, int]]
+) -> list[Json]:
+    seen: dict[str, dict[str, ShardsRow]] = {}
+    for address, (_, report) in fresh.items():
+        for row in report.sharded:
+            seen.setdefault(row.name, {})[address] = row
+    hosts = {each["name"]: each["host"] for each in singletons if each["instances"]}
+    types = []
+    for name, rows in sorted(seen.items()):
+        coordinator = hosts.get(COORDINATOR_PREFIX + name)
+        main = rows.get(coordinator or "") or next(iter(rows.values()))
+        parts: list[Json] = [
+            {"member": address, "shards": row.shards, "entities": row.entities}
+            for address, row in rows.items()
+        ]
+        parts += (
+            {"member": address, "shards": count, "entities": None}
+            for address, count in unreported.get(name, {}).items()
+        )
+        types.append(
+            {
+                "name": name,
+                "shard_count": main.shard_count,
+                "coordinator": coordinator,
+                "buffered": sum(row.buffered for row in rows.values()),
+                "explain": main.explain,
+                "members": sorted(parts, key=lambda part: part["member"]),
+            }
+        )
+    return types
+
+
+def _mailboxes(fresh: Fresh) -> Iterator[Json]:
+    for address, (_, report) in fresh.items():
+        for row in report.mailboxes:
+            yield {**row._asdict(), "member": address}
+
+
+def _dead_letters(fresh: Fresh) -> Iterator[Json]:
+    for address, (age_s, report) in fresh.items():
+        for row in report.dead_letters:
+            yield {**row._asdict(), "ago_s": row.ago_s + age_s, "member": address}

@@ -1,0 +1,176 @@
+"""A member's report about itself. Its size and the time to build it are bounded.
+
+Times are ages in seconds, because the members' clocks differ. A field that a later release adds
+needs a default, as in any message.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from node.control.core import COORDINATOR_PREFIX
+from node.serialization.messages import message
+
+if TYPE_CHECKING:
+    from node.monitoring.monitor import Monitor
+    from node.monitoring.reporter import Sources
+
+ROWS_MAX = 250  # singletons, and sharded types
+ROW_BYTES = 8_192  # the share of a frame that each row gets, so that a report always fits
+MAILBOXES_MAX = 10
+TEXT_MAX = 300
+
+
+class LeaseRow(NamedTuple):
+    """A singleton's lease as one member sees it."""
+
+    holder: str | None
+    token: str | None
+    valid_for_s: float | None  # None unless this member holds it
+    at_risk: bool
+    store_answers: bool | None
+
+
+class SingletonRow(NamedTuple):
+    """A singleton or shard coordinator as one member sees it."""
+
+    name: str
+    state: str
+    host: str | None
+    expects_host: bool
+    explain: str
+    running_for_s: float | None
+    lease: LeaseRow | None
+
+
+class ShardsRow(NamedTuple):
+    """One member's part of a sharded type."""
+
+    name: str
+    shard_count: int
+    shards: int
+    entities: int
+    buffered: int
+    explain: str
+
+
+class MailboxRow(NamedTuple):
+    """A mailbox that is not empty."""
+
+    path: str
+    depth: int
+
+
+class DeadLetterRow(NamedTuple):
+    """The recent dead letters of one class, recipient and reason."""
+
+    ago_s: float
+    message: str
+    recipient: str
+    why: str
+    repeats: int
+
+
+class FailoverRow(NamedTuple):
+    """A failover that ended on the member; see `node.monitoring.failovers`."""
+
+    number: int
+    ago_s: float
+    name: str
+    shards: int
+    former: str
+    cause: str
+    took_s: float
+
+
+@message("tenure.report")
+class Report:
+    """The reply to a `ReportRequest`. Counts are totals since the member started."""
+
+    uptime_s: float
+    ready: bool
+    reason: str
+    actors: int
+    handled: int
+    ask_counts: tuple[int, ...]  # by the bounds of `ASK_BOUNDS_S`
+    ask_timeouts: int
+    dead_letter_count: int
+    singletons: tuple[SingletonRow, ...]
+    sharded: tuple[ShardsRow, ...]
+    is_truncated: bool
+    mailboxes: tuple[MailboxRow, ...]
+    dead_letters: tuple[DeadLetterRow, ...]
+    failovers: tuple[FailoverRow, ...]
+
+
+def build_report(monitor: Monitor, sources: Sources) -> Report:
+    """Describe this member."""
+    runtime, core = sources.runtime, sources.core
+    now, meters = runtime.clock(), runtime.meters
+    rows_max = min(ROWS_MAX, sources.settings.frame_bytes_max // ROW_BYTES)
+    ready, reason = sources.ready()
+    asks = zip(meters.local_asks.counts, meters.remote_asks.counts, strict=True)
+    return Report(
+        uptime_s=now - monitor.started_at,
+        ready=ready,
+        reason=_text(reason),
+        actors=runtime.actor_count,
+        handled=meters.handled,
+        ask_counts=tuple(local + remote for local, remote in asks),
+        ask_timeouts=meters.ask_timeouts,
+        dead_letter_count=sum(monitor.dead_letter_counts().values()),
+        singletons=tuple(_singleton(sources, name) for name in sorted(core.singletons)[:rows_max]),
+        sharded=tuple(_shards(sources, name) for name in sorted(core.regions)[:rows_max]),
+        is_truncated=max(len(core.singletons), len(core.regions)) > rows_max,
+        mailboxes=tuple(
+            MailboxRow(_text(cell.path), cell.waiting_count)
+            for cell in monitor.waiting()[:MAILBOXES_MAX]
+        ),
+        dead_letters=tuple(
+            DeadLetterRow(now - at, _text(kind), _text(recipient), why.name.lower(), repeats)
+            for (kind, recipient, why), (at, repeats) in monitor.dead_letters.items()
+        ),
+        failovers=tuple(
+            FailoverRow(each.number, now - each.at, *each[2:]) for each in monitor.failovers.recent
+        ),
+    )
+
+
+def _singleton(sources: Sources, name: str) -> SingletonRow:
+    machine, lease = sources.core.singletons[name], sources.leases.leases.get(name)
+    state, explain = sources.cluster.explain_singleton(name)
+    running_for_s = (
+        sources.runtime.clock() - machine.started_at if machine.running_attempt else None
+    )
+    row = None
+    if lease is not None:
+        record, is_held = lease.record, lease.check_alive()
+        token = lease.token if is_held else None if record is None else record.token
+        row = LeaseRow(
+            holder=None if record is None or record.free else _text(record.owner),
+            token=None if token is None else str(token),
+            valid_for_s=lease.remaining_s() if is_held else None,
+            at_risk=lease.is_at_risk,
+            store_answers=lease.store_answers,
+        )
+    host = machine.host.address if machine.host else None
+    return SingletonRow(name, state, host, machine.expects_host, _text(explain), running_for_s, row)
+
+
+def _shards(sources: Sources, name: str) -> ShardsRow:
+    machine, region = sources.core.regions[name], sources.regions.by_type[name]
+    words = [machine.explain(), *region.lifecycle.troubles()]
+    coordinator = sources.core.coordinators.get(name)
+    singleton = sources.core.singletons.get(COORDINATOR_PREFIX + name)
+    if coordinator is not None and singleton is not None and singleton.running_attempt:
+        words = [coordinator.explain(sources.runtime.clock()), *words[1:]]
+    shards, entities = len(machine.owned()), region.lifecycle.entity_count
+    return ShardsRow(
+        name, region.count, shards, entities, region.buffer.count, _text("; ".join(words))
+    )
+
+
+def _text(text: str) -> str:
+    """Shorten a text, and replace the lone surrogates that the wire format rejects."""
+    short = text if len(text) <= TEXT_MAX else text[: TEXT_MAX - 1] + "…"
+    return short.encode(errors="replace").decode()

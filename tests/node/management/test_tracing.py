@@ -1,0 +1,258 @@
+"""Traces through simulated clusters and a real web request, recorded by the OpenTelemetry SDK."""
+
+import asyncio
+import subprocess
+import sys
+
+import httpx
+import pytest
+from opentelemetry import trace
+from opentelemetry.sdk.trace import SpanProcessor, TracerProvider
+from opentelemetry.sdk.trace.export import SimpleSpanProcessor
+from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
+from opentelemetry.trace import StatusCode
+from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
+
+from bench.harness.ports import free_ports
+from node import (
+    Actor,
+    ActorFailedError,
+    ActorSystem,
+    Ask,
+    AskTimeoutError,
+    PersistentActor,
+    Settings,
+    SettingsError,
+    enable_tracing,
+    message,
+    on,
+)
+from node.testkit import World
+
+TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
+HEADERS = {"traceparent": f"00-{TRACE_ID}-b7ad6b7169203331-01", "tracestate": "shop=1"}
+CHAIN = ["request", "ask traced.add", "handle traced.add", "commit"]
+
+
+@message("traced.add", idempotency_key="key")
+class Add(Ask[int]):
+    key: str | None = None
+
+
+@message("traced.added")
+class Added:
+    pass
+
+
+@message("traced.do")
+class Do(Ask[int]):
+    what: str
+
+
+class Cart(PersistentActor[int]):
+    def __init__(self, entity_id=""):
+        self.state = 0
+
+    def apply(self, event: Added):
+        self.state += 1
+
+    @on(Add)
+    def add(self, msg):
+        self.persist(Added())
+        return self.state
+
+
+class Front(Actor):
+    def __init__(self, target=None):
+        self.target = target
+
+    @on(Add)
+    def add(self, msg):
+        self.context.forward(self.target)
+
+    @on(Do)
+    async def do(self, msg):
+        await asyncio.sleep(1)
+        if msg.what == "fail":
+            raise ValueError("a secret")
+        if msg.what == "ask":
+            return await self.target.ask(Add())
+        return trace.get_current_span().get_span_context().span_id % 2**63
+
+
+class Recorder:
+    def __init__(self):
+        self.exporter = InMemorySpanExporter()
+        self.provider = TracerProvider(shutdown_on_exit=False)
+        self.provider.add_span_processor(SimpleSpanProcessor(self.exporter))
+
+    def setup(self, system):
+        if system.settings.name != "untraced":
+            enable_tracing(system, self.provider)
+        sharding = system.cluster.sharding
+        start = sharding.start_proxy if system.settings.name == "web" else sharding.start
+        hosting = {} if system.settings.name == "web" else {"actor": Cart}
+        start(type_name="cart", shard_count=1, **hosting)
+
+    async def request(self, ref, msg, headers=HEADERS, timeout_s=60.0):
+        context = TraceContextTextMapPropagator().extract(headers)
+        with self.provider.get_tracer("web").start_as_current_span("request", context):
+            return await ref.ask(msg, timeout_s)
+
+    def named(self, name):
+        return [span for span in self.exporter.get_finished_spans() if span.name == name]
+
+    def ancestry(self, name):
+        """Return the names from the root down to the only span with this name."""
+        by_id = {span.context.span_id: span for span in self.exporter.get_finished_spans()}
+        (span,) = self.named(name)
+        names = []
+        for _ in by_id:
+            if span is not None:
+                assert f"{span.context.trace_id:032x}" == TRACE_ID
+                assert span.context.trace_state.get("shop") == "1"
+                names.insert(0, span.name)
+                span = by_id.get(span.parent.span_id)
+        return names
+
+
+@pytest.fixture
+def recorder():
+    return Recorder()
+
+
+def cart_at(world, node):
+    return world.system(node).cluster.sharding.get("cart")["7"]
+
+
+@pytest.mark.slow
+async def test_trace_follows_a_web_request_to_the_commit_of_a_remote_entity(recorder, tmp_path):
+    from fastapi import FastAPI, Request
+
+    ports = free_ports(2)
+    common = {"seeds": (f"127.0.0.1:{ports[0]}",), "journal": f"sqlite://{tmp_path}/journal.db"}
+    async with (
+        ActorSystem(port=ports[0], name="host", **common) as host,
+        ActorSystem(port=ports[1], name="web", **common) as web,
+    ):
+        recorder.setup(host)
+        recorder.setup(web)
+        await web.cluster.up(2, timeout_s=60)
+        app = FastAPI()
+
+        @app.post("/carts/{cart_id}")
+        async def add(cart_id: str, request: Request) -> int:
+            cart = web.cluster.sharding.get("cart")[cart_id]
+            return await recorder.request(cart, Add(), request.headers)
+
+        async with httpx.AsyncClient(transport=httpx.ASGITransport(app)) as client:
+            assert (await client.post("http://shop/carts/7", headers=HEADERS)).json() == 1
+    assert recorder.ancestry("commit") == CHAIN
+    (ask,), (handle,), (commit,) = map(recorder.named, CHAIN[1:])
+    assert ask.attributes["server.port"] == ports[0]
+    assert handle.attributes["tenure.member"] == f"127.0.0.1:{ports[0]}"
+    assert handle.attributes["tenure.actor.path"] == "/sharding/cart/7"
+    assert commit.attributes["tenure.events"] == 1
+
+
+def test_trace_survives_the_buffer_during_a_failover(recorder):
+    settings = Settings(protection="downing")
+    with World(seed=1, nodes="a b web", settings=settings, setup=recorder.setup) as world:
+        cart = cart_at(world.until_all_up(), "web")
+        world.run(cart.ask(Add(), 30), node="web")
+        host = recorder.named("commit")[0].attributes["tenure.member"]
+        recorder.exporter.clear()
+        world.crash("a" if host == world["a"].address else "b", silent=True)
+        assert world.run(recorder.request(cart, Add("k")), node="web") == 2
+        commit = next(span for span in recorder.named("commit") if span.attributes["tenure.events"])
+        assert commit.attributes["tenure.member"] != host
+        assert {f"{s.context.trace_id:032x}" for s in recorder.exporter.get_finished_spans()} == {
+            TRACE_ID
+        }
+
+
+@pytest.mark.parametrize(
+    ("middle", "msg", "between"),
+    [
+        ("b", Add(), ["ask traced.add", "handle traced.add"]),
+        ("untraced", Add(), ["ask traced.add"]),
+        ("b", Do("ask"), ["ask traced.do", "handle traced.do", "ask traced.add"]),
+    ],
+)
+def test_trace_continues_through_another_actor(recorder, middle, msg, between):
+    def setup(system):
+        if system.settings.name != "untraced":
+            enable_tracing(system, recorder.provider)
+
+    with World(seed=1, nodes=f"a {middle} web", setup=setup) as world:
+        world.until_all_up().spawn(Cart, name="cart", persistence_id="cart", node="a")
+        cart = world.system(middle).resolve(f"{world['a'].address}/user/cart")
+        world.spawn(Front, cart, name="front", node=middle)
+        front = world.system("web").resolve(f"{world[middle].address}/user/front")
+        assert world.run(recorder.request(front, msg), node="web") == 1
+        assert recorder.ancestry("commit") == ["request", *between, *CHAIN[2:]]
+
+
+def test_commit_span_lasts_until_the_journal_confirms(recorder):
+    with World(seed=1, setup=lambda system: enable_tracing(system, recorder.provider)) as world:
+        cart = world.spawn(Cart, persistence_id="cart")
+        world.run_for(s=1)
+        world.journal_faults().unavailable = True
+        with pytest.raises(AskTimeoutError):
+            world.run(recorder.request(cart, Add(), timeout_s=2))
+        assert recorder.named("ask traced.add")[0].attributes["error.type"] == "AskTimeoutError"
+        assert recorder.named("commit") == []
+        world.journal_faults().unavailable = False
+        world.run_for(s=5)
+        assert recorder.ancestry("commit") == CHAIN
+
+
+def test_each_handler_sees_its_own_span_and_reports_its_failure(recorder):
+    with World(seed=1, setup=lambda system: enable_tracing(system, recorder.provider)) as world:
+        front = world.spawn(Front)
+
+        async def three():
+            asks = (front.ask(Do(what)) for what in ("span", "span", "fail"))
+            return await asyncio.gather(*asks, return_exceptions=True)
+
+        first, second, error = world.run(three())
+        spans = recorder.named("handle traced.do")
+        assert [first, second] == [span.context.span_id % 2**63 for span in spans[:2]]
+        assert len({span.context.trace_id for span in spans}) == 3
+        assert isinstance(error, ActorFailedError)
+        assert spans[2].status.status_code is StatusCode.ERROR
+        assert "secret" not in spans[2].to_json()
+
+
+def test_unsampled_request_records_nothing_on_any_member(recorder):
+    with World(seed=1, nodes="a web", setup=recorder.setup) as world:
+        headers = {"traceparent": HEADERS["traceparent"][:-1] + "0"}
+        request = recorder.request(cart_at(world.until_all_up(), "web"), Add(), headers)
+        assert world.run(request, node="web") == 1
+        assert recorder.exporter.get_finished_spans() == ()
+
+
+@pytest.mark.parametrize("hook", ["on_start", "on_end"])
+def test_failing_span_processor_fails_no_message(recorder, hook):
+    def fail(*args, **kwargs):
+        raise RuntimeError("the exporter is broken")
+
+    recorder.provider.add_span_processor(type("Failing", (SpanProcessor,), {hook: fail})())
+    with World(seed=1, setup=lambda system: enable_tracing(system, recorder.provider)) as world:
+        assert world.run(world.spawn(Cart, persistence_id="cart").ask(Add())) == 1
+        assert world.failures == []
+
+
+def test_missing_extra_is_named(monkeypatch):
+    monkeypatch.setitem(sys.modules, "opentelemetry", None)
+    with World(seed=1) as world, pytest.raises(SettingsError, match="otel"):
+        enable_tracing(world.system())
+
+
+@pytest.mark.slow
+def test_opentelemetry_is_not_imported_while_tracing_is_off():
+    program = (
+        "import sys, node; node.ActorSystem, node.enable_tracing; "
+        "assert 'opentelemetry' not in sys.modules"
+    )
+    subprocess.run([sys.executable, "-c", program], check=True, timeout=120)

@@ -1,0 +1,1 @@
+"""Reports, failover timing and the cluster overview."""
