@@ -44,7 +44,7 @@ class Customers(Actor):
     async def shop(self, msg):
         for number in itertools.islice(self.numbers, self.context.rng.randint(3, 9)):
             with contextlib.suppress(TenureError):
-                await self.carts[f"c-{number % 120}"].ask(msg, timeout_s=1.0)
+                await self.carts[f"c-{number % 120}"].ask(msg, timeout_s=30.0)
                 self.orders[f"o-{number % 48}"].tell(msg)
         self.pre_start()
 
