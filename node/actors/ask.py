@@ -134,14 +134,14 @@ class RemoteAsk:
             self._remote.send_reply(self.node, self.corr, self.cls, value)
         except MessageError as error:
             failed = ActorFailedError("MessageError", str(error))
-            self._remote.send_failure(self.node, self.corr, failed)
+            self._remote.send_failure(self.node, self.corr, failed, self.cls)
             raise
 
     def fail(self, error: TenureError) -> None:
         """Send a failure."""
         if not self._is_done:
             self._is_done = True
-            self._remote.send_failure(self.node, self.corr, error)
+            self._remote.send_failure(self.node, self.corr, error, self.cls)
 
     def hand_on(self) -> RemoteAsk:
         """Leave the reply to the node that the ask is forwarded to.

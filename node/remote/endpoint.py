@@ -10,7 +10,7 @@ from gossip.membership import NodeId
 from node.actors.ask import Asker, LocalAsk, RemoteAsk, time_left_s
 from node.actors.backlogs import is_expired
 from node.actors.credits import KEPT
-from node.actors.events import Unreadable, Why
+from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
@@ -317,10 +317,7 @@ class Remote:
                 self.credits.unsent(delivery.credit)
             self._unsent(node, delivery)
         elif isinstance(item, Envelope):
-            if item.kind is Kind.FAIL:
-                self._replies.dropped(node, Unreadable("fail", item.body))
-            else:
-                self.death_watch.dropped(node, item)
+            self.death_watch.dropped(node, item)
         elif isinstance(item, tuple) and item[0] is ANSWERED:
             self._replies.dropped(node, *item[1:])
 

@@ -109,13 +109,17 @@ class Replies:
         link.send_short(payload, (ANSWERED, value, cls))
         return True
 
-    def send_failure(self, node: NodeId, corr: int, error: TenureError) -> None:
-        """Fail an ask."""
+    def send_failure(
+        self, node: NodeId, corr: int, error: TenureError, cls: type | None = None
+    ) -> None:
+        """Fail an ask, of class `cls` if that is known."""
         body = failure_body(error)
-        if not self._links.post(node, Envelope(Kind.FAIL, TEMP, 0, None, corr, "", body, 0)):
-            self.dropped(node, Unreadable("fail", body))
+        envelope = Envelope(Kind.FAIL, TEMP, 0, None, corr, "", body, 0)
+        reply = Unreadable("fail", body)
+        if not self._links.post(node, envelope, (ANSWERED, reply, cls)):
+            self.dropped(node, reply, cls)
 
-    def dropped(self, node: NodeId, reply: object, cls: type | None = None) -> None:
+    def dropped(self, node: NodeId, reply: object, cls: type | None) -> None:
         """Report a reply that was not sent as a dead letter. `cls` is the class of its ask."""
         diagnostics = self._runtime.diagnostics
         if cls in diagnostics.internal_messages:

@@ -44,9 +44,17 @@ def hosts(tmp_path):
         yield create
 
 
+def wait_for_cluster(members: list[Sandbox]) -> None:
+    def is_formed() -> str | None:
+        assert [member.exit_code for member in members] == [None] * len(members)
+        return cluster_of(members)
+
+    until("the cluster", is_formed)
+
+
 def serve_and_stop(members: list[Sandbox], records: Records) -> None:
     """The members answer asks, and SIGTERM to all at once ends them gracefully."""
-    until("the cluster", lambda: cluster_of(members))
+    wait_for_cluster(members)
     records.wait_for_load(members)
     records.assert_nothing_lost()
     for member in members:
@@ -85,7 +93,7 @@ def test_the_compose_services_form_a_cluster(image, hosts, records, tmp_path) ->
         assert keygen.exit_code == 0
     for member in members:
         start(member)
-    until("the cluster", lambda: cluster_of(members))
+    wait_for_cluster(members)
     kind, *health_check = services["member-1"]["healthcheck"]["test"]
     assert kind == "CMD"
     until("the health check", lambda: members[0].execute(*health_check).returncode == 0)

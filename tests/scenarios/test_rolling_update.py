@@ -9,7 +9,7 @@ import logging
 import pytest
 
 from downing.events import ContactChanged
-from node import Actor, ActorSystem, Ask, DeadActorError, on
+from node import Actor, ActorSystem, Ask, DeadActorError, DomainError, on
 from node.logs import TextFormatter
 from node.settings.model import Settings
 from node.singletons.proxy import DrainMark
@@ -142,6 +142,8 @@ class Slow(Actor):
 
     @on(DrainMark)
     def mark(self, marker: DrainMark) -> bool:
+        if self.delay_s > 8:
+            raise DomainError("too late")
         return True
 
 
@@ -168,10 +170,12 @@ def test_an_unanswered_ask_delays_a_leave_by_one_stop_timeout() -> None:
         assert world.now < world.settings.stop_timeout_s + 2
 
 
-@pytest.mark.parametrize(("ask", "lost"), [(Add(), [1]), (DrainMark(), [])])
-def test_a_late_reply_is_a_dead_letter_unless_its_ask_was_internal(ask, lost) -> None:
+@pytest.mark.parametrize(
+    ("ask", "delay_s", "lost"), [(Add(), 8, [1]), (DrainMark(), 8, []), (DrainMark(), 9, [])]
+)
+def test_a_late_reply_is_a_dead_letter_unless_its_ask_was_internal(ask, delay_s, lost) -> None:
     with World(seed=1, nodes="a b") as world:
-        ask_and_leave(world, delay_s=8, message=ask)
+        ask_and_leave(world, delay_s, ask)
         world.run_for(s=8)
         assert [letter.message for letter in world.dead_letters] == lost
         assert world.system("a").counters()["own messages lost: not_sent"] == 1 - len(lost)

@@ -27,6 +27,7 @@ def bind(source, target, *, read_only=True):
     if os.path.isdir(source):
         os.makedirs(target, exist_ok=True)
     elif not os.path.exists(target):
+        os.makedirs(os.path.dirname(target), exist_ok=True)
         os.close(os.open(target, os.O_CREAT))
     mount(source, target, flags=MS_BIND | MS_REC)
     if read_only:
@@ -37,12 +38,10 @@ def build_root(root, mounts):
     mount("tmpfs", root, "tmpfs", options="mode=755")
     for path in filter(os.path.exists, BASE_IMAGE):
         if path == "/etc":  # a folder of its own, so that it can receive mount points
-            os.mkdir(root + path)
             for name in ("group", "ld.so.cache", "nsswitch.conf", "passwd"):
                 bind(f"/etc/{name}", f"{root}/etc/{name}")
         else:
             bind(path, root + path)
-    os.mkdir(f"{root}/dev")
     for device in ("/dev/null", "/dev/urandom"):
         bind(device, root + device, read_only=False)
     os.mkdir(f"{root}/proc")
