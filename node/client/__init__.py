@@ -1,0 +1,1 @@
+"""Clients, which call singletons and entities without being members, and the members' gateway."""

@@ -1,0 +1,201 @@
+"""A client's connection to one member: flow control, and which requests the member has taken."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any, Protocol
+
+from node.actors.ask import LocalAsk
+from node.client import protocol
+from node.client.contacts import Confirmed, Ended, Going, Listing
+from node.client.directory import Directory
+from node.errors import MessageError
+from node.remote.codec import Codec
+from node.serialization.schema import schema_of
+from node.settings.model import COUNT_MAX
+from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO
+from node.transport.zeromq.client_socket import ClientSocket, ClientSockets
+
+WINDOW_BYTES = 1024 * 1024  # requests wait while the member has not confirmed this much
+PING_BYTES = WINDOW_BYTES // 8  # a ping follows this much traffic in either direction
+
+
+@dataclass(slots=True, eq=False)
+class Request:
+    """A serialized message. `ask` is None for a tell, and `queue` is where the request waits."""
+
+    number: int
+    kind: str
+    path: str
+    payload: bytes
+    ask: LocalAsk | None
+    deadline: float
+    is_tell: bool
+    queue: dict[Request, None] | None = None
+    connection: Connection | None = None  # set once it is sent
+    explanation: str | None = None  # from the member, shortly before a timeout
+
+
+class Owner(Protocol):
+    """The receiver of a connection's callbacks; `node.client.dispatcher` implements it."""
+
+    codec: Codec
+
+    def feed(self, event: object) -> None: ...
+    def outcome(self, connection: Connection, values: list[Any]) -> None: ...
+    def dequeue(self, request: Request) -> None: ...
+    def reroute(self, requests: list[Request]) -> None: ...
+    def lost(self, connection: Connection, why: str) -> None: ...
+
+
+class Connection:
+    """`queue` holds the requests beyond the window, and `asks` the sent ones without a reply."""
+
+    def __init__(
+        self,
+        number: int,
+        address: str,
+        sockets: ClientSockets,
+        owner: Owner,
+        clock: Callable[[], float],
+    ) -> None:
+        self.number = number
+        self.address = address
+        self.frame_bytes_max = 0  # from the welcome
+        self.queue: dict[Request, None] = {}
+        self.asks: dict[int, Request] = {}
+        self._owner = owner
+        self._clock = clock
+        self._loop = sockets.loop
+        self._socket = socket = ClientSocket(sockets, self._receive, self.end)
+        self._writer = protocol.RecordWriter(self._loop, lambda data: socket.send(CLIENT_DATA + data))
+        self._reader = protocol.RecordReader(COUNT_MAX)
+        self._unconfirmed: deque[Request] = deque()
+        self._confirmed_count = 0
+        self._confirmed_bytes = 0
+        self._pings: deque[tuple[float, int, int]] = deque()  # time, requests and bytes before it
+        self._pinged_written = self._pinged_read = 0
+        self._is_data_lane = False
+        self._is_going = False
+        self._is_closed = False
+
+    def open(self, number: str, port: int, server_key: bytes, cluster_name: str, uid: int) -> None:
+        """Connect to a numeric address, and send the hello."""
+        if not self._is_closed:
+            self._socket.connect(number, port, server_key)
+            hello = [protocol.VERSION, protocol.VERSION, cluster_name, uid]
+            self._socket.send(CLIENT_HELLO + self._owner.codec.pack(hello))
+
+    @property
+    def has_room(self) -> bool:
+        """Whether the window allows another request."""
+        return self._writer.written_bytes - self._confirmed_bytes < WINDOW_BYTES
+
+    @property
+    def unconfirmed_tells(self) -> int:
+        """The number of sent tells that the member may not have read."""
+        return sum(request.ask is None for request in self._unconfirmed)
+
+    def send(self, request: Request) -> None:
+        """Send a request, regardless of the window."""
+        request.connection = self
+        self._unconfirmed.append(request)
+        if request.ask is not None:
+            self.asks[request.number] = request
+        header = (protocol.REQUEST, request.deadline - self._clock())
+        self._writer.write(self._owner.codec.pack(header) + request.payload)
+        if self._writer.written_bytes - self._pinged_written >= PING_BYTES:
+            self.ping()
+
+    def ping(self) -> None:
+        """Confirm what was received, and ask the member to do the same."""
+        if not self.frame_bytes_max or self._is_closed:
+            return
+        writer = self._writer
+        writer.write(self._owner.codec.pack((protocol.PING, self._reader.read_bytes)))
+        self._pinged_written, self._pinged_read = writer.written_bytes, self._reader.read_bytes
+        count = self._confirmed_count + len(self._unconfirmed)
+        self._pings.append((self._clock(), count, writer.written_bytes))
+
+    def forget(self, request: Request) -> None:
+        """Stop waiting for a reply."""
+        request.connection = None
+        self.asks.pop(request.number, None)
+        if self._is_going and not self.asks:
+            self._loop.call_soon(self.end, "it left the cluster", False)
+
+    def close(self) -> None:
+        """Close the socket without any callback. Idempotent."""
+        if not self._is_closed:
+            self._is_closed = True
+            self._writer.write(self._owner.codec.pack((protocol.BYE,)))
+            self._writer.flush()
+            self._socket.close()
+
+    def end(self, why: str, is_refusal: bool) -> None:
+        """Close the connection, and report that."""
+        if not self._is_closed:
+            self.close()
+            self._owner.lost(self, why)
+            self._owner.feed(Ended(self.number, why, is_refusal))
+
+    def _receive(self, frame: bytes) -> None:
+        try:
+            for record in self._reader.feed(frame):
+                if not self._is_closed:
+                    self._take(self._owner.codec.values(record, protocol.malformed))
+        except MessageError as error:
+            self.end(f"it sent invalid data ({error})", False)
+        if self._reader.read_bytes - self._pinged_read >= PING_BYTES:
+            self.ping()
+
+    def _take(self, values: list[Any]) -> None:
+        match values[0] if values else None:
+            case [protocol.REPLY | protocol.FAILED | protocol.WAITING | protocol.RETURNED, *_]:
+                self._owner.outcome(self, values)
+            case [protocol.PONG, bool(has_contact), *_] if self._pings:
+                self._confirm(has_contact)
+            case [protocol.WELCOME, _, bool(is_data_lane), int(frame_bytes_max), directory, *_]:
+                self._is_data_lane, self.frame_bytes_max = is_data_lane, frame_bytes_max
+                self._list(directory)
+            case [protocol.DIRECTORY, directory, *_]:
+                self._list(directory)
+            case [protocol.REFUSED, str(why), bool(is_final), *_]:
+                self.end(why, is_final)
+            case [protocol.GOING, int(accepted_count), *_]:
+                self._go(accepted_count)
+
+    def _list(self, packed: object) -> None:
+        directory = schema_of(Directory).unpack(packed)
+        self.address = directory.self_id.address
+        self._owner.feed(Listing(self.number, directory, self._is_data_lane))
+
+    def _release(self, count: int) -> None:
+        """Drop the requests that are among the first `count` of this connection."""
+        while self._unconfirmed and self._confirmed_count < count:
+            self._unconfirmed.popleft()
+            self._confirmed_count += 1
+
+    def _confirm(self, has_contact: bool) -> None:
+        sent_at, count, self._confirmed_bytes = self._pings.popleft()
+        self._release(count)
+        while self.queue and self.has_room:
+            request = next(iter(self.queue))
+            self._owner.dequeue(request)
+            self.send(request)
+        self._owner.feed(Confirmed(self.number, sent_at, has_contact))
+
+    def _go(self, accepted_count: int) -> None:
+        """Hand back the requests that the member has ignored, and close after the last reply."""
+        self._release(accepted_count)
+        ignored = [each for each in self._unconfirmed if each.connection is self]
+        self._unconfirmed.clear()
+        self._is_going = True
+        for request in ignored:
+            self.forget(request)
+        self._owner.reroute([*ignored, *self.queue])
+        self._owner.feed(Going(self.number))
+        if not self.asks:
+            self.end("it left the cluster", False)

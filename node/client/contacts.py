@@ -1,0 +1,451 @@
+"""Decide which members a client connects to, and which connection carries each message.
+
+A client dials seeds until one welcomes it, and then that member's data port. The seed's connection
+carries messages only if the data port is out of reach, as it is behind some load balancers. Replies
+name the recipient's host, which the client dials next, so that later messages take one hop.
+
+A connection is usable while a ping that was sent in the last `FRESH_S` has its pong. That excludes
+a paused member, and also a session that expired while this process was paused.
+"""
+
+from __future__ import annotations
+
+import math
+import random
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from gossip.membership import NodeId
+from node.client.directory import Directory, Listed, described
+from sharding.settings import shard_of
+
+PING_S = 1.0
+FRESH_S = 3.0
+SILENCE_S = 10.0  # an open connection without a pong is closed
+HANDSHAKE_S = 5.0
+DIRECT_S = 0.5  # how long a seed's connection waits for the one to the data port
+SEARCH_S = 0.1  # the interval between rounds of dials, while messages have no connection
+REDIAL_S = 1.0  # a silent seed is dialled again, as a load balancer may pick another member
+BACKOFF_MIN_S, BACKOFF_SEED_MAX_S, BACKOFF_MAX_S = 0.05, 0.5, 10.0
+DIALS_PER_ROUND, DIALS_MAX = 2, 32
+PINS_MAX = 16_384
+_SHOWN_MAX = 5
+
+
+class Target(NamedTuple):
+    """An address to dial: a seed if `uid` is 0, otherwise that member's data port."""
+
+    host: str
+    port: int
+    uid: int = 0
+    public_key: bytes = b""
+
+    @property
+    def address(self) -> str:
+        """The address as `host:port`."""
+        return NodeId(self.host, self.port, 0).address
+
+
+# Events
+
+
+@dataclass(frozen=True, slots=True)
+class SeedsFound:
+    """The result of `LookUp`. `error` says what could not be looked up."""
+
+    addresses: tuple[tuple[str, int], ...]
+    error: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Listing:
+    """The member of a connection sent its directory. The first one is the welcome."""
+
+    number: int
+    directory: Directory
+    is_data_lane: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Confirmed:
+    """A pong arrived for the ping that was sent at `sent_at`."""
+
+    number: int
+    sent_at: float
+    has_contact: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Going:
+    """The member accepts no more requests, but still replies to earlier ones."""
+
+    number: int
+
+
+@dataclass(frozen=True, slots=True)
+class Ended:
+    """A connection has ended. A refusal repeats until an operator changes the configuration."""
+
+    number: int
+    why: str
+    is_refusal: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Waiting:
+    """Messages of exactly these kinds are waiting for a connection."""
+
+    kinds: frozenset[str]
+
+
+# Effects
+
+
+@dataclass(frozen=True, slots=True)
+class Dial:
+    """Open the connection `number`."""
+
+    number: int
+    target: Target
+
+
+@dataclass(frozen=True, slots=True)
+class Ping:
+    """Send a ping."""
+
+    number: int
+
+
+@dataclass(frozen=True, slots=True)
+class Close:
+    """Close a connection. The machine has already forgotten it."""
+
+    number: int
+    why: str
+
+
+@dataclass(frozen=True, slots=True)
+class LookUp:
+    """Resolve the seeds and read the store, unless that is in progress."""
+
+
+@dataclass(frozen=True, slots=True)
+class Unknown:
+    """Fail the waiting messages of a kind that no member has started."""
+
+    kind: str
+    known: tuple[str, ...]
+
+
+@dataclass(slots=True, eq=False)
+class Contact:
+    """One connection. `directory` is None until the welcome."""
+
+    number: int
+    target: Target
+    dialled_at: float
+    pinged_at: float
+    confirmed_at: float
+    directory: Directory | None = None
+    usable_from: float = math.inf
+    is_data_lane: bool = False
+    has_contact: bool = True
+    is_going: bool = False
+    was_used: bool = False
+
+    @property
+    def uid(self) -> int:
+        """The uid of its member; 0 while a seed has not replied."""
+        return self.target.uid if self.directory is None else self.directory.self_id.uid
+
+    def is_live(self, now: float) -> bool:
+        """Return whether its member is known to accept requests."""
+        is_open = self.directory is not None and not self.is_going
+        return is_open and now - self.confirmed_at < FRESH_S
+
+    def serves(self, kind: str, now: float) -> bool:
+        """Return whether it can carry a message of this kind now."""
+        directory = self.directory
+        is_served = directory is not None and kind in directory.served
+        return is_served and self.usable_from <= now and self.is_live(now)
+
+
+@dataclass(slots=True)
+class _Attempts:
+    """The history of one target."""
+
+    dialled_at: float = -math.inf
+    next_at: float = -math.inf
+    failures: int = 0
+    why: str = ""
+    is_refusal: bool = False
+
+
+class Contacts:
+    """A client's state machine. Messages bypass it, apart from `choose` and `learn`."""
+
+    def __init__(self, rng: random.Random) -> None:
+        self.deadline = -math.inf
+        self._rng = rng
+        self._contacts: dict[int, Contact] = {}
+        self._direct: dict[int, Contact] = {}  # open connections to data ports, by uid
+        self._count = 0
+        self._seeds: tuple[Target, ...] = ()
+        self._lookup_error = ""
+        self._members: dict[int, Listed] = {}
+        self._attempts: dict[Target, _Attempts] = {}
+        self._shards: dict[str, int] = {}  # every kind ever listed
+        self._hosts: dict[tuple[str, int | str], int] = {}
+        self._wanted: set[int] = set()  # the uids whose data port is to be dialled
+        self._pins: dict[str, tuple[Contact, int]] = {}  # by path, with the last tell's number
+        self._waiting: dict[str, float] = {}  # since when
+        self._search_at = self._lookup_at = -math.inf
+        self._stepped_at = self._awake_at = -math.inf
+
+    # Messages
+
+    def choose(self, kind: str, path: str, now: float) -> Contact | None:
+        """Return the connection for a message, or None if it has to wait."""
+        pin = self._pins.get(path)
+        if pin is not None and pin[0].has_contact and pin[0].serves(kind, now):
+            return pin[0]
+        contact = self._direct.get(self._hosts.get(self._place(kind, path), 0))
+        if contact is not None and contact.has_contact and contact.serves(kind, now):
+            return contact
+        able = (each for each in self._contacts.values() if each.serves(kind, now))
+        return max(able, key=_preference, default=None)
+
+    def sent(self, contact: Contact, path: str, number: int, *, is_tell: bool) -> None:
+        """Record a message. Later ones follow a tell on its connection, so that none overtakes."""
+        contact.was_used = True
+        if is_tell:
+            self._pins.pop(path, None)
+            self._pins[path] = (contact, number)
+            if len(self._pins) > PINS_MAX:
+                del self._pins[next(iter(self._pins))]
+
+    def learn(self, kind: str, path: str, host: int, replied: int) -> None:
+        """Record the host that a reply names. `replied` is the number of an ask that reached the
+        actor, and so came after all earlier tells, or 0."""
+        pin = self._pins.get(path)
+        if pin is not None and pin[1] < replied:
+            del self._pins[path]
+        if host:
+            self._hosts[self._place(kind, path)] = host
+            if host not in self._direct and host not in self._wanted and host in self._members:
+                self._wanted.add(host)
+                self.deadline = -math.inf
+
+    def _place(self, kind: str, path: str) -> tuple[str, int | str]:
+        """Return a key that the recipients with the same host share."""
+        count = self._shards.get(kind)
+        if not count:
+            return kind, path
+        entity_id = path[len(kind) + 1 :].replace("%2F", "/").replace("%25", "%")
+        return kind, shard_of(entity_id, count)
+
+    # State
+
+    def is_connected(self, now: float) -> bool:
+        """Return whether any connection can carry messages."""
+        return any(c.usable_from <= now and c.is_live(now) for c in self._contacts.values())
+
+    def is_live(self, number: int, now: float) -> bool:
+        """Return whether the member of a connection is known to accept requests."""
+        return number in self._contacts and self._contacts[number].is_live(now)
+
+    @property
+    def is_refused(self) -> bool:
+        """Whether every seed has refused this client for a reason that waiting does not fix."""
+        found = [self._attempts.get(seed) for seed in self._seeds]
+        return bool(found) and all(each is not None and each.is_refusal for each in found)
+
+    def explain(self, now: float, kind: str = "") -> str:
+        """Describe why there is no connection, or none for `kind`."""
+        faults = {each.address: at.why for each, at in self._attempts.items() if at.why}
+        for contact in self._contacts.values():
+            if not contact.is_live(now):
+                why = _NO_WELCOME if contact.directory is None else "it does not reply to pings"
+                faults.setdefault(
+                    contact.target.address, "it is leaving" if contact.is_going else why
+                )
+        words = [f"{address}: {why}" for address, why in faults.items()][:_SHOWN_MAX]
+        if kind and self.is_connected(now):
+            words.insert(
+                0,
+                f"no connected member has started the {described(kind)} or a proxy for it, and "
+                "members of release 0.1 accept no clients",
+            )
+        return "; ".join(filter(None, [*words, self._lookup_error])) or "no address is known yet"
+
+    # Events and timers
+
+    def handle(self, event: object, now: float) -> list[object]:
+        """Apply an event, and return the effects."""
+        contact = self._contacts.get(getattr(event, "number", 0))
+        match event:
+            case SeedsFound():
+                self._seeds = tuple(Target(host, port) for host, port in event.addresses)
+                self._lookup_error = event.error
+                self._prune()
+            case Waiting():
+                self._waiting = {kind: self._waiting.get(kind, now) for kind in sorted(event.kinds)}
+            case Listing() if contact is not None:
+                self._listed(contact, event, now)
+            case Confirmed() if contact is not None:
+                contact.confirmed_at, contact.has_contact = event.sent_at, event.has_contact
+            case Going() if contact is not None:
+                contact.is_going = True
+            case Ended() if contact is not None:
+                self._failed(contact, event.why, now, is_refusal=event.is_refusal)
+        return self.tick(now)
+
+    def tick(self, now: float) -> list[object]:
+        """Perform what is due, and return the effects."""
+        if now - self._stepped_at > FRESH_S:
+            self._awake_at = now  # this process was paused, so a silence proves nothing yet
+        self._stepped_at = now
+        effects = [*self._watch(now), *self._unknown()]
+        for uid in sorted(self._wanted):
+            effects += self._dial(self._due([_target(self._members[uid])], now), now)
+        live = [contact for contact in self._contacts.values() if contact.is_live(now)]
+        served = {kind for each in live if each.directory for kind in each.directory.served}
+        missing = {kind for kind in self._waiting if kind in self._shards and kind not in served}
+        if not live or missing:
+            effects += self._search(now, missing if live else None)
+        is_busy = not live or self._waiting or any(each.usable_from > now for each in live)
+        self.deadline = now + (SEARCH_S if is_busy else PING_S / 2)
+        return effects
+
+    def _listed(self, contact: Contact, event: Listing, now: float) -> None:
+        directory, uid = event.directory, event.directory.self_id.uid
+        is_welcome, contact.directory = contact.directory is None, directory
+        # Members may see different sides of a partition, so no directory replaces another.
+        known = [each.directory for each in self._contacts.values() if each.directory]
+        self._members = {member.id.uid: member for each in known for member in each.members}
+        self._shards = dict.fromkeys(directory.hosted, 0) | self._shards | directory.served
+        if is_welcome:
+            self._attempts[contact.target] = _Attempts(contact.dialled_at)
+            contact.is_data_lane = event.is_data_lane
+            contact.usable_from = now if event.is_data_lane else now + DIRECT_S
+            if event.is_data_lane:
+                self._direct.setdefault(uid, contact)
+            self._wanted.add(uid)
+        self._prune()
+
+    def _prune(self) -> None:
+        """Forget former seeds and members."""
+        self._wanted &= self._members.keys()
+        targets = {*self._seeds, *map(_target, self._members.values())}
+        self._attempts = {key: each for key, each in self._attempts.items() if key in targets}
+
+    def _forget(self, contact: Contact) -> None:
+        contact.is_going = True  # for the pins that still refer to it
+        del self._contacts[contact.number]
+        if self._direct.get(contact.uid) is contact:
+            del self._direct[contact.uid]
+
+    def _failed(self, contact: Contact, why: str, now: float, *, is_refusal: bool = False) -> None:
+        self._forget(contact)
+        attempts = self._attempts.setdefault(contact.target, _Attempts())
+        longest_s = BACKOFF_MAX_S if contact.target.uid else BACKOFF_SEED_MAX_S
+        pause_s = min(longest_s, BACKOFF_MIN_S * 2 ** min(attempts.failures, 16))
+        attempts.next_at = now + pause_s * self._rng.uniform(0.5, 1.0)
+        attempts.failures += 1
+        attempts.why, attempts.is_refusal = why, is_refusal
+        for other in self._contacts.values():
+            if contact.target.uid and other.uid == contact.target.uid and other.directory:
+                other.usable_from = min(other.usable_from, now)
+
+    def _watch(self, now: float) -> Iterable[object]:
+        """Ping the open connections, and close those that are silent or superfluous."""
+        unknown_at = max((at for k, at in self._waiting.items() if k not in self._shards), default=0)
+        for contact in list(self._contacts.values()):
+            silent_s = now - max(contact.confirmed_at, self._awake_at)
+            if silent_s > (HANDSHAKE_S if contact.directory is None else SILENCE_S):
+                why = _NO_WELCOME if contact.directory is None else "it stopped replying"
+                self._failed(contact, why, now)
+                yield Close(contact.number, why)
+            elif self._is_superfluous(contact, now):
+                self._forget(contact)
+                yield Close(contact.number, "it is not needed")
+            elif contact.directory and (
+                now - contact.pinged_at >= PING_S or contact.pinged_at < unknown_at
+            ):
+                contact.pinged_at = now
+                yield Ping(contact.number)
+
+    def _is_superfluous(self, contact: Contact, now: float) -> bool:
+        """An unused connection to a seed is superfluous if a better one serves all its kinds."""
+        if contact.was_used or contact.directory is None or self._direct.get(contact.uid) is contact:
+            return False
+        kinds = contact.directory.served.keys()
+        return any(
+            other.directory is not None
+            and other.is_live(now)
+            and kinds <= other.directory.served.keys()
+            and _preference(other) > _preference(contact)
+            for other in self._contacts.values()
+        )
+
+    def _unknown(self) -> Iterable[Unknown]:
+        """Give up on a kind once a directory that is newer than its messages lacks it."""
+        open_ = (each for each in self._contacts.values() if each.directory and not each.is_going)
+        confirmed_at = max((each.confirmed_at for each in open_), default=-math.inf)
+        for kind, since in list(self._waiting.items()):
+            if kind not in self._shards and confirmed_at >= since:
+                del self._waiting[kind]
+                yield Unknown(kind, tuple(sorted(self._shards)))
+
+    def _search(self, now: float, kinds: set[str] | None) -> list[object]:
+        """Dial seeds, and the members that offer one of `kinds`, or any member."""
+        effects: list[object] = []
+        if now >= self._lookup_at:
+            self._lookup_at = now + REDIAL_S
+            effects.append(LookUp())
+        if now < self._search_at:
+            return effects
+        members = [m for m in self._members.values() if kinds is None or kinds & set(m.kinds)]
+        due = self._due([*self._seeds, *map(_target, members)], now)
+        self._rng.shuffle(due)
+        due.sort(key=lambda target: self._attempts.get(target, _Attempts()).dialled_at)
+        if due:
+            self._search_at = now + SEARCH_S
+        return effects + self._dial(due[:DIALS_PER_ROUND], now)
+
+    def _due(self, targets: list[Target], now: float) -> list[Target]:
+        """Return those that may be dialled now. Only a seed can have several connections."""
+        busy = {
+            contact.target
+            for contact in self._contacts.values()
+            if contact.target.uid or now - contact.dialled_at < REDIAL_S
+        }
+        return [
+            target
+            for target in targets
+            if target not in busy
+            and target.uid not in self._direct
+            and (target not in self._attempts or self._attempts[target].next_at <= now)
+        ]
+
+    def _dial(self, targets: list[Target], now: float) -> list[object]:
+        effects: list[object] = []
+        for target in targets:
+            if sum(each.directory is None for each in self._contacts.values()) < DIALS_MAX:
+                self._count += 1
+                self._contacts[self._count] = Contact(self._count, target, now, now, now)
+                self._attempts.setdefault(target, _Attempts()).dialled_at = now
+                effects.append(Dial(self._count, target))
+        return effects
+
+
+_NO_WELCOME = "no reply: it may be unreachable or paused, or run release 0.1, which has no clients"
+
+
+def _target(member: Listed) -> Target:
+    return Target(member.id.host, member.data_port, member.id.uid, member.public_key)
+
+
+def _preference(contact: Contact) -> tuple[bool, bool, int]:
+    return contact.has_contact, contact.is_data_lane, -contact.number

@@ -1,0 +1,49 @@
+"""What a member tells its clients about the cluster. Append new fields, with defaults.
+
+A *kind* names a singleton or a sharded type by its path: `/singleton/counter`, `/sharding/cart`.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from gossip.membership import NodeId
+
+SINGLETON, SHARDED = "/singleton/", "/sharding/"
+
+
+@dataclass(frozen=True, slots=True)
+class Listed:
+    """A member that accepts clients, and the kinds that it offers to host."""
+
+    id: NodeId
+    data_port: int
+    public_key: bytes = b""
+    kinds: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Directory:
+    """The view of the member `self_id`.
+
+    `served` has the kinds that it can route to, each with the number of shards that its ids are
+    hashed to; that is 0 for a singleton and for daemons. `hosted` has the kinds that any member
+    offers to host, including members that accept no clients.
+    """
+
+    self_id: NodeId
+    members: tuple[Listed, ...]
+    served: dict[str, int]
+    hosted: tuple[str, ...] = ()
+
+
+def kind_of(path: str) -> str:
+    """Return the kind of the singleton or entity at `path`."""
+    end = path.find("/", path.find("/", 1) + 1)
+    return path if end < 0 else path[:end]
+
+
+def described(kind: str) -> str:
+    """Name a kind for an error message."""
+    what = "singleton" if kind.startswith(SINGLETON) else "sharded type"
+    return f"{what} {kind.rpartition('/')[2]!r}"

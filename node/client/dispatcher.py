@@ -1,0 +1,393 @@
+"""A client's I/O driver: performs the effects of `Contacts`, and moves requests and replies.
+
+A request is sent again only if a member has said that it did not take it. `ask` itself repeats a
+message with an idempotency key, as it does on a member.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import logging
+import math
+from collections.abc import Callable, Coroutine
+from typing import Any
+
+from gossip.membership import NodeId
+from node.actors.ask import LocalAsk
+from node.actors.mailbox import Delivery
+from node.actors.runtime import Runtime
+from node.addresses import packed_number, resolve
+from node.client import protocol
+from node.client.connection import Connection, Request
+from node.client.contacts import Close, Contacts, Dial, LookUp, Ping, Target, Unknown, Waiting
+from node.client.directory import described, kind_of
+from node.client.locator import Locator
+from node.client.payloads import complete_ask, encode_request, read_error, request_codec
+from node.client.settings import ClientSettings
+from node.errors import (
+    RETRY_ADVICE,
+    ConnectError,
+    DeadActorError,
+    LinkFullError,
+    MessageError,
+    TenureError,
+    UnknownTypeError,
+)
+from node.remote.codec import Kind, envelope_of
+from node.settings.model import nearest
+from node.transport.outbox import ITEM_BYTES
+from node.transport.zeromq.client_socket import ClientSockets
+
+logger = logging.getLogger(__name__)
+
+_KNOWN_SHOWN_MAX = 20
+
+
+class Dispatcher:
+    """The connections and pending requests of one client."""
+
+    def __init__(self, runtime: Runtime, settings: ClientSettings, locator: Locator) -> None:
+        self.codec = request_codec(runtime, None)
+        self._runtime = runtime
+        self._loop = runtime.loop
+        self._clock = runtime.clock
+        self._settings = settings
+        self._locator = locator
+        self._sockets = ClientSockets(runtime.loop, locator.pair)
+        self._contacts = Contacts(runtime.rng)
+        self._connections: dict[int, Connection] = {}
+        self._frame_bytes_max = 0
+        self._numbers = itertools.count(1)
+        self._asks: dict[int, Request] = {}
+        self._unrouted: dict[str, dict[Request, None]] = {}  # by kind
+        self._reported: frozenset[str] = frozenset()
+        self._queued_bytes = 0
+        self._timer: asyncio.TimerHandle | None = None
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._lookup: asyncio.Task[None] | None = None
+        self._changed = asyncio.Event()
+        self._is_closed = False
+
+    # Lifecycle
+
+    def start(self) -> None:
+        """Start looking for members."""
+        self._tick()
+
+    def ready(self) -> tuple[bool, str]:
+        """Return whether a member is connected, and an explanation."""
+        if self._is_closed:
+            return False, "this client is closed"
+        if self._contacts.is_connected(self._clock()):
+            return True, "connected"
+        return False, self._contacts.explain(self._clock())
+
+    async def connected(self, timeout_s: float) -> None:
+        """Wait for a connection. Raises `ConnectError`."""
+        ended = await self._until(
+            lambda: self.ready()[0] or self._contacts.is_refused or self._is_closed, timeout_s
+        )
+        is_ready, why = self.ready()
+        if not is_ready:
+            within = "" if ended else f" within {timeout_s:g} s"
+            name = self._settings.cluster_name
+            raise ConnectError(f"cannot connect to the cluster {name!r}{within}: {why}")
+
+    async def flush(self, timeout_s: float) -> None:
+        """Wait at most `timeout_s` until members have confirmed every tell."""
+
+        def is_flushed() -> bool:
+            for connection in self._connections.values():
+                if connection.unconfirmed_tells and connection not in pinged:
+                    pinged.add(connection)
+                    connection.ping()
+            return not self._pending_tells()
+
+        pinged: set[Connection] = set()
+        await self._until(is_flushed, timeout_s)
+
+    async def _until(self, condition: Callable[[], bool], timeout_s: float) -> bool:
+        try:
+            async with asyncio.timeout(timeout_s):
+                while not condition():
+                    self._changed.clear()
+                    await self._changed.wait()
+        except TimeoutError:
+            return False
+        return True
+
+    def _pending_tells(self) -> int:
+        connections = self._connections.values()
+        queues = [*self._unrouted.values(), *(each.queue for each in connections)]
+        queued = sum(request.ask is None for queue in queues for request in queue)
+        return queued + sum(each.unconfirmed_tells for each in connections)
+
+    async def close(self) -> None:
+        """Fail the pending asks, and release all sockets and the store. Idempotent."""
+        if self._is_closed:
+            return
+        self._is_closed = True
+        self._changed.set()
+        self._report_tells(self._pending_tells(), "the client was closed")
+        if self._timer is not None:
+            self._timer.cancel()
+        for request in list(self._asks.values()):
+            self._fail(request, DeadActorError(f"{request.path}: this client was closed"))
+        for connection in self._connections.values():
+            connection.close()
+        self._sockets.close()
+        for task in self._tasks:
+            task.cancel()
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+        await self._locator.close()
+
+    # The state machine
+
+    def feed(self, event: object) -> None:
+        """Pass an event to the state machine, and perform its effects."""
+        if not self._is_closed:
+            self._adopt_limit(self._connections.get(getattr(event, "number", 0)))
+            self._perform(self._contacts.handle(event, self._clock()))
+
+    def _tick(self) -> None:
+        if not self._is_closed:
+            self._perform(self._contacts.tick(self._clock()))
+
+    def _perform(self, effects: list[object]) -> None:
+        for effect in effects:
+            match effect:
+                case Dial():
+                    self._dial(effect.number, effect.target)
+                case Ping() if effect.number in self._connections:
+                    self._connections[effect.number].ping()
+                case Close() if effect.number in self._connections:
+                    connection = self._connections[effect.number]
+                    connection.close()
+                    self.lost(connection, effect.why)
+                case LookUp() if self._lookup is None or self._lookup.done():
+                    self._lookup = self._spawn(self._look_up())
+                case Unknown():
+                    self._refuse_kind(effect)
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = self._loop.call_later(self._contacts.deadline - self._clock(), self._tick)
+        self._changed.set()
+        self._route_waiting()
+
+    def _spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        task = self._loop.create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return task
+
+    async def _look_up(self) -> None:
+        self.feed(await self._locator.look_up())
+
+    def _dial(self, number: int, target: Target) -> None:
+        connection = Connection(number, target.address, self._sockets, self, self._clock)
+        self._connections[number] = connection
+        self._spawn(self._open(connection, target))
+
+    async def _open(self, connection: Connection, target: Target) -> None:
+        hosts = [target.host] if packed_number(target.host) else await resolve(target.host)
+        key = self._locator.server_key(target)
+        if not hosts:
+            connection.end("its name does not resolve", False)
+        elif key is None:
+            why = f"its key {target.public_key.hex()} is not in this client's trusted file"
+            connection.end(why, True)
+        else:
+            connection.open(hosts[0], target.port, key, self._settings.cluster_name, target.uid)
+
+    def _adopt_limit(self, connection: Connection | None) -> None:
+        """Apply the cluster's `frame_bytes_max` to new requests."""
+        if connection is not None and connection.frame_bytes_max not in (0, self._frame_bytes_max):
+            self._frame_bytes_max = connection.frame_bytes_max
+            self.codec = request_codec(self._runtime, connection.frame_bytes_max)
+
+    # Requests
+
+    def submit(self, delivery: Delivery, timeout_s: float, *, is_tell: bool) -> None:
+        """Send or queue a message. A tell that has an asker is a `send`.
+
+        Raises `MessageError`, `LinkFullError`, or `DeadActorError` if the client is closed.
+        """
+        path, ask = delivery.path, delivery.asker
+        assert ask is None or isinstance(ask, LocalAsk)
+        if self._is_closed:
+            raise DeadActorError(f"{path}: this client is closed")
+        if self._queued_bytes >= self._settings.pending_bytes_max:
+            raise LinkFullError(
+                f"{path}: this client has queued {self._queued_bytes} bytes, so the message was "
+                "not sent; send less, or use `await ref.send(…)` for backpressure"
+            )
+        number, now = next(self._numbers), self._clock()
+        kind = Kind.TELL if is_tell else Kind.ASK
+        payload = encode_request(self.codec, kind, delivery, 0 if ask is None else number)
+        request = Request(number, kind_of(path), path, payload, ask, now + timeout_s, is_tell)
+        if ask is not None:
+            ask.corr = number
+            self._asks[number] = request
+        if self._unrouted.get(request.kind) or not self._route(request, now):
+            self._enqueue(request, self._unrouted.setdefault(request.kind, {}))
+            if request.kind not in self._reported:
+                self._route_waiting()
+
+    def _route(self, request: Request, now: float) -> bool:
+        """Give a request to a connection, or return False if there is none for it."""
+        contact = self._contacts.choose(request.kind, request.path, now)
+        connection = None if contact is None else self._connections.get(contact.number)
+        if contact is None or contact.directory is None or connection is None:
+            return False
+        self.dequeue(request)
+        if len(request.payload) > connection.frame_bytes_max:  # queued before the limit was known
+            limit = f"frame_bytes_max={connection.frame_bytes_max}"
+            self._fail(request, MessageError(f"{request.path}: the message exceeds {limit}"))
+            return True
+        self._contacts.sent(contact, request.path, request.number, is_tell=request.is_tell)
+        if request.ask is not None:
+            request.ask.node = contact.directory.self_id
+        if connection.queue or not connection.has_room:
+            self._enqueue(request, connection.queue)
+        else:
+            connection.send(request)
+        return True
+
+    def _route_waiting(self) -> None:
+        now = self._clock()
+        for number, connection in self._connections.items():
+            if connection.queue and not self._contacts.is_live(number, now):
+                self.reroute(list(connection.queue))
+        for kind, queue in list(self._unrouted.items()):
+            if queue and self._contacts.choose(kind, next(iter(queue)).path, now) is not None:
+                for request in list(queue):
+                    if not self._route(request, now):
+                        break
+            if not queue:
+                del self._unrouted[kind]
+        if self._unrouted.keys() != self._reported:
+            self._reported = frozenset(self._unrouted)
+            self.feed(Waiting(self._reported))
+
+    def _enqueue(self, request: Request, queue: dict[Request, None]) -> None:
+        queue[request], request.queue = None, queue
+        self._queued_bytes += len(request.payload) + ITEM_BYTES
+
+    def dequeue(self, request: Request) -> None:
+        """Take a request out of the queue that it waits in, if any."""
+        if request.queue is not None:
+            del request.queue[request]
+            request.queue = None
+            self._queued_bytes -= len(request.payload) + ITEM_BYTES
+
+    def reroute(self, requests: list[Request]) -> None:
+        """Queue requests that no member has taken, in their original order. An event follows."""
+        kinds = {request.kind for request in requests}
+        waiting = [request for kind in kinds for request in self._unrouted.get(kind, ())]
+        for request in sorted([*requests, *waiting], key=lambda request: request.number):
+            self.dequeue(request)
+            self._enqueue(request, self._unrouted.setdefault(request.kind, {}))
+
+    def forget(self, ask: LocalAsk) -> None:
+        """Stop waiting for the reply to an ask, and do not send it if it is still queued."""
+        request = self._asks.pop(ask.corr, None)
+        if request is not None:
+            self.dequeue(request)
+            if request.connection is not None:
+                request.connection.forget(request)
+
+    def is_sent(self, ask: LocalAsk) -> bool:
+        """Return whether a member may have the request."""
+        request = self._asks.get(ask.corr)
+        return request is None or request.connection is not None
+
+    def member_for(self, path: str) -> NodeId | None:
+        """Return the member that a message to `path` would be sent to now."""
+        contact = self._contacts.choose(kind_of(path), path, self._clock())
+        return None if contact is None or contact.directory is None else contact.directory.self_id
+
+    def explain(self, ask: LocalAsk, path: str) -> tuple[str, str] | None:
+        """Return the recipient of an ask that timed out, and the cause."""
+        request = self._asks.get(ask.corr)
+        if request is None:
+            return None
+        whom = path[1:].replace("/", " ", 1).replace("sharding", "entity", 1)
+        if request.connection is None:
+            why = self._contacts.explain(self._clock(), request.kind)
+            is_unrouted = request.queue is self._unrouted.get(request.kind)
+            return whom, f"not sent: {why if is_unrouted else 'earlier messages are in the way'}"
+        address = request.connection.address
+        if request.explanation is None:
+            return whom, f"sent to {address}, which did not reply"
+        return whom, f"{address} reports: {request.explanation}"
+
+    # Replies and failures
+
+    def outcome(self, connection: Connection, values: list[Any]) -> None:
+        """Handle a record about a request. Raises `MessageError` if it is malformed."""
+        match values:
+            case [[protocol.REPLY, int(host), *_], raw] if envelope := envelope_of(raw):
+                if request := connection.asks.get(envelope.corr):
+                    assert request.ask is not None
+                    self._learn(request, host, 0 if request.is_tell else request.number)
+                    self.forget(request.ask)
+                    complete_ask(request.ask, envelope, raw[8] if len(raw) > 8 else None)
+            case [[protocol.FAILED, int(host), int(corr), str(name), list(body), *_]]:
+                if request := connection.asks.get(corr):
+                    self._learn(request, host, 0)
+                    self._fail(request, read_error(name, body))
+            case [[protocol.WAITING, int(corr), str(why), *_]]:
+                if request := connection.asks.get(corr):
+                    request.explanation = why
+            case [[protocol.RETURNED, int(corr), *_]]:
+                if request := connection.asks.get(corr):
+                    connection.forget(request)
+                    self.reroute([request])
+                    self._route_waiting()
+            case _:
+                raise MessageError("a malformed reply")
+
+    def _learn(self, request: Request, host: int, replied: int) -> None:
+        was_due = self._contacts.deadline == -math.inf
+        self._contacts.learn(request.kind, request.path, host, replied)
+        if self._contacts.deadline == -math.inf and not was_due:
+            self._loop.call_soon(self._tick)
+
+    def lost(self, connection: Connection, why: str) -> None:
+        """Fail what a closed connection had sent, and keep what it had not. An event follows."""
+        del self._connections[connection.number]
+        what = f"the connection to {connection.address} was lost ({why})"
+        self._report_tells(connection.unconfirmed_tells, what)
+        for request in list(connection.asks.values()):
+            text = f"{request.path}: {what}, and the message may have been processed"
+            self._fail(request, DeadActorError(f"{text}; {RETRY_ADVICE}"))
+        self.reroute(list(connection.queue))
+
+    def _refuse_kind(self, effect: Unknown) -> None:
+        prefix, _, name = effect.kind.rpartition("/")
+        names = [kind.rpartition("/")[2] for kind in effect.known if kind.startswith(prefix)]
+        other = next((kind for kind in effect.known if kind.endswith(f"/{name}")), None)
+        hint = f"the cluster has {', '.join(names[:_KNOWN_SHOWN_MAX]) or 'none'}"
+        if other is not None:
+            hint = f"the cluster has a {described(other)}"
+        elif guess := nearest(name, names):
+            hint = f"did you mean {guess!r}?"
+        text = f"no member has started the {described(effect.kind)}: {hint}"
+        self._reported -= {effect.kind}
+        for request in list(self._unrouted.get(effect.kind, ())):
+            self._fail(request, UnknownTypeError(text))
+
+    def _fail(self, request: Request, error: TenureError) -> None:
+        if request.ask is None:
+            self.dequeue(request)
+            self._runtime.count("dead letters: not_sent")
+            self._runtime.log("a tell was dropped", request.kind, why=str(error))
+        else:
+            self.forget(request.ask)
+            request.ask.fail(error)
+
+    def _report_tells(self, count: int, why: str) -> None:
+        if count:
+            self._runtime.count("unconfirmed tells", count)
+            logger.warning("tells may have been lost", extra={"count": count, "why": why})
