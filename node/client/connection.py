@@ -119,6 +119,11 @@ class Connection:
         count = self._confirmed_count + len(self._unconfirmed)
         self._pings.append((self._clock(), count, writer.written_bytes))
 
+    def flush(self) -> None:
+        """Ask the member to confirm the tells, unless a pong is due anyway."""
+        if not self._pings and self.unconfirmed_tells:
+            self.ping()
+
     def forget(self, request: Request) -> None:
         """Stop waiting for a reply."""
         request.connection = None

@@ -326,7 +326,7 @@ class Contacts:
         self._members = {member.id.uid: member for each in known for member in each.members}
         self._shards = dict.fromkeys(directory.hosted, 0) | self._shards | directory.served
         if is_welcome:
-            self._attempts[contact.target] = _Attempts(contact.dialled_at)
+            self._attempts[contact.target] = _Attempts(contact.dialled_at, now + REDIAL_S)
             contact.is_data_lane = event.is_data_lane
             contact.usable_from = now if event.is_data_lane else now + DIRECT_S
             if event.is_data_lane:
@@ -360,7 +360,8 @@ class Contacts:
 
     def _watch(self, now: float) -> Iterable[object]:
         """Ping the open connections, and close those that are silent or superfluous."""
-        unknown_at = max((at for k, at in self._waiting.items() if k not in self._shards), default=0)
+        unknown = [since for kind, since in self._waiting.items() if kind not in self._shards]
+        unknown_at = max(unknown, default=-math.inf)
         for contact in list(self._contacts.values()):
             silent_s = now - max(contact.confirmed_at, self._awake_at)
             if silent_s > (HANDSHAKE_S if contact.directory is None else SILENCE_S):

@@ -14,7 +14,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk
+from node.actors.ask import LocalAsk, time_left_s
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
 from node.addresses import packed_number, resolve
@@ -99,12 +99,9 @@ class Dispatcher:
 
         def is_flushed() -> bool:
             for connection in self._connections.values():
-                if connection.unconfirmed_tells and connection not in pinged:
-                    pinged.add(connection)
-                    connection.ping()
+                connection.flush()
             return not self._pending_tells()
 
-        pinged: set[Connection] = set()
         await self._until(is_flushed, timeout_s)
 
     async def _until(self, condition: Callable[[], bool], timeout_s: float) -> bool:
@@ -124,7 +121,7 @@ class Dispatcher:
         return queued + sum(each.unconfirmed_tells for each in connections)
 
     async def close(self) -> None:
-        """Fail the pending asks, and release all sockets and the store. Idempotent."""
+        """Fail the pending asks, and release all sockets. Idempotent."""
         if self._is_closed:
             return
         self._is_closed = True
@@ -140,7 +137,6 @@ class Dispatcher:
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
-        await self._locator.close()
 
     # The state machine
 
@@ -208,7 +204,7 @@ class Dispatcher:
 
     # Requests
 
-    def submit(self, delivery: Delivery, timeout_s: float, *, is_tell: bool) -> None:
+    def submit(self, delivery: Delivery, *, is_tell: bool) -> None:
         """Send or queue a message. A tell that has an asker is a `send`.
 
         Raises `MessageError`, `LinkFullError`, or `DeadActorError` if the client is closed.
@@ -225,7 +221,8 @@ class Dispatcher:
         number, now = next(self._numbers), self._clock()
         kind = Kind.TELL if is_tell else Kind.ASK
         payload = encode_request(self.codec, kind, delivery, 0 if ask is None else number)
-        request = Request(number, kind_of(path), path, payload, ask, now + timeout_s, is_tell)
+        deadline = math.inf if ask is None else now + time_left_s(ask, now)
+        request = Request(number, kind_of(path), path, payload, ask, deadline, is_tell)
         if ask is not None:
             ask.corr = number
             self._asks[number] = request
@@ -296,11 +293,6 @@ class Dispatcher:
             self.dequeue(request)
             if request.connection is not None:
                 request.connection.forget(request)
-
-    def is_sent(self, ask: LocalAsk) -> bool:
-        """Return whether a member may have the request."""
-        request = self._asks.get(ask.corr)
-        return request is None or request.connection is not None
 
     def member_for(self, path: str) -> NodeId | None:
         """Return the member that a message to `path` would be sent to now."""

@@ -1,0 +1,105 @@
+"""`python -m node ask`: send a JSON message as a client, and print the reply as JSON."""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import json
+import sys
+from collections.abc import Mapping, Sequence
+
+from node import exit_codes
+from node.cli.parser import ASK, ASK_TEXT
+from node.cli.usage import Parser, fail
+from node.client.api import Client
+from node.client.protocol import JsonAsk
+from node.client.settings import configured
+from node.errors import ConnectError, TenureError, UnknownTypeError
+
+EXIT_CODES = (
+    "exit codes: 0 success, 1 the ask failed, 2 invalid usage, 66 no such singleton or sharded "
+    "type, 69 no member reachable"
+)
+_CODES = (
+    (ConnectError, exit_codes.NOT_REACHABLE),
+    (UnknownTypeError, exit_codes.NOT_FOUND),
+)
+_SETTINGS = (
+    ("--store", "URL", "find the members through this store"),
+    ("--cluster-name", "NAME", "the cluster's name (tenure)"),
+    ("--keys", "DIR", "a key directory whose key the members trust"),
+    ("--cluster-key", "FILE", "the cluster's shared key"),
+)
+
+
+def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
+    """Run the command and return its exit code. argparse may raise `SystemExit`."""
+    arguments = _parser().parse_args(argv)
+    names = ["seeds", *(flag[2:].replace("-", "_") for flag, _, _ in _SETTINGS)]
+    flags = {name: getattr(arguments, name) for name in names}
+    try:
+        fields = _fields(sys.stdin.read() if arguments.fields == "-" else arguments.fields)
+        settings = configured(arguments.config, flags, environ)
+        client = Client(**settings, connect_timeout_s=arguments.timeout_s)
+        message = JsonAsk(arguments.message, fields)
+        print(asyncio.run(_ask(client, arguments.recipient, message, arguments.timeout_s)))
+    except ValueError as error:
+        return fail(_printable(str(error)), exit_codes.USAGE)
+    except TenureError as error:
+        code = next((code for kind, code in _CODES if isinstance(error, kind)), exit_codes.FAILED)
+        return fail(_printable(f"{type(error).__name__}: {error}"), code)
+    except KeyboardInterrupt:
+        return exit_codes.INTERRUPTED
+    return exit_codes.OK
+
+
+async def _ask(client: Client, recipient: str, message: JsonAsk, timeout_s: float) -> str:
+    type_name, slash, entity_id = recipient.partition("/")
+    async with client:
+        ref = client.entities(type_name)[entity_id] if slash else client.singleton(type_name)
+        return await ref.ask(message, timeout_s)
+
+
+def _fields(text: str) -> str:
+    """Return a JSON object in ASCII. Raises `ValueError`."""
+    example = """'{"amount": 2}'"""
+    try:
+        fields = json.loads(text)
+    except (ValueError, RecursionError) as error:
+        raise ValueError(f"FIELDS is not valid JSON ({error}): write {example}") from None
+    if not isinstance(fields, dict):
+        raise ValueError(f"FIELDS must be a JSON object: write {example}")
+    return json.dumps(fields)
+
+
+def _printable(text: str) -> str:
+    return "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
+
+
+def _seconds(text: str) -> float:
+    try:
+        if 0 < float(text) < 1e8:
+            return float(text)
+    except ValueError:
+        pass
+    raise argparse.ArgumentTypeError(f"invalid value {text!r:.40}: expected seconds above 0")
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = Parser(
+        prog=f"python -m node {ASK}",
+        description=f"{ASK_TEXT.capitalize()}. TENURE_* variables apply as for a member.",
+        epilog=EXIT_CODES,
+        allow_abbrev=False,
+    )
+    add = parser.add_argument
+    add("recipient", metavar="RECIPIENT", help="TYPE of a singleton, or TYPE/ID of an entity")
+    add("message", metavar="MESSAGE", help="the wire name given to @message")
+    add("fields", metavar="FIELDS", nargs="?", default="{}", help="a JSON object; - reads stdin")
+    add("--seed", dest="seeds", metavar="HOST:PORT", action="append", help="a member; repeatable")
+    for flag, metavar, text in _SETTINGS:
+        add(flag, metavar=metavar, help=text)
+    add("--config", metavar="FILE", help="a member's TOML file with these settings")
+    text = "how long to wait for a member, and then for the reply (5)"
+    add("--timeout-s", metavar="S", type=_seconds, default=5.0, help=text)
+    return parser

@@ -1,0 +1,147 @@
+"""`Client`, the asynchronous API of a process that is not a member."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import random
+from types import TracebackType
+from typing import Any, Self, cast
+
+from node.actors.ref import ActorRef
+from node.actors.routing import Remoting
+from node.actors.runtime import Runtime
+from node.client.directory import SHARDED, SINGLETON
+from node.client.dispatcher import Dispatcher
+from node.client.locator import Locator
+from node.client.refs import ClientEntities, ClientRemoting, ClientRouter
+from node.client.settings import client_settings, configured
+from node.environment.real import boot_time_s
+from node.singletons.api import check_name
+
+FLUSH_TIMEOUT_S = 2.0
+_NOT_OPEN = "the client is not open: use `async with Client(…)`"
+
+
+class Client:
+    """Calls the singletons and entities of a cluster without joining it.
+
+    Use it as `async with Client(seeds=[…]) as client`, or call `open` and later `close`, on one
+    event loop. It listens on no port, and reconnects by itself. docs/client.md has the guarantees.
+
+    Args:
+        seeds: `host:port` of members, of DNS names for them, or of a load balancer.
+        store: The members' `store`, in which their addresses are recorded.
+        cluster_name: Must equal the members'.
+        keys: This client's key directory.
+        cluster_key: The file with the cluster's shared key.
+        connect_timeout_s: How long `open` waits for a member.
+        pending_bytes_max: The limit for messages that wait for a connection.
+
+    Raises:
+        SettingsError: A setting is unknown or invalid.
+    """
+
+    def __init__(self, **settings: Any) -> None:
+        self.settings = client_settings(settings)
+        self._runtime: Runtime | None = None
+        self._dispatcher: Dispatcher | None = None
+
+    @classmethod
+    def from_environment(
+        cls, config: str | os.PathLike[str] | None = None, **settings: Any
+    ) -> Self:
+        """Create a client from a member's `TENURE_*` variables and TOML file `config`.
+
+        Keyword arguments override both, and settings that only members have are ignored.
+        """
+        return cls(**configured(config, {}, os.environ) | settings)
+
+    async def open(self, *, wait: bool = True) -> None:
+        """Connect to a member. Without `wait`, connect in the background while calls queue.
+
+        Raises:
+            ConnectError: The members refuse this client, or none replied within
+                `connect_timeout_s`. The client can be opened again.
+            SettingsError: A key file is unusable.
+        """
+        if self._dispatcher is not None:
+            raise RuntimeError("this client is already open")
+        rng = random.Random()
+        locator = Locator(self.settings, rng)
+        runtime = Runtime(
+            loop=asyncio.get_running_loop(),
+            clock=boot_time_s,
+            rng=rng,
+            remoting=lambda _: cast(Remoting, ClientRemoting(lambda ask: dispatcher.forget(ask))),
+            explain_timeout=lambda ask, path: dispatcher.explain(ask, path),
+        )
+        dispatcher: Dispatcher = Dispatcher(runtime, self.settings, locator)
+        for prefix in (SINGLETON, SHARDED):
+            runtime.add_router(ClientRouter(runtime, dispatcher, prefix))
+        self._runtime, self._dispatcher = runtime, dispatcher
+        dispatcher.start()
+        if wait:
+            try:
+                await self.connected()
+            except BaseException:
+                await self._close(0.0)
+                raise
+
+    async def connected(self) -> None:
+        """Wait until an open client has a connection. Raises `ConnectError`, as `open` does."""
+        if self._dispatcher is None:
+            raise RuntimeError(_NOT_OPEN)
+        await self._dispatcher.connected(self.settings.connect_timeout_s)
+
+    async def close(self) -> None:
+        """Wait up to 2 s for members to confirm the tells, fail pending asks, and disconnect."""
+        await self._close(FLUSH_TIMEOUT_S)
+
+    async def _close(self, flush_s: float) -> None:
+        runtime, dispatcher = self._runtime, self._dispatcher
+        if runtime is None or dispatcher is None:
+            return
+        runtime.check_thread()
+        self._dispatcher = None
+        try:
+            await dispatcher.flush(flush_s)
+        finally:
+            await runtime.shutdown()
+            await dispatcher.close()
+
+    async def __aenter__(self) -> Self:
+        await self.open()
+        return self
+
+    async def __aexit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
+        await self.close()
+
+    @property
+    def runtime(self) -> Runtime:
+        """The runtime of this client's refs. Raises `RuntimeError` before the client is open."""
+        if self._runtime is None:
+            raise RuntimeError(_NOT_OPEN)
+        return self._runtime
+
+    def singleton(self, type_name: str) -> ActorRef[Any]:
+        """Return the ref of a singleton. An ask raises `UnknownTypeError` if there is none."""
+        check_name(type_name)
+        return self._ref_at(SINGLETON + type_name)
+
+    def entities(self, type_name: str) -> ClientEntities[Any]:
+        """Return the handle of a sharded type. An ask raises `UnknownTypeError` if it has none."""
+        check_name(type_name)
+        return ClientEntities(type_name, self._ref_at)
+
+    def _ref_at(self, path: str) -> ActorRef[Any]:
+        return self.runtime.ref_at(None, path)
+
+    def ready(self) -> tuple[bool, str]:
+        """Return whether a member is connected, and an explanation."""
+        return (False, "not open") if self._dispatcher is None else self._dispatcher.ready()

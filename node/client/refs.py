@@ -1,0 +1,158 @@
+"""A client's refs, and the two interfaces through which its actor runtime reaches the dispatcher.
+
+The refs are `ActorRef`s of a runtime without actors, so timeouts, retries of asks with an
+idempotency key, tracing and the checks for threads and forks are those of a member.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, Generic, NoReturn, TypeVar
+
+from gossip.membership import NodeId
+from node.actors.ask import LocalAsk
+from node.actors.mailbox import Delivery
+from node.actors.ref import TIMEOUT_MAX_S, ActorRef
+from node.actors.routing import PathRouter
+from node.actors.runtime import Runtime
+from node.client.directory import SHARDED
+from node.client.dispatcher import Dispatcher
+from node.entities.entity import ID_MAX, escaped
+from node.errors import AskTimeoutError, MessageError, SendTimeoutError, TenureError
+from node.serialization.messages import Ask, entity_field
+from node.serialization.schema import CHECKS, value_schema
+from node.settings.model import is_unicode
+
+M = TypeVar("M")
+M_contra = TypeVar("M_contra", contravariant=True)
+T = TypeVar("T")
+
+SEND_REPORT_S = 1.0  # beyond its timeout, a `send` waits this long for the member's verdict
+NO_REPLY = value_schema(None, "confirmation of a send")
+
+
+class ClientRef(ActorRef[M_contra]):
+    """The ref of a singleton or an entity, in a client."""
+
+    __slots__ = ("_dispatcher",)
+
+    def __init__(self, runtime: Runtime, dispatcher: Dispatcher, path: str) -> None:
+        super().__init__(runtime, None, path, 0)
+        self._dispatcher = dispatcher
+
+    @property
+    def address(self) -> str:
+        """The path, which is the same on every member."""
+        return self.path
+
+    def route(self, delivery: Delivery) -> None:
+        """Pass a message to the dispatcher. For internal use."""
+        self._dispatcher.submit(delivery, is_tell=delivery.asker is None)
+
+    async def send(
+        self,
+        message: M_contra,
+        sender: ActorRef[Any] | None = None,
+        timeout_s: float | None = None,
+    ) -> None:
+        """Send a message with backpressure, by waiting for a member's `send` of it."""
+        runtime = self._runtime
+        runtime.check_thread()
+        if timeout_s is not None and not 0.0 < timeout_s < TIMEOUT_MAX_S:
+            raise ValueError(f"invalid timeout_s={timeout_s}: expected positive seconds or None")
+        CHECKS[type(message)](message)
+        pending = LocalAsk(runtime.loop.create_future(), NO_REPLY, self, timeout_s or 0.0)
+        if timeout_s is not None:
+            now = runtime.ask_timers.add(pending, timeout_s + SEND_REPORT_S)
+            pending.life_s, pending.late_at = timeout_s, now + timeout_s / 2
+        try:
+            self._dispatcher.submit(Delivery(message, sender, pending, self.path), is_tell=True)
+            await pending.future
+        finally:
+            runtime.ask_timers.remove(pending)
+            self._dispatcher.forget(pending)
+        if isinstance(pending.error, AskTimeoutError):
+            raise SendTimeoutError(str(pending.error))
+        if pending.error is not None:
+            raise pending.error
+
+
+class ClientEntities(Generic[M]):
+    """All entities of one type, in a client. It is used like `Entities`."""
+
+    def __init__(self, type_name: str, ref_at: Callable[[str], ActorRef[Any]]) -> None:
+        self.type_name = type_name
+        self._ref_at = ref_at
+
+    def __getitem__(self, entity_id: str) -> ActorRef[M]:
+        """Return an entity's ref. Raises `ValueError` for an invalid id."""
+        return self._ref_at(entity_path(self.type_name, entity_id))
+
+    def tell(self, message: M) -> None:
+        """Send a message to the entity whose id it contains."""
+        self[entity_id_of(message)].tell(message)
+
+    async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
+        """Ask the entity whose id the message contains."""
+        return await self[entity_id_of(message)].ask(message, timeout_s)
+
+    def __repr__(self) -> str:
+        return f"<Entities {self.type_name}>"
+
+
+def entity_path(type_name: str, entity_id: str) -> str:
+    """Return the path of an entity. Raises `ValueError` for an invalid id."""
+    if not (isinstance(entity_id, str) and 0 < len(entity_id) <= ID_MAX and is_unicode(entity_id)):
+        raise ValueError(
+            f"invalid entity id {str(entity_id)[:80]!r}: expected a string of 1 to {ID_MAX} "
+            "characters of valid Unicode"
+        )
+    return f"{SHARDED}{type_name}/{escaped(entity_id)}"
+
+
+def entity_id_of(message: object) -> str:
+    """Return the entity id in a message. Raises `MessageError` if its class declares none."""
+    name = entity_field(type(message))
+    if name is None:
+        raise MessageError(
+            f"{type(message).__name__} does not name its entity; declare it with @message('…', "
+            "entity_id='field'), or use entities[entity_id].tell(…)"
+        )
+    entity_id: str = getattr(message, name)
+    return entity_id
+
+
+class ClientRouter(PathRouter):
+    """Makes the refs below `prefix` usable, including those that arrive in replies."""
+
+    def __init__(self, runtime: Runtime, dispatcher: Dispatcher, prefix: str) -> None:
+        self.prefix = prefix
+        self._runtime = runtime
+        self._dispatcher = dispatcher
+
+    def ref_at(self, path: str) -> ActorRef[Any]:
+        """Return the ref for `path`."""
+        return ClientRef(self._runtime, self._dispatcher, path)
+
+    def host_of(self, path: str) -> NodeId | None:
+        """Return the member that would be asked now. If it changes, a keyed ask is repeated."""
+        return self._dispatcher.member_for(path)
+
+
+class ClientRemoting:
+    """Takes the place of `Remoting`. A client cannot send to an actor by its address."""
+
+    def __init__(self, forget: Callable[[LocalAsk], None]) -> None:
+        self.forget = forget
+
+    def link_to(self, _node: NodeId) -> None:
+        """Return None: a lost connection fails its asks itself."""
+
+    def close(self) -> None:
+        """Do nothing."""
+
+    def __getattr__(self, name: str) -> NoReturn:
+        raise TenureError(
+            "a client can send only to singletons and entities; let one of them forward the "
+            "message to this actor"
+        )

@@ -1,0 +1,320 @@
+"""One client's session on a member, which sends the client's messages as if they were its own."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import math
+from typing import Any, Protocol
+
+from node.actors.ask import TRACE_BYTES_MAX, LocalAsk
+from node.actors.events import Unreadable, Why
+from node.actors.mailbox import Delivery
+from node.actors.ref import TIMEOUT_MAX_S
+from node.actors.runtime import Runtime
+from node.client import protocol
+from node.client.payloads import encode_reply, error_fields, packed_reply, shape_from
+from node.errors import (
+    ActorFailedError,
+    DeadActorError,
+    LinkFullError,
+    MessageError,
+    TenureError,
+    UnhandledMessageError,
+)
+from node.remote.codec import TRACE, Codec, Envelope, Kind, envelope_of, printable
+from node.serialization.json_form import json_form
+from node.serialization.json_messages import message_from_json
+from node.serialization.payloads import message_from
+from node.serialization.schema import ANSWERS, ValueSchema, value_schema
+from node.serialization.shapes import SHAPES, Shape
+from node.transport.client_links import ClientLink
+
+EXPLAIN_PART = 0.9  # of its timeout, after which the client is told what an ask waits for
+_NO_REPLY = value_schema(None, "confirmation of a send")
+
+
+class Host(Protocol):
+    """What the sessions of a member share; `node.client.gateway` implements and documents it."""
+
+    runtime: Runtime
+    codec: Codec
+    frame_bytes_max: int
+    no_successor: str
+
+    @property
+    def has_contact(self) -> bool: ...
+    def directory(self) -> list[object]: ...
+    def take_ask(self) -> bool: ...
+    def ask_ended(self) -> None: ...
+    def add_unread(self, size: int) -> None: ...
+    def session_ended(self, session: Session, reason: str) -> None: ...
+
+
+class ClientAsk(LocalAsk):
+    """A client's ask or `send`, with the correlation id `number`. No coroutine awaits it."""
+
+    __slots__ = ("is_explained", "is_json", "number", "path", "session", "task")
+
+    def __init__(
+        self, session: Session, future: asyncio.Future[None], schema: ValueSchema, of: Envelope
+    ) -> None:
+        super().__init__(future, schema)
+        self.session = session
+        self.number, self.path = of.corr, of.path
+        self.is_json = self.is_explained = False
+        self.task: asyncio.Task[None] | None = None  # of a `send`
+
+    def answer(self, value: object) -> None:
+        """Send the reply. One that cannot be sent fails the ask and raises `MessageError`."""
+        if not self.future.done():
+            try:
+                self.session.reply(self, value)
+            except MessageError as error:
+                self.fail(ActorFailedError("MessageError", str(error)))
+                raise
+
+    def complete(self, value: object) -> None:
+        """Send a reply that came from another member."""
+        try:
+            self.answer(value)
+        except MessageError:
+            return
+
+    def fail(self, error: TenureError) -> None:
+        """Send a failure."""
+        if not self.future.done():
+            self.session.fail(self, error)
+
+    def expire(self) -> None:
+        """Explain the delay at first, and forget the ask when the client has given up."""
+        self.session.expire(self)
+
+
+class Session:
+    """Implements `ClientSession`. `unread_bytes` have been sent but not confirmed."""
+
+    def __init__(self, host: Host, link: ClientLink) -> None:
+        self.silent_sweeps = 0
+        self.unread_bytes = 0
+        self._host = host
+        self._runtime = host.runtime
+        self._link = link
+        self._writer = protocol.RecordWriter(host.runtime.loop, self._send)
+        self._reader = protocol.RecordReader(host.frame_bytes_max)
+        self._asks: dict[ClientAsk, None] = {}
+        self._directory: list[object] | None = None  # None unless the client is welcome
+        self._accepted_count = 0
+        self._is_going = False
+        self._is_aborted = False
+        self._is_closed = False
+
+    # Lifecycle
+
+    def welcome(self) -> None:
+        """Accept the client."""
+        self._directory = self._host.directory()
+        is_data_lane, limit = self._link.is_data_lane, self._host.frame_bytes_max
+        self._write((protocol.WELCOME, protocol.VERSION, is_data_lane, limit, self._directory))
+
+    def refuse(self, why: str, is_final: bool) -> None:
+        """Refuse the client. The session ends once the client has read why, or is silent."""
+        self._is_going = True
+        self._write((protocol.REFUSED, why, is_final))
+
+    def go(self) -> None:
+        """Ignore all further requests, and tell the client from which one on."""
+        if not self._is_going:
+            self._is_going = True
+            self._write((protocol.GOING, self._accepted_count))
+
+    def fail_asks(self) -> None:
+        """Fail the pending asks, because this member stops."""
+        for ask in list(self._asks):
+            ask.fail(DeadActorError(f"{ask.path}: {self._runtime.here.address} has stopped"))
+
+    def abort(self, reason: str) -> None:
+        """Stop writing now, and close in a callback of its own: the caller may iterate the asks."""
+        if not self._is_aborted:
+            self._is_aborted = True
+            self._confirm(self.unread_bytes)
+            self._runtime.loop.call_soon(self.close, reason)
+
+    def close(self, reason: str) -> None:
+        """Disconnect and forget the asks. `reason` is empty unless the client is dropped."""
+        if not self._is_closed:
+            self._is_closed = self._is_aborted = True
+            self._confirm(self.unread_bytes)
+            for ask in list(self._asks):
+                self._finish(ask)
+            self._link.close()
+            self._host.session_ended(self, reason)
+
+    # Records
+
+    def _write(self, header: tuple[object, ...], payload: bytes = b"") -> None:
+        if not self._is_aborted:
+            record = self._host.codec.pack(header) + payload
+            self.unread_bytes += len(record) + 4
+            self._host.add_unread(len(record) + 4)
+            self._writer.write(record)
+
+    def _send(self, frame: bytes) -> None:
+        # After a failure the session stays, to read what the client sent before it disconnected.
+        if not self._is_aborted and not self._link.send(frame):
+            self.silent_sweeps = max(self.silent_sweeps, 2)
+
+    def _confirm(self, size: int) -> None:
+        self.unread_bytes -= size
+        self._host.add_unread(-size)
+
+    def receive(self, data: bytes) -> None:
+        """Handle a frame. Invalid input ends the session."""
+        if self._directory is not None:
+            self.silent_sweeps = 0
+        try:
+            for record in self._reader.feed(data):
+                if not self._is_aborted:
+                    self._take(self._host.codec.values(record, protocol.malformed))
+        except MessageError as error:
+            self._runtime.diagnostics.refused("invalid client data", str(error))
+            self.close("invalid")
+
+    def _take(self, values: list[Any]) -> None:
+        match values:
+            case [[protocol.REQUEST, float(timeout_s), *_], raw]:
+                envelope = envelope_of(raw)
+                if envelope is None or envelope.kind > Kind.ASK or math.isnan(timeout_s):
+                    raise MessageError("a malformed request")
+                if not self._is_going:
+                    self._accepted_count += 1
+                    self._request(envelope, raw[8:], timeout_s)
+            case [[protocol.PING, int(read_bytes), *_]] if self._directory is not None:
+                unread = min(self.unread_bytes, max(0, self._writer.written_bytes - read_bytes))
+                self._confirm(self.unread_bytes - unread)
+                if self._directory is not (directory := self._host.directory()):
+                    self._directory = directory
+                    self._write((protocol.DIRECTORY, directory))
+                self._write((protocol.PONG, self._host.has_contact))
+            case [[protocol.BYE, *_]]:
+                self.close("")
+
+    # Requests
+
+    def _request(self, envelope: Envelope, rest: list[Any], timeout_s: float) -> None:
+        runtime, is_ask = self._runtime, envelope.kind is Kind.ASK
+        shape = shape_from(rest[0] if rest else None)
+        try:
+            message = read = message_from(envelope.tag, envelope.body, shape)
+            if type(read) is protocol.JsonAsk:
+                message, shape = message_from_json(read.name, read.fields), None
+            schema = ANSWERS[type(message)] if is_ask else _NO_REPLY
+        except MessageError as error:
+            self._unreadable(envelope, error)
+            return
+        delivery = Delivery(message, envelope.sender, None, envelope.path)
+        if shape is not None and shape.data != SHAPES[type(message)]:
+            delivery.original = (shape.data, envelope.body)
+        ask = None
+        if envelope.corr:
+            if not self._host.take_ask():
+                full = LinkFullError(f"{runtime.here.address} has too many pending asks of clients")
+                self._write((protocol.FAILED, 0, envelope.corr, *error_fields(full)))
+                return
+            ask = ClientAsk(self, runtime.loop.create_future(), schema, envelope)
+            ask.is_json = message is not read
+            self._asks[ask] = None
+        timeout_s = max(timeout_s, 1e-3)
+        if runtime.router(envelope.path, 0) is None:
+            delivery.asker = ask
+            runtime.dead_letter(delivery, envelope.path, Why.NO_ACTOR)
+        elif ask is not None and not is_ask:
+            ask.task = runtime.loop.create_task(self._relay_send(delivery, ask, timeout_s))
+        else:
+            if ask is not None:
+                self._begin(ask, min(timeout_s, TIMEOUT_MAX_S), rest[1] if len(rest) > 1 else None)
+            self._deliver(delivery, ask)
+
+    def _begin(self, ask: ClientAsk, timeout_s: float, extras: object) -> None:
+        now = self._runtime.ask_timers.add(ask, timeout_s * EXPLAIN_PART)
+        ask.timeout_s, ask.life_s, ask.late_at = timeout_s, timeout_s, now + timeout_s / 2
+        trace = extras.get(TRACE) if type(extras) is dict else None
+        if type(trace) is bytes and len(trace) <= TRACE_BYTES_MAX:
+            ask.trace = trace
+
+    def _deliver(self, delivery: Delivery, ask: ClientAsk | None) -> None:
+        delivery.asker = ask
+        try:
+            self._runtime.deliver(delivery, None)
+        except MessageError as error:
+            if ask is not None:
+                ask.fail(error)
+            self._runtime.dead_letter(delivery, delivery.path, Why.NOT_SENT)
+
+    async def _relay_send(self, delivery: Delivery, ask: ClientAsk, timeout_s: float) -> None:
+        ref = self._runtime.ref_at(None, delivery.path)
+        try:
+            limit_s = timeout_s if timeout_s < TIMEOUT_MAX_S else None
+            await ref.send(delivery.message, delivery.sender, limit_s)
+        except TenureError as error:
+            ask.fail(error)
+        else:
+            ask.complete(None)
+
+    def _unreadable(self, envelope: Envelope, error: MessageError) -> None:
+        runtime, path = self._runtime, envelope.path
+        runtime.log("cannot read a client's message", path, type=envelope.tag[:200], error=str(error))
+        content = Unreadable(envelope.tag, envelope.body)
+        runtime.dead_letter(Delivery(content, None, None, path), path, Why.UNREADABLE)
+        if envelope.corr:
+            failure = error_fields(UnhandledMessageError(str(error)))
+            self._write((protocol.FAILED, 0, envelope.corr, *failure))
+
+    # Outcomes
+
+    def reply(self, ask: ClientAsk, value: object) -> None:
+        """Send the reply to a pending ask. Raises `MessageError` if it cannot be serialized."""
+        schema = ask.schema
+        if ask.is_json:
+            tag, body, shape = packed_reply(schema, value)
+            value = json.dumps(json_form(Shape(shape), body if tag else body[0]))
+            schema = ANSWERS[protocol.JsonAsk]
+        payload = encode_reply(self._host.codec, ask.number, schema, value)
+        self._write((protocol.REPLY, self._host_of(ask)), payload)
+        self._finish(ask)
+
+    def fail(self, ask: ClientAsk, error: TenureError) -> None:
+        """Send the failure of a pending ask."""
+        hostless = self._host.no_successor
+        if hostless and type(error) is DeadActorError and not ask.corr and hostless in str(error):
+            self._write((protocol.RETURNED, ask.number))
+        else:
+            self._write((protocol.FAILED, self._host_of(ask), ask.number, *error_fields(error)))
+        self._finish(ask)
+
+    def expire(self, ask: ClientAsk) -> None:
+        """Handle the timer of a pending ask."""
+        if ask.is_explained:
+            self._finish(ask)
+            return
+        ask.is_explained = True
+        self._runtime.ask_timers.add(ask, ask.timeout_s * (1 - EXPLAIN_PART))
+        ask.asked = self._runtime.ref_at(None, ask.path)
+        if why := ask.asked.silence(ask)[1]:
+            self._write((protocol.WAITING, ask.number, printable(why)))
+
+    def _host_of(self, ask: ClientAsk) -> int:
+        router = self._runtime.router(ask.path, 0)
+        host = None if router is None else router.host_of(ask.path)
+        return 0 if host is None else host.uid
+
+    def _finish(self, ask: ClientAsk) -> None:
+        if not ask.future.done():
+            ask.future.set_result(None)
+        del self._asks[ask]
+        self._runtime.ask_timers.remove(ask)
+        if ask.corr:
+            self._runtime.remote.forget(ask)
+        if ask.task is not None:
+            ask.task.cancel()
+        self._host.ask_ended()

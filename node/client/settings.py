@@ -1,0 +1,71 @@
+"""A client's settings. They have the names and spellings of a member's."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass, field, fields
+from typing import Any
+
+from node.errors import SettingsError
+from node.settings.loader import load_values
+from node.settings.model import (
+    DEFAULT_PORT,
+    SECONDS_MAX,
+    Settings,
+    check_type,
+    invalid,
+    nearest,
+)
+
+_SHARED = ("seeds", "store", "cluster_name", "keys", "cluster_key", "pending_bytes_max")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClientSettings:
+    """Where a client finds its cluster, and how it authenticates. Raises `SettingsError`."""
+
+    seeds: tuple[str, ...] = ()
+    store: str | None = field(default=None, repr=False)  # the URL may contain a password
+    cluster_name: str = "tenure"
+    keys: str | None = None
+    cluster_key: str | None = None
+    connect_timeout_s: float = 10.0
+    pending_bytes_max: int = 64 * 1024 * 1024
+
+    def __post_init__(self) -> None:
+        if not self.seeds and self.store is None:
+            raise SettingsError(
+                "a client needs seeds or a store to find its cluster: pass seeds=['HOST:PORT'] "
+                "(--seed) or the members' store=URL (--store)"
+            )
+        # A member's settings validate and normalize the values that both have.
+        checked = Settings(port=DEFAULT_PORT, **{name: getattr(self, name) for name in _SHARED})
+        for name in _SHARED:
+            object.__setattr__(self, name, getattr(checked, name))
+        check_type("connect_timeout_s", self.connect_timeout_s, float)
+        if not 0 < self.connect_timeout_s <= SECONDS_MAX:
+            raise invalid("connect_timeout_s", self.connect_timeout_s, "seconds above 0")
+
+
+def client_settings(values: Mapping[str, Any]) -> ClientSettings:
+    """Build the settings from keyword arguments. Raises `SettingsError`."""
+    known = [each.name for each in fields(ClientSettings)]
+    for name in values:
+        if name not in known:
+            guess = nearest(name, known)
+            hint = f"did you mean {guess}?" if guess else f"use {', '.join(known)}"
+            raise SettingsError(f"{name} is not a setting of a client: {hint}")
+    return ClientSettings(**values)
+
+
+def configured(
+    config: str | os.PathLike[str] | None, flags: Mapping[str, object], environ: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return what a client needs of a member's flags, `TENURE_*` variables and TOML file."""
+    path = os.fspath(config or environ.get("TENURE_CONFIG", "")) or None
+    values = load_values(flags, environ, path)
+    discovery = values.get("discovery", "lease" if "store" in values else "seeds")
+    store = flags.get("store") or values.get("lease") or values.get("store")
+    values["store"] = store if discovery == "lease" or flags.get("store") else None
+    return {name: values[name] for name in _SHARED if name in values}

@@ -1,0 +1,136 @@
+"""Build a message from JSON. The forms are those that `json_form` writes."""
+
+from __future__ import annotations
+
+import base64
+import datetime as dt
+import json
+from collections.abc import Callable
+from typing import Any
+
+from node.errors import MessageError
+from node.serialization.fields import DEPTH_MAX, FieldKind, too_deep, wrong
+from node.serialization.json_form import TYPE_KEY
+from node.serialization.messages import message_class
+from node.serialization.schema import CHECKS, schema_of
+
+_NOT_FINITE = ("NaN", "Infinity", "-Infinity")
+_FROM_TEXT: dict[str, Callable[[Any, str], object]] = {
+    "bytes": lambda _, text: base64.b64decode(text, validate=True),
+    "datetime": lambda cls, text: cls.fromisoformat(text),
+    "date": lambda cls, text: cls.fromisoformat(text),
+    "uuid": lambda cls, text: cls(text),
+    "decimal": lambda cls, text: cls(text),
+}
+
+
+def message_from_json(name: str, text: str) -> object:
+    """Build the message with the wire name `name` from a JSON object. Raises `MessageError`."""
+    cls = message_class(name)
+    if cls is None:
+        raise MessageError(f"unknown message type {name[:200]!r}; use the name given to @message")
+    try:
+        fields = json.loads(text)
+    except (ValueError, RecursionError) as error:
+        raise MessageError(f"{name}: the fields are not valid JSON ({error})") from None
+    message = _record(fields, cls, 0)
+    CHECKS[cls](message)
+    return message
+
+
+def _record(value: object, cls: Any, depth: int) -> object:
+    if type(value) is not dict:
+        wrong(cls.__name__, "a JSON object", value)
+    if hasattr(cls, "model_validate_json"):  # pydantic has its own JSON forms and validators
+        try:
+            fields = {key: item for key, item in value.items() if key != TYPE_KEY}
+            return cls.model_validate_json(json.dumps(fields))
+        except Exception as error:
+            raise MessageError(f"{cls.__name__}: {error}") from error
+    schema = schema_of(cls)
+    names = [field.name for field, _ in schema.fields]
+    if unknown := sorted(value.keys() - {*names, TYPE_KEY}):
+        raise MessageError(
+            f"{cls.__name__} has no field {unknown[0][:100]!r}; it has {', '.join(names) or 'none'}"
+        )
+    values = []
+    for field, kind in schema.fields:
+        where = f"{cls.__name__}.{field.name}"
+        if field.name in value:
+            values.append(_convert(value[field.name], kind, where, depth + 1))
+        elif field.has_default:
+            try:
+                values.append(field.default())
+            except Exception as error:
+                raise MessageError(f"{where}: its default factory failed ({error})") from error
+        else:
+            raise MessageError(f"{where} is missing: add it to the JSON object")
+    return schema.builder()(values)
+
+
+def _convert(value: Any, kind: FieldKind, where: str, depth: int) -> object:
+    if depth > DEPTH_MAX:
+        too_deep(where)
+    try:
+        result = _convert_form(value, kind, where, depth)
+    except MessageError:
+        raise
+    except (ValueError, TypeError, ArithmeticError) as error:
+        raise MessageError(f"{where}: invalid {kind.name} ({str(error)[:200]})") from None
+    kind.check(result, 0)
+    return result
+
+
+def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object:
+    """Convert a value that has the kind's JSON form. Any other is left for the check to refuse."""
+
+    def inner(item: object, part: FieldKind) -> object:
+        return _convert(item, part, f"{where}[*]", depth + 1)
+
+    match kind.form, value:
+        case "class", _:
+            return _record(value, kind.types[0], depth)
+        case "union" | "tagged" | "literal", _:
+            return _alternative(value, kind, where, depth)
+        case "enum", str():
+            enum: Any = kind.types[0]
+            return enum.__members__[value] if value in enum.__members__ else enum(value)
+        case "float", str() if value in _NOT_FINITE:
+            return float(value)
+        case "float", int() if type(value) is int:
+            return float(value)
+        case "timedelta", int() | float() if type(value) is not bool:
+            return dt.timedelta(seconds=value)
+        case form, str() if form in _FROM_TEXT:
+            return _FROM_TEXT[form](kind.types[0], value)
+        case "list" | "tuple" | "set" | "frozenset", list():
+            return kind.types[0](inner(item, kind.parts[0]) for item in value)
+        case "fixed", list():
+            return tuple(inner(*pair) for pair in zip(value, kind.parts, strict=True))
+        case "map" | "pairs", dict() | list():
+            pairs = value.items() if isinstance(value, dict) else value
+            return {inner(key, kind.parts[0]): inner(item, kind.parts[1]) for key, item in pairs}
+        case "keys", dict():
+            parts = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
+            return {k: inner(v, parts[k]) if k in parts else v for k, v in value.items()}
+    return value
+
+
+def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> object:
+    """Take the member of a union that `$type` names, or else the first that accepts the value."""
+    tag = value.get(TYPE_KEY) if isinstance(value, dict) else None
+    parts = [part for part in kind.parts if tag is None or part.tag in (tag, None)]
+    if kind.form == "tagged" and isinstance(value, dict) and tag is None:
+        parts = [part for part in parts if part.form != "class"]
+    parts.sort(key=lambda part: type(value) not in part.types)  # a string stays one if it can
+    errors = []
+    for part in parts:
+        try:
+            return _convert(value, part, where, depth)
+        except MessageError as error:
+            errors.append(error)
+    is_optional = len(parts) == 2 and any(part.form == "none" for part in parts)
+    if is_optional:
+        raise errors[parts[0].form == "none"]
+    hint = f", with its wire name in {TYPE_KEY!r}" if isinstance(value, dict) else ""
+    return wrong(where, kind.name + hint, value)
