@@ -312,8 +312,10 @@ class Contacts:
         live = [contact for contact in self._contacts.values() if contact.is_live(now)]
         served = {kind for each in live if each.directory for kind in each.directory.served}
         missing = {kind for kind in self._waiting if kind in self._shards and kind not in served}
-        if not live or missing:
-            effects += self._search(now, missing if live else None)
+        if not any(each.has_contact for each in live):
+            effects += self._search(now, None)  # the others may be the majority of a partition
+        elif missing:
+            effects += self._search(now, missing)
         is_busy = not live or self._waiting or any(each.usable_from > now for each in live)
         self.deadline = now + (SEARCH_S if is_busy else PING_S / 2)
         return effects

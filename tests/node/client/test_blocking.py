@@ -1,0 +1,133 @@
+"""`BlockingClient` and `python -m node ask`, against a member on the test's event loop."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import json
+import sys
+import threading
+
+import pytest
+
+import node
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT, clean_environment
+from node import BlockingClient
+from node.cli import entry
+from tests.node.client.app import Add, Crash, Wait
+from tests.node.client.support import LONG_S, address, gateway, until
+
+FORKING = """
+import os, sys
+from node import BlockingClient
+from node.client import api
+from tests.node.client.app import Add
+
+api.FLUSH_TIMEOUT_S = 60
+counter = BlockingClient(seeds=[sys.argv[1]]).singleton("counter")
+counter.ask(Add(1), 60)
+for _ in range(2):
+    if (pid := os.fork()) == 0:
+        counter.ask(Add(10), 60)
+        counter.tell(Add(100))
+        sys.exit()
+    assert os.waitpid(pid, 0)[1] == 0
+    counter.ask(Add(1), 60)
+counter.tell(Add(1000))
+"""
+
+
+def client_threads():
+    return [each for each in threading.enumerate() if each.name == "tenure-client"]
+
+
+async def test_threads_share_a_blocking_client(cluster):
+    client = BlockingClient(seeds=[address(await cluster.member())], connect_timeout_s=LONG_S)
+    counter, tills = client.singleton("counter"), client.entities("till")
+    assert client_threads() == []
+
+    def call(name):
+        tills.tell(Add(1, name))
+        tills[name].send(Add(1))
+        assert tills.ask(Add(1, name), LONG_S) == 3
+        return [counter.ask(Add(1), LONG_S) for _ in range(20)]
+
+    try:
+        totals = await asyncio.gather(*(asyncio.to_thread(call, str(n)) for n in range(4)))
+        assert sorted(total for each in totals for total in each) == list(range(1, 81))
+        with pytest.raises(node.ActorFailedError, match="on purpose"):
+            await asyncio.to_thread(counter.ask, Crash(), LONG_S)
+        with pytest.raises(node.MessageError):
+            counter.tell(Add("1"))
+    finally:
+        await asyncio.to_thread(client.close)
+    assert client_threads() == []
+    with pytest.raises(node.DeadActorError, match="closed"):
+        counter.tell(Add(1))
+
+
+async def test_closing_fails_the_calls_of_other_threads():
+    client = BlockingClient(seeds=[f"127.0.0.1:{free_port()}"])
+    asking = asyncio.ensure_future(asyncio.to_thread(client.singleton("c").ask, Wait(1), LONG_S))
+    await until(lambda: len(client.runtime.ask_timers))
+    client.close()
+    with pytest.raises(node.DeadActorError, match="closed"):
+        await asking
+
+
+def test_an_unused_or_failed_client_leaves_no_thread():
+    seeds = [f"127.0.0.1:{free_port()}"]
+    with pytest.raises(node.ConnectError), BlockingClient(seeds=seeds, connect_timeout_s=0.05):
+        pass
+    assert not BlockingClient(seeds=seeds).ready()[0]
+    gc.collect()
+    for thread in client_threads():
+        thread.join(LONG_S)
+    assert client_threads() == []
+
+
+async def test_forked_children_connect_themselves_and_exit_delivers_tells(cluster):
+    member = await cluster.member()
+    process = await asyncio.create_subprocess_exec(
+        *(sys.executable, "-c", FORKING, address(member)),
+        cwd=ROOT,
+        env=clean_environment(),
+        stderr=asyncio.subprocess.PIPE,
+    )
+    try:
+        _, errors = await asyncio.wait_for(process.communicate(), 200)
+    finally:
+        if process.returncode is None:
+            process.kill()
+    assert process.returncode == 0, errors
+    assert b"Traceback" not in errors
+    counter = member.cluster.singleton.start_proxy(type_name="counter")
+    assert await counter.ask(Add(0), LONG_S) == 1223
+    await until(lambda: gateway(member).session_count == 0)
+
+
+async def test_the_ask_command_sends_and_prints_json(cluster, capsys):
+    seed = address(await cluster.member())
+
+    async def ask(*arguments):
+        argv = ["ask", "--seed", seed, "--timeout-s", "60", *arguments]
+        code = await asyncio.to_thread(entry.main, argv)
+        output = capsys.readouterr()
+        return code, json.loads(output.out) if code == 0 else output.err
+
+    assert await ask("counter", "till.add", '{"amount": 2}') == (0, 2)
+    assert await ask("till/a/b", "till.where") == (0, seed)
+    assert await ask("till/7", "till.echo", '{"data": "YWJj", "times": 2}') == (0, "YWJjYWJj")
+    for arguments, code, text in (
+        (("counter", "till.add", '{"amont": 2}'), 1, "no field 'amont'; it has amount"),
+        (("counter", "till.ad"), 1, "unknown message type 'till.ad'"),
+        (("counter", "till.crash"), 1, "ZeroDivisionError: on purpose"),
+        (("counter", "till.add", "{amount}"), 2, "not valid JSON"),
+        (("counter", "till.add", "2"), 2, "a JSON object"),
+        (("till/", "till.where"), 2, "invalid entity id"),
+        (("countr", "till.where"), 66, "did you mean 'counter'"),
+        (("counter", "till.where", "--cluster-name", "shop"), 69, "set cluster_name='tenure'"),
+    ):
+        found = await ask(*arguments)
+        assert (found[0], text in found[1], found[1].count("\n")) == (code, True, 1), found

@@ -1,0 +1,166 @@
+"""The client's choice of connections, in virtual time."""
+
+from __future__ import annotations
+
+import random
+
+from gossip.membership import NodeId
+from node.client import contacts as c
+from node.client.directory import Directory, Listed
+
+KIND, TILL = "/singleton/counter", "/sharding/till"
+SEED = c.Target("seed", 1)
+
+
+class Driver:
+    """Members 1 to 3 behind one seed. Those in `silent` reply to nothing."""
+
+    def __init__(self, *, reachable=True, seed_uid=1):
+        self.machine = c.Contacts(random.Random(1))
+        self.now = 100.0
+        self.reachable, self.seed_uid = reachable, seed_uid
+        self.silent, self.isolated = set(), set()
+        self.open, self.dials, self.unknown = {}, [], []
+        self.feed(c.SeedsFound((SEED[:2],)))
+
+    def directory(self, uid):
+        members = tuple(Listed(NodeId("m", n, n), 100 + n, b"", (KIND, TILL)) for n in (1, 2, 3))
+        return Directory(NodeId("m", uid, uid), members, {KIND: 0, TILL: 2}, (KIND, TILL))
+
+    def feed(self, event):
+        self.perform(self.machine.handle(event, self.now))
+
+    def perform(self, effects):
+        assert self.machine.deadline > self.now
+        for effect in effects:
+            match effect:
+                case c.Dial(number, target):
+                    self.dials.append(target)
+                    uid = self.open[number] = target.uid or self.seed_uid
+                    if uid not in self.silent and (self.reachable or not target.uid):
+                        self.feed(c.Listing(number, self.directory(uid), bool(target.uid)))
+                case c.Ping(number) if self.open.get(number) not in self.silent:
+                    self.feed(c.Confirmed(number, self.now, self.open[number] not in self.isolated))
+                case c.Close(number):
+                    del self.open[number]
+                case c.Unknown(kind):
+                    self.unknown.append(kind)
+
+    def run(self, seconds):
+        end = self.now + seconds
+        for _ in range(100_000):
+            if self.machine.deadline > end:
+                break
+            self.now = max(self.now, self.machine.deadline)
+            self.perform(self.machine.tick(self.now))
+        self.now = end
+
+    def chosen(self, path=KIND, kind=KIND):
+        contact = self.machine.choose(kind, path, self.now)
+        return contact and (contact.uid, contact.is_data_lane)
+
+    def learn(self, host, path=KIND, kind=KIND, replied=0):
+        self.machine.learn(kind, path, host, replied)
+        self.run(0.01)
+
+
+def test_the_seeds_connection_gives_way_to_the_data_port():
+    driver = Driver()
+    assert driver.chosen() == (1, True)
+    driver.run(60)
+    assert list(driver.open.values()) == [1]
+    assert len(driver.dials) == 2
+
+
+def test_the_seeds_connection_is_used_if_the_data_port_is_out_of_reach():
+    driver = Driver(reachable=False)
+    assert driver.chosen() is None
+    driver.run(c.DIRECT_S)
+    assert driver.chosen() == (1, False)
+    driver.run(600)
+    assert driver.chosen() == (1, False)
+    assert driver.dials.count(SEED) == 1
+    assert len(driver.dials) < 70
+
+
+def test_entities_of_one_shard_share_the_host_that_a_reply_named():
+    driver = Driver()
+    driver.learn(3, f"{TILL}/0", TILL)  # "0" to "3" are in one of two shards, and "4" is not
+    assert [driver.chosen(f"{TILL}/{n}", TILL)[0] for n in "034"] == [3, 3, 1]
+
+
+def test_later_messages_follow_a_tell_until_a_later_ask_has_its_reply():
+    driver = Driver()
+    driver.machine.sent(driver.machine.choose(KIND, KIND, driver.now), KIND, 5, is_tell=True)
+    driver.learn(2, replied=4)
+    assert driver.chosen() == (1, True)
+    driver.learn(2, replied=6)
+    assert driver.chosen() == (2, True)
+
+
+def test_a_paused_member_is_avoided_and_later_closed():
+    driver = Driver()
+    driver.silent.add(1)
+    driver.run(c.FRESH_S + 1)
+    assert driver.chosen()[0] in (2, 3)
+    assert 2 in driver.open  # the number of the connection to its data port
+    assert "it does not reply to pings" in driver.machine.explain(driver.now)
+    driver.run(c.SILENCE_S)
+    assert 2 not in driver.open
+
+
+def test_after_its_own_pause_a_client_confirms_a_connection_before_using_it():
+    driver = Driver()
+    before = set(driver.open)
+    driver.now += 600
+    assert driver.chosen() is None
+    driver.run(0)
+    assert driver.chosen() == (1, True)
+    assert before <= set(driver.open)
+
+
+def test_a_member_without_contact_is_the_last_choice():
+    driver = Driver()
+    driver.learn(2)
+    driver.isolated.add(2)
+    driver.run(2)
+    assert driver.chosen() == (1, True)
+
+
+def test_a_client_whose_only_connection_lacks_contact_looks_for_another():
+    driver = Driver()
+    driver.isolated.add(1)
+    driver.run(3)
+    assert driver.chosen()[0] in (2, 3)
+
+
+def test_a_leaving_member_gets_nothing_new():
+    driver = Driver()
+    (number,) = driver.open
+    driver.seed_uid = 2
+    driver.feed(c.Going(number))
+    driver.run(c.SEARCH_S)
+    assert driver.chosen()[0] != 1
+
+
+def test_dials_are_bounded_while_nobody_replies():
+    driver = Driver()
+    driver.silent |= {1, 2, 3}
+    driver.run(100)
+    assert len(driver.open) <= 10
+    assert len(driver.dials) < 200
+    driver.silent.clear()
+    driver.run(2)
+    assert driver.chosen() is not None
+
+
+def test_a_kind_is_unknown_only_after_a_newer_directory():
+    driver = Driver()
+    driver.silent |= {1, 2, 3}
+    driver.run(0.3)
+    driver.feed(c.Waiting(frozenset({"/singleton/other", KIND})))
+    driver.run(2)
+    assert driver.unknown == []
+    driver.silent.clear()
+    driver.run(2)
+    assert driver.unknown == ["/singleton/other"]

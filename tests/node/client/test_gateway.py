@@ -1,0 +1,178 @@
+"""A member bounds what it keeps for clients, and fails none of their asks when it leaves."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+
+import msgpack
+import pytest
+import zmq
+import zmq.asyncio
+
+import node
+from node.client import gateway as gateway_module
+from node.client import protocol
+from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO
+from tests.node.client import app
+from tests.node.client.app import Add, Echo, Wait, Where
+from tests.node.client.support import LONG_S, address, gateway, until
+
+HELLO = CLIENT_HELLO + msgpack.packb([1, 1, "tenure", 0])
+
+
+def record(*values):
+    data = b"".join(map(msgpack.packb, values))
+    return CLIENT_DATA + len(data).to_bytes(4, "big") + data
+
+
+def request(path, tag, body, corr=1, timeout_s=LONG_S):
+    return record([protocol.REQUEST, timeout_s], [1, path, 0, None, corr, tag, body, 0])
+
+
+@pytest.fixture
+def raw():
+    """Connects plain sockets, which send no pings."""
+    context = zmq.asyncio.Context()
+
+    async def connect(member, *frames):
+        socket = context.socket(zmq.DEALER)
+        socket.setsockopt(zmq.RECONNECT_IVL, -1)
+        socket.connect(f"tcp://{address(member)}")
+        sockets.append(socket)
+        for frame in frames:
+            await socket.send(frame)
+        return socket
+
+    sockets = []
+    yield connect
+    context.destroy(linger=0)
+
+
+def dropped(member, reason):
+    return member.counters().get(f"client connections dropped: {reason}", 0)
+
+
+async def test_silent_clients_and_their_asks_expire(cluster, raw, monkeypatch):
+    monkeypatch.setattr(gateway_module, "SWEEP_S", 0.1)
+    member = await cluster.member(lambda s: s.cluster.singleton.start_proxy(type_name="counter"))
+    for _ in range(50):
+        await raw(member, HELLO, request("/singleton/counter", "till.where", []))
+    await until(lambda: dropped(member, "silent") == 50)
+    assert (gateway(member).session_count, gateway(member).ask_count) == (0, 0)
+    assert len(member.runtime.ask_timers) == 0
+
+
+async def test_a_client_that_does_not_read_is_dropped(cluster, raw):
+    member = await cluster.member(pending_bytes_max=1024 * 1024)
+    counter = (await cluster.client(member)).singleton("counter")
+    await counter.ask(Where(), LONG_S)
+    asks = [request("/singleton/counter", "till.echo", [b"x", 500_000], n) for n in range(1, 9)]
+    await raw(member, HELLO, *asks)
+    await until(lambda: dropped(member, "too-slow") == 1)
+    for _ in range(8):  # a client that reads may receive any amount
+        assert len(await counter.ask(Echo(b"x", 500_000), LONG_S)) == 500_000
+
+
+async def test_connections_and_asks_are_limited(cluster, monkeypatch):
+    monkeypatch.setattr(gateway_module, "ASKS_MAX", 3)
+    member = await cluster.member()
+    counter = (await cluster.client(member)).singleton("counter")
+    asks = [counter.ask(Wait(0.0), LONG_S) for _ in range(500)]
+    results = await asyncio.gather(*asks, return_exceptions=True)
+    assert {type(each) for each in results} == {str, node.LinkFullError}
+    monkeypatch.setattr(gateway_module, "SESSIONS_MAX", 1)
+    second = node.Client(seeds=[address(member)])
+    await second.open(wait=False)
+    cluster.stack.push_async_callback(second.close)
+    await until(lambda: "limit of 1 client connections" in second.ready()[1])
+
+
+async def test_invalid_input_ends_only_its_session(cluster, raw):
+    member = await cluster.member()
+    invalid = [
+        CLIENT_DATA + b"\xff\xff\xff\xff",
+        CLIENT_DATA + b"\0\0\0\1\xc1",
+        record([protocol.REQUEST, 1.0], "no envelope"),
+        request("/singleton/counter", "till.where", [], timeout_s=float("nan")),
+    ]
+    for frame in invalid:
+        await raw(member, HELLO, frame)
+    await until(lambda: dropped(member, "invalid") == len(invalid))
+    for hello, text in ((b"\xc1", b"malformed"), (msgpack.packb([7, 9]), b"7 to 9")):
+        assert text in await (await raw(member, CLIENT_HELLO + hello)).recv()
+    member.spawn(app.Till, "secret", name="private")
+    for frame, text in (
+        (request("/user/private", "till.where", []), b"no actor"),
+        (request("/singleton/counter", "till.nonsense", []), b"unknown message type"),
+        (request("/sharding/till/", "till.where", []), b"no actor"),
+    ):
+        socket = await raw(member, HELLO, record([99, "from a later release"]), frame)
+        received = b""
+        async with asyncio.timeout(LONG_S):
+            while text not in received:
+                received += await socket.recv()
+        socket.close(0)
+    assert await (await cluster.client(member)).singleton("counter").ask(Add(1), LONG_S) == 1
+
+
+async def under_load(client, change):
+    """Run `change` while asks without a key flow, and return the addresses that replied."""
+    refs = [client.singleton("counter"), *(client.entities("till")[str(n)] for n in range(5))]
+    seen, is_done = set(), False
+
+    async def call(ref):
+        for delay_s in itertools.cycle([0.0, 0.03]):
+            seen.add(await ref.ask(Wait(delay_s), LONG_S))
+            if is_done:
+                return
+
+    await asyncio.gather(*(ref.ask(Where(), LONG_S) for ref in refs))
+    calls = asyncio.gather(*map(call, refs * 2))
+    try:
+        await change()
+    finally:
+        is_done = True
+        await calls
+    return seen | {await refs[0].ask(Where(), LONG_S)}
+
+
+async def test_the_leave_of_the_only_connected_member_fails_no_ask(cluster):
+    first = await cluster.member()
+    client = await cluster.client(first)
+    await client.singleton("counter").ask(Where(), LONG_S)
+    second = await cluster.member()
+    await until(lambda: len(client._dispatcher._contacts._members) == 2)
+    assert address(second) in await under_load(client, first.leave)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_hidden", [False, True], ids=["direct", "behind a balancer"])
+async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
+    from bench.harness.ports import free_ports
+
+    ports = free_ports(3)
+    members = [await cluster.member(port=port) for port in ports]
+    if is_hidden:
+        request.getfixturevalue("hidden_data_ports")
+    client = await cluster.client((await cluster.balancer(*ports)).address)
+
+    async def restart_all():
+        for member, port in zip(members, ports, strict=True):
+            await member.leave()
+            await cluster.member(port=port)
+
+    assert len(await under_load(client, restart_all)) == 3
+
+
+async def test_an_ask_without_a_host_returns_to_its_client_when_the_member_leaves(cluster):
+    def proxy(system):
+        system.cluster.singleton.start_proxy(type_name="counter")
+
+    first, second = await cluster.member(proxy), await cluster.member(proxy)
+    client = await cluster.client(first)
+    asking = asyncio.ensure_future(client.singleton("counter").ask(Add(1), LONG_S))
+    await until(lambda: gateway(first).ask_count == 1)
+    await first.leave()
+    app.setup(second)
+    assert await asking == 1

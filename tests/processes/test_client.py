@@ -1,0 +1,113 @@
+"""Clients against member processes that are killed, paused, or run release 0.1."""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+from unittest import mock
+
+import pytest
+
+import node
+from bench.harness.ports import free_ports
+from node import BlockingClient
+from tests.compat import release
+from tests.compat.test_rolling_upgrade import old_source  # noqa: F401
+from tests.node.client.app import KeyedWhere, Where
+
+pytestmark = pytest.mark.slow
+
+APP = "tests.node.client.app:setup"
+LONG_S = 90.0
+BUSY_CLIENTS = """
+import asyncio, sys
+from node import Client
+from tests.node.client.app import Echo
+
+async def call(client, number):
+    till = client.entities("till")[str(number)]
+    for _ in range(3000):
+        await till.ask(Echo(b"x", 10_000), 90)
+        await asyncio.sleep(0.2)
+
+async def main():
+    clients = [Client(seeds=sys.argv[1:], connect_timeout_s=90) for _ in range(25)]
+    for client in clients:
+        await client.open()
+    calls = asyncio.gather(*(call(client, number) for number, client in enumerate(clients)))
+    print("calling", flush=True)
+    await calls
+
+asyncio.run(main())
+"""
+
+
+def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
+    started = members.start_three(app=APP, arguments=["--protection", "downing"])
+    members.wait_all_up(started)
+    host = members.host_of("counter")
+    with BlockingClient(seeds=[host.address], connect_timeout_s=LONG_S) as client:
+        counter = client.singleton("counter")
+        assert counter.ask(KeyedWhere("1"), LONG_S) == host.address
+        others = [each for each in started if each is not host]
+        members.wait("the client knows all", lambda: len(known_members(client)) == 3, LONG_S)
+        host.signal(signal.SIGKILL)
+        second = counter.ask(KeyedWhere("2"), LONG_S)
+        assert second == members.host_of("counter", but=[host]).address
+        fourth = members.start(
+            "d", port=host.port, seeds=[second], app=APP, arguments=["--protection", "downing"]
+        )
+        members.wait("d is up", lambda: len(fourth.up_members()) == 3, LONG_S)
+        next(each for each in others if each.address == second).signal(signal.SIGSTOP)
+        assert counter.ask(KeyedWhere("3"), LONG_S) != second
+
+
+def known_members(client):
+    return client._worker.client._dispatcher._contacts._members
+
+
+def test_fifty_killed_or_paused_clients_do_not_affect_the_cluster(members):
+    started = members.start_three(app=APP)
+    members.wait_all_up(started)
+    seeds = [each.address for each in started]
+    command = [sys.executable, "-c", BUSY_CLIENTS, *seeds]
+    killed, paused = (members.spawn(name, command) for name in ("killed", "paused"))
+    members.wait("50 clients", lambda: all("calling" in p.log() for p in (killed, paused)), 200)
+    killed.signal(signal.SIGKILL)
+    paused.signal(signal.SIGSTOP)
+
+    leaving, *staying = started
+    leaving.signal(signal.SIGTERM)
+    assert members.wait_end(leaving, LONG_S) == 0
+    joining = members.start("d", port=free_ports(1)[0], seeds=[staying[0].address], app=APP)
+    members.wait("d is up", lambda: joining.address in joining.up_members(), LONG_S)
+    with BlockingClient(seeds=seeds, connect_timeout_s=LONG_S) as client:
+        assert client.singleton("counter").ask(Where(), LONG_S) in seeds[1:]
+    for member in staying:
+        assert member.up_members() <= {*seeds, joining.address}
+        assert "Traceback" not in member.log()
+
+
+def test_a_client_reaches_actors_on_release_0_1_through_a_newer_member(members, old_source):  # noqa: F811
+    old_port, new_port = free_ports(2)
+    with mock.patch.dict(os.environ, release.environment(old_source)):
+        old = members.start("old", port=old_port, app=APP)
+    members.wait("old is up", old.up_members, LONG_S)
+    client = BlockingClient(seeds=[old.address])
+    members.wait("the explanation", lambda: "release 0.1" in client.ready()[1], LONG_S)
+    members.wait("old ignores the hello", lambda: "no-hello" in old.log(), LONG_S)
+    with pytest.raises(node.AskTimeoutError, match="not sent"):
+        client.singleton("counter").ask(Where(), 0.1)
+    client.close()
+
+    new = members.start("new", port=new_port, seeds=[old_port], app=APP)
+    with BlockingClient(seeds=[old.address, new.address], connect_timeout_s=LONG_S) as client:
+        assert client.singleton("counter").ask(Where(), LONG_S) == old.address
+        assert client.entities("till")["1"].ask(Where(), LONG_S) in (old.address, new.address)
+        old.signal(signal.SIGTERM)
+        for _ in range(100_000):
+            if client.singleton("counter").ask(Where(), LONG_S) == new.address:
+                break
+    assert members.wait_end(old, LONG_S) == 0
+    assert old.log().count("no-hello") == 1
