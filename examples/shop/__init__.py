@@ -1,0 +1,14 @@
+"""A FastAPI shop with persistent carts, whose orders the scheduler charges.
+
+The members run `examples.shop.actors`. The web workers run `examples.shop.web` and are clients, so
+they can be scaled, restarted or killed without any effect on the cluster:
+
+    python -m node --processes 3 --lease sqlite:leases.db --app examples.shop.actors:setup &
+    TENURE_SEEDS=127.0.0.1:25520 uvicorn examples.shop.web:app --workers 3 &
+
+    curl localhost:8000/carts/alice/items --json '{"item": "tea", "count": 2}'
+    curl -X POST localhost:8000/carts/alice/checkout
+    curl localhost:8000/orders/alice:1
+
+A request that is repeated with the same `Idempotency-Key` header takes effect once.
+"""
