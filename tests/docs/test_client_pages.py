@@ -1,0 +1,106 @@
+"""The examples of docs/client.md run, and docs/fastapi.md works from an empty directory."""
+
+from __future__ import annotations
+
+import asyncio
+import dataclasses
+import os
+import re
+import shlex
+import signal
+import subprocess
+import sys
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+from bench.harness.ports import free_ports
+from bench.harness.processes import ROOT, clean_environment
+from examples import carts, counter
+from node import ActorSystem
+from node.cli import entry
+from node.client.settings import ClientSettings
+from tests.docs.pages import block, blocks, load, markers, section, type_check
+
+CLIENT, TUTORIAL = "docs/client.md", "docs/fastapi.md"
+PORTS = ("25520", "25521", "25522", "8550", "8551", "8552", "8000")
+FILES = {"carts.py": "carts", "web.py": "web", "cluster.toml": "settings"}
+STEPS = ("start", "fill", "kill", "ask", "stop")
+
+
+def test_every_block_and_setting_is_covered():
+    assert markers(CLIENT, "python") == ["async", "blocking"]
+    assert markers(TUTORIAL, "python") == ["carts", "web"]
+    assert markers(TUTORIAL, "sh") == ["install", *STEPS]
+    listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
+    assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
+
+
+@pytest.fixture
+async def seed():
+    async with ActorSystem(port=0, found=True) as system:
+        counter.setup(system)
+        carts.setup(system)
+        await system.cluster.sharding.get("cart").ask(carts.AddItem("warm-up", "tea"), 60)
+        yield system.cluster.self_id.address
+
+
+async def test_the_examples_return_what_they_show(seed):
+    assert await load(CLIENT, "async").shop(seed) == (3, 1)
+    example = {}
+    exec(block(CLIENT, "blocking").replace("127.0.0.1:25520", seed), example)
+    try:
+        await asyncio.to_thread(example["client"].open)
+        assert await asyncio.to_thread(example["visit"]) == 4
+    finally:
+        await asyncio.to_thread(example["client"].close)
+
+
+async def test_the_shell_examples_print_what_they_show(seed, capsys):
+    (session,) = blocks(CLIENT, "console")
+    shown = re.findall(r"(?m)^\$ python -m node (.*)\n(.*\n)", session)
+    assert len(shown) == 2
+    for command, output in shown:
+        argv = [*shlex.split(command.replace("127.0.0.1:25520", seed)), "--timeout-s", "60"]
+        assert await asyncio.to_thread(entry.main, argv) == 0
+        assert capsys.readouterr().out == output
+
+
+@pytest.mark.slow
+def test_the_tutorial_prints_what_it_shows(tmp_path):
+    """The test's environment replaces the install step. Only the ports differ from the page."""
+    ports = dict(zip(PORTS, map(str, free_ports(len(PORTS))), strict=True))
+
+    def text(marker):
+        return re.sub("|".join(PORTS), lambda port: ports[port[0]], block(TUTORIAL, marker))
+
+    for name, marker in FILES.items():
+        (tmp_path / name).write_text(text(marker))
+    script = "".join(f"{{\n{text(step)}}} >{step}.txt 2>>errors.log\n" for step in STEPS)
+    environment = clean_environment() | {"PYTHONPATH": str(ROOT), "no_proxy": "127.0.0.1"}
+    environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
+    environment["UVICORN_TIMEOUT_WORKER_HEALTHCHECK"] = "120"  # for a busy machine
+    shell = subprocess.Popen(
+        ["bash", "-ec", script],
+        cwd=tmp_path,
+        env=environment,
+        stdin=subprocess.DEVNULL,
+        start_new_session=True,
+    )
+    try:
+        shell.wait(timeout=250)
+    finally:
+        with suppress(ProcessLookupError):
+            os.killpg(shell.pid, signal.SIGKILL)  # what a failed script left running
+        shell.wait()
+    logs = {path.name: path.read_text()[-2000:] for path in tmp_path.glob("*.log")}
+    assert shell.returncode == 0, logs
+    for step in ("fill", "kill", "ask"):
+        assert (tmp_path / f"{step}.txt").read_text() == text(f"{step}-output"), logs
+
+
+@pytest.mark.slow
+def test_the_programs_are_well_typed(tmp_path):
+    (tmp_path / "carts.py").write_text(block(TUTORIAL, "carts"))
+    type_check(tmp_path, block(TUTORIAL, "web"), *blocks(CLIENT, "python"))
