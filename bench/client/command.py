@@ -66,7 +66,10 @@ def run(arguments: argparse.Namespace) -> int:
                 target = TARGET if caller == "client" else None
                 metric = Metric(f"{subject} ask, {caller} / member", "×", target=target)
                 rows.append(metric.row(ratios, rounds))
-    return publish("client", rows, arguments.json)
+    for row in rows:
+        verdict = "" if row.target is None else f"  target {row.target:g}: {'met' if row.met else 'missed'}"
+        print(f"{row.metric:<42}{row.median:8.2f} {row.unit}{verdict}")
+    return publish(arguments.json, "client", {"rounds": rounds, "asks": asks}, rows)
 
 
 async def _measure(host: str, rounds: int, asks: int) -> dict[tuple[str, str], list[float]]:

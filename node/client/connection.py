@@ -16,6 +16,7 @@ from node.remote.codec import Codec
 from node.serialization.schema import schema_of
 from node.settings.model import COUNT_MAX
 from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO
+from node.transport.shared_keys import DialKeys
 from node.transport.zeromq.client_socket import ClientSocket, ClientSockets
 
 WINDOW_BYTES = 1024 * 1024  # requests wait while the member has not confirmed this much
@@ -78,13 +79,13 @@ class Connection:
         self._pings: deque[tuple[float, int, int]] = deque()  # time, requests and bytes before it
         self._pinged_written = self._pinged_read = 0
         self._is_data_lane = False
-        self._is_going = False
+        self._going_why = ""
         self._is_closed = False
 
-    def open(self, number: str, port: int, server_key: bytes, cluster_name: str, uid: int) -> None:
+    def open(self, number: str, port: int, keys: DialKeys | None, cluster_name: str, uid: int) -> None:
         """Connect to a numeric address, and send the hello."""
         if not self._is_closed:
-            self._socket.connect(number, port, server_key)
+            self._socket.connect(number, port, keys)
             hello = [protocol.VERSION, protocol.VERSION, cluster_name, uid]
             self._socket.send(CLIENT_HELLO + self._owner.codec.pack(hello))
 
@@ -128,8 +129,24 @@ class Connection:
         """Stop waiting for a reply."""
         request.connection = None
         self.asks.pop(request.number, None)
-        if self._is_going and not self.asks:
-            self._loop.call_soon(self.end, "it left the cluster", False)
+        if self._going_why and not self.asks:
+            self._loop.call_soon(self._end_if_done)
+
+    def retire(self) -> None:
+        """Send nothing more, and close once the member has dealt with all that was sent."""
+        if not self._going_why and not self._is_closed:
+            self.flush()
+            self._wind_down("this client changed its key", [])
+
+    def _wind_down(self, why: str, ignored: list[Request]) -> None:
+        self._going_why = why
+        self._owner.reroute([*ignored, *self.queue])
+        self._owner.feed(Going(self.number))
+        self._end_if_done()
+
+    def _end_if_done(self) -> None:
+        if self._going_why and not self.asks and not self.unconfirmed_tells:
+            self.end(self._going_why, False)
 
     def close(self) -> None:
         """Close the socket without any callback. Idempotent."""
@@ -191,16 +208,13 @@ class Connection:
             self._owner.dequeue(request)
             self.send(request)
         self._owner.feed(Confirmed(self.number, sent_at, has_contact))
+        self._end_if_done()
 
     def _go(self, accepted_count: int) -> None:
         """Hand back the requests that the member has ignored, and close after the last reply."""
         self._release(accepted_count)
         ignored = [each for each in self._unconfirmed if each.connection is self]
         self._unconfirmed.clear()
-        self._is_going = True
         for request in ignored:
             self.forget(request)
-        self._owner.reroute([*ignored, *self.queue])
-        self._owner.feed(Going(self.number))
-        if not self.asks:
-            self.end("it left the cluster", False)
+        self._wind_down("it is leaving", ignored)

@@ -104,10 +104,11 @@ class Waiting:
 
 @dataclass(frozen=True, slots=True)
 class Dial:
-    """Open the connection `number`."""
+    """Open the connection `number`, after `failures` consecutive failures at this target."""
 
     number: int
     target: Target
+    failures: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -438,8 +439,9 @@ class Contacts:
             if sum(each.directory is None for each in self._contacts.values()) < DIALS_MAX:
                 self._count += 1
                 self._contacts[self._count] = Contact(self._count, target, now, now, now)
-                self._attempts.setdefault(target, _Attempts()).dialled_at = now
-                effects.append(Dial(self._count, target))
+                attempts = self._attempts.setdefault(target, _Attempts())
+                attempts.dialled_at = now
+                effects.append(Dial(self._count, target, attempts.failures))
         return effects
 
 

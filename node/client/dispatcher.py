@@ -17,7 +17,7 @@ from gossip.membership import NodeId
 from node.actors.ask import LocalAsk, time_left_s
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
-from node.addresses import packed_number, resolve
+from node.addresses import resolve
 from node.client import protocol
 from node.client.connection import Connection, Request
 from node.client.contacts import Close, Contacts, Dial, LookUp, Ping, Target, Unknown, Waiting
@@ -41,6 +41,7 @@ from node.transport.zeromq.client_socket import ClientSockets
 
 logger = logging.getLogger(__name__)
 
+KEY_POLL_S = 0.5
 _KNOWN_SHOWN_MAX = 20
 
 
@@ -54,7 +55,7 @@ class Dispatcher:
         self._clock = runtime.clock
         self._settings = settings
         self._locator = locator
-        self._sockets = ClientSockets(runtime.loop, locator.pair)
+        self._sockets = ClientSockets(runtime.loop)
         self._contacts = Contacts(runtime.rng)
         self._connections: dict[int, Connection] = {}
         self._frame_bytes_max = 0
@@ -64,6 +65,7 @@ class Dispatcher:
         self._reported: frozenset[str] = frozenset()
         self._queued_bytes = 0
         self._timer: asyncio.TimerHandle | None = None
+        self._key_timer: asyncio.TimerHandle | None = None
         self._tasks: set[asyncio.Task[None]] = set()
         self._lookup: asyncio.Task[None] | None = None
         self._changed = asyncio.Event()
@@ -73,6 +75,8 @@ class Dispatcher:
 
     def start(self) -> None:
         """Start looking for members."""
+        if self._settings.keys or self._settings.cluster_key:
+            self._poll_keys()
         self._tick()
 
     def ready(self) -> tuple[bool, str]:
@@ -127,8 +131,8 @@ class Dispatcher:
         self._is_closed = True
         self._changed.set()
         self._report_tells(self._pending_tells(), "the client was closed")
-        if self._timer is not None:
-            self._timer.cancel()
+        for timer in filter(None, (self._timer, self._key_timer)):
+            timer.cancel()
         for request in list(self._asks.values()):
             self._fail(request, DeadActorError(f"{request.path}: this client was closed"))
         for connection in self._connections.values():
@@ -154,7 +158,7 @@ class Dispatcher:
         for effect in effects:
             match effect:
                 case Dial():
-                    self._dial(effect.number, effect.target)
+                    self._dial(effect)
                 case Ping() if effect.number in self._connections:
                     self._connections[effect.number].ping()
                 case Close() if effect.number in self._connections:
@@ -180,21 +184,30 @@ class Dispatcher:
     async def _look_up(self) -> None:
         self.feed(await self._locator.look_up())
 
-    def _dial(self, number: int, target: Target) -> None:
-        connection = Connection(number, target.address, self._sockets, self, self._clock)
-        self._connections[number] = connection
-        self._spawn(self._open(connection, target))
+    def _dial(self, effect: Dial) -> None:
+        number, address = effect.number, effect.target.address
+        self._connections[number] = Connection(number, address, self._sockets, self, self._clock)
+        self._spawn(self._open(self._connections[number], effect.target, effect.failures))
 
-    async def _open(self, connection: Connection, target: Target) -> None:
-        hosts = [target.host] if packed_number(target.host) else await resolve(target.host)
-        key = self._locator.server_key(target)
-        if not hosts:
-            connection.end("its name does not resolve", False)
-        elif key is None:
-            why = f"its key {target.public_key.hex()} is not in this client's trusted file"
-            connection.end(why, True)
+    async def _open(self, connection: Connection, target: Target, failures: int) -> None:
+        hosts = await resolve(target.host)
+        try:
+            keys = self._locator.dial_keys(target, failures)
+        except LookupError as error:
+            connection.end(str(error), True)
+            return
+        if hosts:
+            host, name = hosts[failures % len(hosts)], self._settings.cluster_name
+            connection.open(host, target.port, keys, name, target.uid)
         else:
-            connection.open(hosts[0], target.port, key, self._settings.cluster_name, target.uid)
+            connection.end("its name does not resolve", False)
+
+    def _poll_keys(self) -> None:
+        """After a key rotation, replace the connections before the members drop the old key."""
+        self._key_timer = self._loop.call_later(KEY_POLL_S, self._poll_keys)
+        if self._locator.reload_keys():
+            for connection in list(self._connections.values()):
+                connection.retire()
 
     def _adopt_limit(self, connection: Connection | None) -> None:
         """Apply the cluster's `frame_bytes_max` to new requests."""

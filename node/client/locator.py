@@ -11,8 +11,10 @@ from node.addresses import resolve
 from node.client.contacts import SeedsFound, Target
 from node.client.settings import ClientSettings
 from node.settings.model import split_seed
+from node.transport.cluster_key import ClusterKey
 from node.transport.key_book import KeyBook
 from node.transport.keys import KeyDirectory
+from node.transport.shared_keys import DialKeys
 
 LOOKUP_TIMEOUT_S = 5.0
 
@@ -24,20 +26,15 @@ class Locator:
         self._settings = settings
         self._rng = rng
         self._keys = None if settings.keys is None else KeyDirectory(settings.keys)
+        self._shared = None if settings.cluster_key is None else ClusterKey(settings.cluster_key)
         self._book = KeyBook(self._keys.trusted if self._keys else (), nodes_max=0)
         self._recorded: tuple[str, ...] = ()
         self._numbers: dict[str, list[str]] = {}
-
-    @property
-    def pair(self) -> tuple[bytes, bytes] | None:
-        """This client's public and secret key."""
-        return None if self._keys is None else self._keys.pair
 
     async def look_up(self) -> SeedsFound:
         """Return the current addresses. A name or a store that fails keeps its last ones."""
         errors = [await self._read_store()]
         seeds = [split_seed(seed) for seed in (*self._settings.seeds, *self._recorded)]
-        self._reload_keys()
         names = sorted({host for host, _ in seeds}.union(self._book.host_names()))
         found = dict(zip(names, await asyncio.gather(*map(_resolve, names)), strict=True))
         self._numbers = {name: found[name] or self._numbers.get(name, []) for name in names}
@@ -65,23 +62,38 @@ class Locator:
             return ""
         return f"the store lists no member of {name!r}: check cluster_name and the members' --store"
 
-    def _reload_keys(self) -> None:
+    def reload_keys(self) -> bool:
+        """Poll the key files, and return whether this client prefers another cluster key now."""
         if self._keys is not None and self._keys.reread():
             self._book.replace(self._keys.trusted)
+        if self._shared is None:
+            return False
+        preferred = self._shared.keys[0]
+        return self._shared.reread() and self._shared.keys[0] != preferred
 
-    def server_key(self, target: Target) -> bytes | None:
-        """Return the key that a target must prove: empty without keys, None if none is trusted.
+    def dial_keys(self, target: Target, attempt: int) -> DialKeys | None:
+        """Return the keys for a dial, or None without any. Raises `LookupError` if the target's key
+        is not trusted.
 
-        Any trusted member may be behind a seed that `trusted` does not name, such as a load
-        balancer. Each dial then tries one of their keys.
+        Several keys may fit a seed: any trusted member can be behind a load balancer, and members
+        differ during a rotation. The first attempt takes the likeliest, and later ones any.
         """
-        if self._keys is None:
-            return b""
-        self._reload_keys()
-        if target.uid:
-            return target.public_key if self._book.trusts(target.public_key) else None
-        pinned = self._book.keys_to_dial(NodeId(target.host, target.port, 0))
-        return self._rng.choice(pinned or [line.key for line in self._keys.trusted])
+        candidates = []
+        if self._shared is not None:
+            pairs = [key.pair for key in self._shared.keys]
+            # A member that has proven the cluster key vouches for the keys in its directory.
+            candidates = [DialKeys(pair, target.public_key or pair.public) for pair in pairs]
+        if self._keys is not None:
+            trusted = [line.key for line in self._keys.trusted]
+            pinned = self._book.keys_to_dial(NodeId(target.host, target.port, 0))
+            keys = [key for key in trusted if key == target.public_key] if target.uid else trusted
+            candidates += [DialKeys(self._keys.pair, key) for key in pinned or keys]
+            if not candidates:
+                key = target.public_key.hex()
+                raise LookupError(f"its key {key} is not in this client's trusted file")
+        if not candidates:
+            return None
+        return self._rng.choice(candidates) if attempt else candidates[0]
 
 
 async def _resolve(host: str) -> list[str]:

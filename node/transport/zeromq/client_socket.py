@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 import zmq
 
+from node.transport.shared_keys import DialKeys
 from node.transport.zeromq.dialer import Dialer, Wire
 from node.transport.zeromq.limits import LinkTiming
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED
@@ -19,19 +20,15 @@ _READABLE = int(zmq.POLLIN)
 
 
 class ClientSockets:
-    """The ZeroMQ context of one client. `pair` is its (public, secret) key, if it has one."""
+    """The ZeroMQ context of one client."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, pair: tuple[bytes, bytes] | None) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
         options: dict[int, int | bytes] = {
             zmq.LINGER: 0,
             zmq.RECONNECT_IVL: -1,
             zmq.SNDHWM: 0,  # the connection limits what the member has not confirmed, in bytes
             zmq.MAXMSGSIZE: _FRAME_BYTES_MAX,
         }
-        self.public_key = b""
-        if pair is not None:
-            self.public_key = options[zmq.CURVE_PUBLICKEY] = pair[0]
-            options[zmq.CURVE_SECRETKEY] = pair[1]
         self.loop = loop
         self._context: zmq.Context[zmq.Socket[bytes]] = zmq.Context()
         self.dialer = Dialer(self._context, loop, LinkTiming(), options)
@@ -58,13 +55,15 @@ class ClientSocket:
         self._receive = receive
         self._ended = ended
         self._wire: Wire | None = None
+        self._own_key = b""
         self._is_up = False
         self._is_scheduled = False
 
-    def connect(self, number: str, port: int, server_key: bytes) -> None:
+    def connect(self, number: str, port: int, keys: DialKeys | None) -> None:
         """Start connecting to a numeric address. Frames can be sent at once."""
+        self._own_key = b"" if keys is None else keys.own.public
         wire = self._wire = self._sockets.dialer.connect(
-            number, port, server_key, False, self._on_event
+            number, port, keys, False, self._on_event
         )
         if wire is None:
             self._loop.call_soon(self._ended, "no socket could be opened", False)
@@ -114,7 +113,7 @@ class ClientSocket:
             return
         why, is_refusal = "the connection ended", False
         if not self._is_up:
-            why, is_refusal = _dial_fault(event, value, self._sockets.public_key)
+            why, is_refusal = _dial_fault(event, value, self._own_key)
         self._is_up = False
         self.close()
         self._ended(why, is_refusal)
@@ -123,7 +122,8 @@ class ClientSocket:
 def _dial_fault(event: int, value: int, own_key: bytes) -> tuple[str, bool]:
     if event == zmq.EVENT_HANDSHAKE_FAILED_AUTH:
         return (
-            f"it does not trust this client's key: add {own_key.hex()} to the members' trusted file"
+            f"it does not trust this client's key: add {own_key.hex()} to the members' trusted "
+            "file, or use their cluster_key"
         ), True
     is_protocol = event == zmq.EVENT_HANDSHAKE_FAILED_PROTOCOL
     if is_protocol and value == zmq.PROTOCOL_ERROR_ZMTP_MECHANISM_MISMATCH:
