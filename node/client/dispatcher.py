@@ -14,7 +14,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk, time_left_s
+from node.actors.ask import LocalAsk
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
 from node.addresses import resolve
@@ -234,7 +234,7 @@ class Dispatcher:
         number, now = next(self._numbers), self._clock()
         kind = Kind.TELL if is_tell else Kind.ASK
         payload = encode_request(self.codec, kind, delivery, 0 if ask is None else number)
-        deadline = math.inf if ask is None else now + time_left_s(ask, now)
+        deadline = math.inf if ask is None else now + ask.life_s
         request = Request(number, kind_of(path), path, payload, ask, deadline, is_tell)
         if ask is not None:
             ask.corr = number
