@@ -35,6 +35,8 @@ if TYPE_CHECKING:
         StopReason,
     )
     from node.embedding import embed, terminate_process
+    from node.client.api import Client
+    from node.client.blocking import BlockingClient
     from node.entities.api import Entities
     from node.entities.ref import EntityRef
     from node.entity_stores.store import EntityStore
@@ -46,6 +48,7 @@ if TYPE_CHECKING:
         AuthorityLostError,
         AuthorityTooShortError,
         BootstrapRefusedError,
+        ConnectError,
         DeadActorError,
         EntityStoreFullError,
         EntityStoreUnavailableError,
@@ -59,6 +62,7 @@ if TYPE_CHECKING:
         SettingsError,
         TenureError,
         UnhandledMessageError,
+        UnknownTypeError,
         WrongProcessError,
         WrongThreadError,
     )
@@ -77,6 +81,8 @@ if TYPE_CHECKING:
 _HOMES = {
     "node.actors.actor": ("Actor", "Context", "Terminated", "on"),
     "node.actors.authority": ("Authority",),
+    "node.client.api": ("Client",),
+    "node.client.blocking": ("BlockingClient",),
     "node.entities.ref": ("EntityRef",),
     "node.errors": (
         "ActorFailedError",
@@ -86,6 +92,7 @@ _HOMES = {
         "AuthorityTooShortError",
         "AuthorityLostError",
         "BootstrapRefusedError",
+        "ConnectError",
         "DeadActorError",
         "EntityStoreFullError",
         "EntityStoreUnavailableError",
@@ -99,6 +106,7 @@ _HOMES = {
         "SettingsError",
         "TenureError",
         "UnhandledMessageError",
+        "UnknownTypeError",
         "WrongProcessError",
         "WrongThreadError",
     ),
@@ -152,8 +160,11 @@ __all__ = [
     "AuthorityLost",
     "AuthorityLostError",
     "AuthorityTooShortError",
+    "BlockingClient",
     "BootstrapRefusedError",
     "Broadcast",
+    "Client",
+    "ConnectError",
     "ConsistentHash",
     "Context",
     "DeadActorError",
@@ -195,6 +206,7 @@ __all__ = [
     "TenureError",
     "Terminated",
     "UnhandledMessageError",
+    "UnknownTypeError",
     "Why",
     "WrongProcessError",
     "WrongThreadError",

@@ -102,6 +102,14 @@ class NoSeedError(TenureError):
     """Raised by release 0.1 if no seed name resolved. The lookup is now repeated instead."""
 
 
+class ConnectError(TenureError, ConnectionError):
+    """A client found no member in time, or was refused. The message gives each address's reason."""
+
+
+class UnknownTypeError(TenureError, LookupError):
+    """No member has started the singleton or sharded type that a client called."""
+
+
 class EntityStoreUnavailableError(TenureError):
     """The entity store is down or too slow, or its reply was lost. A failed update may have been
     applied, or may be applied later: retry it.

@@ -18,6 +18,8 @@ from node.settings.loader import flag_name
 from node.settings.model import DEFAULT_PORT, nearest, setting_types
 
 PROCESSES_FLAG, NO_RESTART_FLAG = "--processes", "--no-restart"
+ASK = "ask"
+ASK_TEXT = "send a JSON message to a singleton or an entity, and print the reply"
 JOURNAL = "journal"
 JOURNAL_TEXT = "list, print or erase the streams of persistent actors"
 SIMULATE = "simulate"
@@ -113,6 +115,7 @@ def member_parser() -> argparse.ArgumentParser:
     """Build the parser, with one flag per setting."""
     texts = {
         **{name: text for name, (_, text) in COMMANDS.items()},
+        ASK: ASK_TEXT,
         JOURNAL: JOURNAL_TEXT,
         KEYGEN: KEYGEN_TEXT,
         SIMULATE: SIMULATE_TEXT,
@@ -183,7 +186,7 @@ def without_own_flags(arguments: Sequence[str]) -> list[str]:
 
 def unknown_command(word: str) -> int:
     """Report the error and return the exit code."""
-    known = [*COMMANDS, JOURNAL, KEYGEN, SIMULATE]
+    known = [*COMMANDS, ASK, JOURNAL, KEYGEN, SIMULATE]
     guess = nearest(word, known)
     hint = f"did you mean {guess}?" if guess else f"expected one of {', '.join(known)}"
     return fail(f"unknown command {word!r}: {hint}", USAGE)

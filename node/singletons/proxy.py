@@ -80,6 +80,11 @@ class SingletonProxies(PathRouter):
             for proxy in self._proxies.values():
                 proxy.peer_count = self._peer_count
 
+    @property
+    def type_names(self) -> list[str]:
+        """The singletons that have a proxy."""
+        return list(self._proxies)
+
     def find(self, type_name: str) -> SingletonProxy | None:
         """Return a singleton's proxy, or None if there is none."""
         return self._proxies.get(type_name)

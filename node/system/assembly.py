@@ -33,6 +33,7 @@ from gossip.membership import Cause, Member, MembershipView, NodeId, Status, map
 from node.actors.ask import LocalAsk
 from node.actors.runtime import Runtime
 from node.actors.spawning import is_persistent
+from node.client.gateway import Gateway
 from node.cluster.api import NO_LEASE, Cluster
 from node.cluster.ask_diagnostics import AskDiagnostics
 from node.control.core import LabelChanged, NodeCore
@@ -215,6 +216,8 @@ class ClusterNode:
             runtime, core, singletons, sharding, host, held, settings, transport, wall_clock, feed
         )
         self._ask_diagnostics = AskDiagnostics(runtime, core, self.cluster, proxies, regions)
+        self.gateway = Gateway(runtime, settings, self.cluster, proxies, regions)
+        transport.serve_clients(self.gateway.accept)
         transport.open(self_id, self.daemon)
         self.log.bound(transport.data_port)
 

@@ -1,8 +1,8 @@
 """The graceful shutdown of a system, in phases.
 
-1. Singletons and shards stop and move to other members.
+1. Clients are sent to other members. Singletons and shards stop and move to other members.
 2. All other actors drain their mailboxes and stop.
-3. Buffered messages are forwarded, and the asks sent from here get time for their replies.
+3. Buffered messages are forwarded, and the asks from here and from clients get time for replies.
 4. The leave is announced, which tells the cluster that no singleton or entity runs here.
 5. Stores and sockets close. The control listener is last, because peers take a refused connection
    to mean that this process runs nothing.
@@ -39,6 +39,7 @@ REPLY_POLL_S = 0.01
 PATHS_LOGGED_MAX = 100
 _NOT_STOPPED = "a singleton or a shard did not stop, so the leave was not announced"
 _CUT_SHORT = "the graceful shutdown timed out, so the leave was not announced"
+_NO_SUCCESSOR = "this node is leaving, and no other member took over"
 _NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
 
 Hook = Callable[[], Awaitable[None] | None]
@@ -124,6 +125,7 @@ class CoordinatedShutdown:
             async with asyncio.timeout(timeout_s) as limit:
                 if node is not None:
                     node.log.write("leaving", end.reason)
+                    node.gateway.leave(_NO_SUCCESSOR)
                     released = await self._stop_hosting(
                         node, begun + HOSTED_PART * timeout_s, limit
                     )
@@ -137,6 +139,7 @@ class CoordinatedShutdown:
                     self._leases.releases_at_close = False
                     end = Exit(exit_codes.BUG, _NOT_STOPPED)
                 elif forced is None and node is not None:
+                    await node.gateway.drained(begun + SENDING_PART * timeout_s)
                     on_timeout = Exit(0, _NOT_ACKNOWLEDGED)
                     await self._await_replies(node, begun + HOSTED_PART * timeout_s)
                     end = await self._announce_leave(node)
@@ -212,9 +215,8 @@ class CoordinatedShutdown:
         """Fail the asks that wait for a host, so that their actors can stop."""
 
         def fail() -> None:
-            why = "this node is leaving, and no other member took over"
-            node.proxies.fail_held(why)
-            node.regions.fail_held(why, besides=_coordinated_types(node))
+            node.proxies.fail_held(_NO_SUCCESSOR)
+            node.regions.fail_held(_NO_SUCCESSOR, besides=_coordinated_types(node))
 
         if _is_alone(node):
             fail()
@@ -289,6 +291,7 @@ async def close_resources(
     except BaseException as error:  # noqa: BLE001 - raised again once the sockets are closed
         interrupted = error
     if node is not None:
+        await node.gateway.close()
         await node.transport.flush(FLUSH_TIMEOUT_S)
         node.daemon.close()
         if node.discovery is not None:

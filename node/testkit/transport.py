@@ -16,6 +16,7 @@ from gossip.membership import NodeId
 from node.testkit.link import Link, PieceFrame
 from node.testkit.loop import SimLoop
 from node.testkit.network import SimNetwork
+from node.transport.client_links import AcceptClient
 from node.transport.interface import DataLink, Inbox, Lane, LinkMemory, LinkRecord
 from node.transport.outbox import ControlOutbox, DataOutbox
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
@@ -106,6 +107,9 @@ class SimTransport:
         early, self._before_open = self._before_open, []
         for link, frame in early:
             self._call_soon(self.receive, link, frame)
+
+    def serve_clients(self, accept: AcceptClient) -> None:
+        """Do nothing; clients use real sockets only."""
 
     def learn(
         self, peer: NodeId, data_port: int, protocol_max: int, public_key: bytes = b""

@@ -11,6 +11,7 @@ from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.serialization.shape_tables import ReceivedShapes
 from node.transport.chunking import Piece, Streams
+from node.transport.client_links import AcceptClient
 from node.transport.interning import Names
 
 if TYPE_CHECKING:
@@ -162,6 +163,9 @@ class Transport(Protocol):
 
         A second call changes only the identity, and closes the links that used the previous one.
         """
+
+    def serve_clients(self, accept: AcceptClient) -> None:
+        """Pass the connections of clients on both lanes to `accept`, after `bind`."""
 
     def learn(
         self, peer: NodeId, data_port: int, protocol_max: int, public_key: bytes = b""

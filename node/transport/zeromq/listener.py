@@ -1,4 +1,4 @@
-"""The receiving half of a lane: one bound, receive-only ROUTER socket.
+"""The receiving half of a lane: one bound ROUTER socket, which sends only to clients.
 
 The sender of a frame is the process named in its connection's Hello. Other frames are reported to
 `Inbox.frame_refused` with one of these reasons:
@@ -29,10 +29,12 @@ import zmq
 
 from gossip.membership import NodeId
 from node.addresses import endpoint
+from node.transport.client_links import CLIENT_HELLO, AcceptClient
 from node.transport.handshake import MAGIC, Hello, HelloRefusal, unpack_hello
 from node.transport.interface import Inbox, Lane, LinkMemory
 from node.transport.zeromq.auth import ZAP_DOMAIN
 from node.transport.zeromq.binding import listening_socket
+from node.transport.zeromq.client_table import CLIENT_OPTIONS, ClientTable
 from node.transport.zeromq.half_open import HandshakeTracker
 from node.transport.zeromq.limits import TransportLimits
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED, SocketMonitor
@@ -147,6 +149,7 @@ class Listener:
         self._socket: zmq.Socket[bytes] | None = None
         self._descriptor = -1
         self._monitor: SocketMonitor | None = None
+        self._clients: ClientTable | None = None
         self._listening: sockets.socket | None = None  # outlives libzmq's listeners; see `rekey`
         self._rekey_timer: asyncio.TimerHandle | None = None
         self._options: dict[int, int | bytes] = {}
@@ -161,7 +164,7 @@ class Listener:
         self._options = dict(options)
         socket = self._socket = self._context.socket(zmq.ROUTER)
         try:
-            for option, value in options.items():
+            for option, value in (options | CLIENT_OPTIONS).items():
                 socket.setsockopt(option, value)
             # With a domain libzmq turns away what does not speak ZMTP 3; without one it takes
             # any bytes (an HTTP request) for a peer of ZMTP 1 and keeps the connection.
@@ -223,6 +226,14 @@ class Listener:
         # The descriptor is edge-triggered and does not signal frames that arrived earlier.
         self._schedule()
 
+    def serve_clients(self, accept: AcceptClient, trusts: Callable[[bytes], bool] | None) -> None:
+        """Accept the connections of clients too; see `ClientTable`."""
+        assert self._socket is not None, "bind comes before serve_clients"
+        is_data_lane = self._lane is Lane.DATA
+        self._clients = ClientTable(
+            self._socket, accept, is_data_lane=is_data_lane, wake=self._schedule, trusts=trusts
+        )
+
     def rename(self, self_uid: int) -> None:
         """Adopt a new uid, and refuse the connections that are meant for the old one."""
         self._self_uid = self_uid
@@ -235,6 +246,8 @@ class Listener:
 
     def drop_distrusted(self) -> None:
         """Refuse and close the connections that `authorise` no longer accepts."""
+        if self._clients is not None:
+            self._clients.drop_distrusted()
         for routing_id, connection in list(self._introduced.items()):
             self._keep_if_trusted(routing_id, connection)
 
@@ -387,12 +400,18 @@ class Listener:
         known: _Connection | None,
         whole: zmq.Frame | None,
     ) -> None:
-        """Handle a Hello, an empty frame or a frame on an unaccepted connection."""
+        """Handle a Hello, a client's frame, an empty frame or a frame on an unaccepted connection."""
         if not frame:
             self._refuse("malformed", "an empty frame")
             return
         if known is not None:
             self._renew_credentials(routing_id, known, frame)
+            return
+        if self._clients is not None and self._clients.take(routing_id, frame):
+            return
+        if self._clients is not None and frame.startswith(CLIENT_HELLO):
+            source = self._source_of(whole)
+            self._clients.open(routing_id, frame, source.public_key, source.tcp)
             return
         refusal = self._refused.get(routing_id)
         if refusal is None:

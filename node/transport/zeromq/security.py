@@ -163,8 +163,12 @@ class Security:
         """Return whether the `KeyBook` decides about this key."""
         return not self._shared.keys or (self._book.trusts(key) and not self._shared.trusts(key))
 
+    def trusts(self, key: bytes) -> bool:
+        """Return whether a connection may be opened with this key."""
+        return self._shared.trusts(key) or self._book.trusts(key)
+
     def _is_trusted(self, lane: Lane, key: bytes, host: str) -> bool:
-        if self._shared.trusts(key) or self._book.trusts(key):
+        if self.trusts(key):
             return True
         if self._keys is None:
             assert self._cluster_key is not None

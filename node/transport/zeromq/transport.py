@@ -22,6 +22,7 @@ import zmq
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.errors import SettingsError
+from node.transport.client_links import AcceptClient
 from node.transport.handshake import Hello, pack_hello
 from node.transport.interface import DataLink, Inbox, Lane, LinkRecord
 from node.transport.outbox import FRAME_BYTES_TARGET, ControlOutbox, DataOutbox
@@ -248,6 +249,12 @@ class ZmqTransport:
             listener.open(self_id.uid, inbox)
         if self._security is not None:
             self._security.open(inbox)
+
+    def serve_clients(self, accept: AcceptClient) -> None:
+        """Pass the connections of clients on both lanes to `accept`. Call `bind` first."""
+        trusts = None if self._security is None else self._security.trusts
+        for listener in self._listeners.values():
+            listener.serve_clients(accept, trusts)
 
     def _link_options(self, lane: Lane, inbox: Inbox) -> dict[str, Any]:
         limits = self._limits
