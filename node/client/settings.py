@@ -40,8 +40,9 @@ class ClientSettings:
                 "(--seed) or the members' store=URL (--store)"
             )
         # A member's settings validate and normalize the values that both have.
-        checked = Settings(port=DEFAULT_PORT, **{name: getattr(self, name) for name in _SHARED})
-        for name in _SHARED:
+        given = {name: getattr(self, name) for name in _SHARED if getattr(self, name) is not None}
+        checked = Settings(port=DEFAULT_PORT, **given)
+        for name in given:
             object.__setattr__(self, name, getattr(checked, name))
         check_type("connect_timeout_s", self.connect_timeout_s, float)
         if not 0 < self.connect_timeout_s <= SECONDS_MAX:

@@ -29,7 +29,11 @@ class Cluster:
         live = [each for each in self.members if each.ready()[0]]
         joining = {"seeds": [address(live[0])]} if live else {"found": True}
         system = ActorSystem(**{"port": 0, **({} if "store" in settings else joining), **settings})
-        await system.open(before_join=lambda: setup(system))
+
+        def before_join():
+            setup(system)
+
+        await system.open(before_join=before_join)
         self.stack.push_async_callback(system.leave)
         self.members.append(system)
         for each in (system, *live):
