@@ -34,9 +34,9 @@ if TYPE_CHECKING:
         StopCause,
         StopReason,
     )
-    from node.embedding import embed, terminate_process
     from node.client.api import Client
     from node.client.blocking import BlockingClient
+    from node.embedding import embed, terminate_process
     from node.entities.api import Entities
     from node.entities.ref import EntityRef
     from node.entity_stores.store import EntityStore

@@ -1,7 +1,7 @@
 """Time sequential asks to actors on another process, from a member and from clients.
 
 This process is a member that hosts nothing, and it is the clients' only seed, so they have to find
-the host themselves. The callers take turns in each round, and each ratio compares one round's medians.
+the host themselves. The callers take turns, and each ratio compares the medians of one round.
 """
 
 from __future__ import annotations
@@ -67,7 +67,11 @@ def run(arguments: argparse.Namespace) -> int:
                 metric = Metric(f"{subject} ask, {caller} / member", "×", target=target)
                 rows.append(metric.row(ratios, rounds))
     for row in rows:
-        verdict = "" if row.target is None else f"  target {row.target:g}: {'met' if row.met else 'missed'}"
+        verdict = (
+            ""
+            if row.target is None
+            else f"  target {row.target:g}: {'met' if row.met else 'missed'}"
+        )
         print(f"{row.metric:<42}{row.median:8.2f} {row.unit}{verdict}")
     return publish(arguments.json, "client", {"rounds": rounds, "asks": asks}, rows)
 

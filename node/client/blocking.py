@@ -231,6 +231,10 @@ class BlockingEntities(Generic[M]):
         """Send a message to the entity whose id it contains."""
         self[entity_id_of(message)].tell(message)
 
+    def send(self, message: M, timeout_s: float | None = None) -> None:
+        """Send a message as `tell` does, with backpressure."""
+        self[entity_id_of(message)].send(message, timeout_s)
+
     def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
         """Ask the entity whose id the message contains."""
         return self[entity_id_of(message)].ask(message, timeout_s)

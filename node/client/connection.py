@@ -71,7 +71,9 @@ class Connection:
         self._clock = clock
         self._loop = sockets.loop
         self._socket = socket = ClientSocket(sockets, self._receive, self.end)
-        self._writer = protocol.RecordWriter(self._loop, lambda data: socket.send(CLIENT_DATA + data))
+        self._writer = protocol.RecordWriter(
+            self._loop, lambda data: socket.send(CLIENT_DATA + data)
+        )
         self._reader = protocol.RecordReader(COUNT_MAX)
         self._unconfirmed: deque[Request] = deque()
         self._confirmed_count = 0
@@ -82,7 +84,9 @@ class Connection:
         self._going_why = ""
         self._is_closed = False
 
-    def open(self, number: str, port: int, keys: DialKeys | None, cluster_name: str, uid: int) -> None:
+    def open(
+        self, number: str, port: int, keys: DialKeys | None, cluster_name: str, uid: int
+    ) -> None:
         """Connect to a numeric address, and send the hello."""
         if not self._is_closed:
             self._socket.connect(number, port, keys)

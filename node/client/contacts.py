@@ -382,7 +382,11 @@ class Contacts:
 
     def _is_superfluous(self, contact: Contact, now: float) -> bool:
         """An unused connection to a seed is superfluous if a better one serves all its kinds."""
-        if contact.was_used or contact.directory is None or self._direct.get(contact.uid) is contact:
+        if (
+            contact.was_used
+            or contact.directory is None
+            or self._direct.get(contact.uid) is contact
+        ):
             return False
         kinds = contact.directory.served.keys()
         return any(

@@ -386,7 +386,6 @@ class Dispatcher:
     def _fail(self, request: Request, error: TenureError) -> None:
         if request.ask is None:
             self.dequeue(request)
-            self._runtime.count("dead letters: not_sent")
             self._runtime.log("a tell was dropped", request.kind, why=str(error))
         else:
             self.forget(request.ask)
@@ -394,5 +393,4 @@ class Dispatcher:
 
     def _report_tells(self, count: int, why: str) -> None:
         if count:
-            self._runtime.count("unconfirmed tells", count)
             logger.warning("tells may have been lost", extra={"count": count, "why": why})

@@ -63,8 +63,8 @@ class ClientRef(ActorRef[M_contra]):
         CHECKS[type(message)](message)
         pending = LocalAsk(runtime.loop.create_future(), NO_REPLY, self, timeout_s or 0.0)
         if timeout_s is not None:
-            now = runtime.ask_timers.add(pending, timeout_s + SEND_REPORT_S)
-            pending.life_s, pending.late_at = timeout_s, now + timeout_s / 2
+            runtime.ask_timers.add(pending, timeout_s + SEND_REPORT_S)
+            pending.life_s = timeout_s
         try:
             self._dispatcher.submit(Delivery(message, sender, pending, self.path), is_tell=True)
             await pending.future
@@ -91,6 +91,10 @@ class ClientEntities(Generic[M]):
     def tell(self, message: M) -> None:
         """Send a message to the entity whose id it contains."""
         self[entity_id_of(message)].tell(message)
+
+    async def send(self, message: M, timeout_s: float | None = None) -> None:
+        """Send a message as `tell` does, with backpressure."""
+        await self[entity_id_of(message)].send(message, None, timeout_s)
 
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:
         """Ask the entity whose id the message contains."""

@@ -237,7 +237,8 @@ class Session:
 
     def _begin(self, ask: ClientAsk, timeout_s: float, extras: object) -> None:
         now = self._runtime.ask_timers.add(ask, timeout_s * EXPLAIN_PART)
-        ask.timeout_s, ask.life_s, ask.late_at = timeout_s, timeout_s, now + timeout_s / 2
+        ask.timeout_s = ask.life_s = timeout_s
+        ask.late_at = now + timeout_s * self._runtime.backlogs.late_part
         trace = extras.get(TRACE) if type(extras) is dict else None
         if type(trace) is bytes and len(trace) <= TRACE_BYTES_MAX:
             ask.trace = trace
@@ -263,7 +264,9 @@ class Session:
 
     def _unreadable(self, envelope: Envelope, error: MessageError) -> None:
         runtime, path = self._runtime, envelope.path
-        runtime.log("cannot read a client's message", path, type=envelope.tag[:200], error=str(error))
+        runtime.log(
+            "cannot read a client's message", path, type=envelope.tag[:200], error=str(error)
+        )
         content = Unreadable(envelope.tag, envelope.body)
         runtime.dead_letter(Delivery(content, None, None, path), path, Why.UNREADABLE)
         if envelope.corr:

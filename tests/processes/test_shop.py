@@ -79,7 +79,9 @@ def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_pa
 
         def wait_for_orders():
             goal = len(orders) + 12
-            members.wait("orders", lambda: len(orders) >= goal or any(b.done() for b in buyers), 200)
+            members.wait(
+                "orders", lambda: len(orders) >= goal or any(b.done() for b in buyers), 200
+            )
 
         wait_for_orders()
         members.host_of("scheduler").signal(signal.SIGKILL)
@@ -100,7 +102,9 @@ def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_pa
         http.close()
 
     with closing(sqlite3.connect(tmp_path / "gateway.db")) as gateway:
-        assert sorted(key for (key,) in gateway.execute("SELECT key FROM payments")) == sorted(orders)
+        assert sorted(key for (key,) in gateway.execute("SELECT key FROM payments")) == sorted(
+            orders
+        )
     log = uvicorn.log()
     assert (log.count("startup complete"), log.count("shutdown complete")) == (3, 3)
     assert "Traceback" not in log

@@ -62,9 +62,7 @@ class ClientSocket:
     def connect(self, number: str, port: int, keys: DialKeys | None) -> None:
         """Start connecting to a numeric address. Frames can be sent at once."""
         self._own_key = b"" if keys is None else keys.own.public
-        wire = self._wire = self._sockets.dialer.connect(
-            number, port, keys, False, self._on_event
-        )
+        wire = self._wire = self._sockets.dialer.connect(number, port, keys, False, self._on_event)
         if wire is None:
             self._loop.call_soon(self._ended, "no socket could be opened", False)
         else:

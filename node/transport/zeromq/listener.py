@@ -400,7 +400,7 @@ class Listener:
         known: _Connection | None,
         whole: zmq.Frame | None,
     ) -> None:
-        """Handle a Hello, a client's frame, an empty frame or a frame on an unaccepted connection."""
+        """Handle a Hello, an empty frame, or a frame of a client or an unaccepted connection."""
         if not frame:
             self._refuse("malformed", "an empty frame")
             return

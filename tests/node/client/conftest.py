@@ -2,6 +2,8 @@
 
 import pytest
 
+from bench.harness.ports import free_port
+from node.client import contacts
 from tests.node.client.support import Cluster
 
 
@@ -15,9 +17,6 @@ async def cluster():
 @pytest.fixture
 def hidden_data_ports(monkeypatch):
     """Members advertise a data port that refuses connections, as seen from behind a balancer."""
-    from bench.harness.ports import free_port
-    from node.client import contacts
-
     port = free_port()
     monkeypatch.setattr(
         contacts, "_target", lambda m: contacts.Target("127.0.0.1", port, m.id.uid, m.public_key)

@@ -62,7 +62,7 @@ def gateway(system):
 
 
 class Balancer:
-    """Forwards each connection to the next loopback port. While `flowing` is clear, nothing moves."""
+    """Forwards each connection to the next loopback port. Clear `flowing` to stall it."""
 
     def __init__(self, ports):
         self.flowing = asyncio.Event()

@@ -15,7 +15,7 @@ from tests.node.client.app import Add, Echo, Note, Notes, Where
 from tests.node.client.support import LONG_S, address, gateway, until
 
 
-class Declined(DomainError, name="till.declined"):
+class DeclinedError(DomainError, name="till.declined"):
     missing: int
 
 
@@ -27,7 +27,7 @@ class Pay(Ask[None]):
 class Strict(app.Till):
     @on(Pay)
     def pay(self, msg):
-        raise Declined(msg.cents - self.total)
+        raise DeclinedError(msg.cents - self.total)
 
 
 @message("ledger.book", idempotency_key="key")
@@ -80,7 +80,7 @@ async def test_errors_are_those_of_a_member(cluster, hidden_data_ports, hops):
         seed = await cluster.member(lambda system: app.setup(system, Strict))
     counter = (await cluster.client(seed)).singleton("counter")
     await counter.ask(Add(5), LONG_S)
-    with pytest.raises(Declined) as declined:
+    with pytest.raises(DeclinedError) as declined:
         await counter.ask(Pay(7), LONG_S)
     assert declined.value.missing == 2
     assert await counter.ask(Add(0), LONG_S) == 5
@@ -88,9 +88,9 @@ async def test_errors_are_those_of_a_member(cluster, hidden_data_ports, hops):
         await counter.ask(app.Unhandled(), LONG_S)
     with pytest.raises(node.ActorFailedError, match="ZeroDivisionError: on purpose"):
         await counter.ask(app.Crash(), LONG_S)
-    with pytest.raises(node.ActorFailedError, match="MessageError.*expected int"):
+    with pytest.raises(node.ActorFailedError, match=r"MessageError.*expected int"):
         await counter.ask(app.Lie(), LONG_S)
-    with pytest.raises(node.AskTimeoutError, match="singleton counter within 0.2 s"):
+    with pytest.raises(node.AskTimeoutError, match=r"singleton counter within 0\.2 s"):
         await counter.ask(app.Wait(1.0), 0.2)
     await until(lambda: gateway(seed).ask_count == 0)
 

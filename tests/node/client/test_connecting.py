@@ -8,7 +8,7 @@ import node
 from bench.harness.ports import free_port
 from node import BlockingClient, Client
 from node.transport import cluster_key, keys
-from tests.node.client.app import Add, Where
+from tests.node.client.app import Add, KeyedWhere, Where
 from tests.node.client.support import LONG_S, address, gateway, until
 
 
@@ -57,7 +57,7 @@ def test_a_client_reads_a_members_configuration(tmp_path, monkeypatch):
 
 async def test_a_wrong_cluster_name_fails_without_waiting_for_the_timeout(cluster):
     member = await cluster.member(cluster_name="shop")
-    with pytest.raises(node.ConnectError, match="'tenure': .*set cluster_name='shop'"):
+    with pytest.raises(node.ConnectError, match=r"'tenure': .*set cluster_name='shop'"):
         await cluster.client(member)
     await until(lambda: gateway(member).session_count == 0)
 
@@ -65,7 +65,7 @@ async def test_a_wrong_cluster_name_fails_without_waiting_for_the_timeout(cluste
 async def test_dead_seeds_are_named_and_skipped(cluster):
     dead = [f"127.0.0.1:{free_port()}" for _ in range(3)]
     assert await refusal(dead[0]) == f"{dead[0]}: it does not accept connections"
-    with pytest.raises(node.ConnectError, match="within 0.1 s"):
+    with pytest.raises(node.ConnectError, match=r"within 0\.1 s"):
         await cluster.client(*dead, connect_timeout_s=0.1)
     client = await cluster.client(*dead, await cluster.member())
     assert await client.singleton("counter").ask(Add(1), LONG_S) == 1
@@ -117,8 +117,6 @@ async def test_a_cluster_key_admits_only_its_holders_and_can_be_rotated(cluster,
     late = await cluster.client(member, cluster_key=wrong)
     path.write_text(f"{new.secret}\n")
     await until(lambda: not security.trusts(old.pair.public))
-    from tests.node.client.app import KeyedWhere
-
     for each in (client, late):
         assert await each.singleton("counter").ask(KeyedWhere("k"), LONG_S) == address(member)
 

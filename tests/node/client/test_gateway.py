@@ -11,6 +11,7 @@ import zmq
 import zmq.asyncio
 
 import node
+from bench.harness.ports import free_ports
 from node.client import gateway as gateway_module
 from node.client import protocol
 from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO
@@ -149,8 +150,6 @@ async def test_the_leave_of_the_only_connected_member_fails_no_ask(cluster):
 @pytest.mark.slow
 @pytest.mark.parametrize("is_hidden", [False, True], ids=["direct", "behind a balancer"])
 async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
-    from bench.harness.ports import free_ports
-
     ports = free_ports(3)
     members = [await cluster.member(port=port) for port in ports]
     if is_hidden:

@@ -79,9 +79,7 @@ def test_every_form_is_read_back():
         *({1: Size.SMALL}, {"p": [Point(1.0)]}, Cash("7"), {"opens": day}, Model(count=1)),
         {"a": [1, None]},
     )
-    packed = msgpack.unpackb(
-        msgpack.packb(schema_of(Everything).pack(sent)), strict_map_key=False
-    )
+    packed = msgpack.unpackb(msgpack.packb(schema_of(Everything).pack(sent)), strict_map_key=False)
     text = json.dumps(json_form(Shape(SHAPES[Everything]), packed))
     assert message_from_json("json.everything", text) == sent
     assert message_from_json("json.everything", '{"size": "l"}') == Everything(size=Size.LARGE)
