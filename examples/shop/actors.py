@@ -112,7 +112,7 @@ class Cart(PersistentActor[CartState]):
                 state.orders += 1
 
     @on(GetCart)
-    def contents(self, _request: GetCart | AddItem) -> Contents:
+    def contents(self, _request: GetCart) -> Contents:
         """Return the items and their total."""
         return Contents(self.state.items, self.state.cents)
 
@@ -122,7 +122,7 @@ class Cart(PersistentActor[CartState]):
         if request.item not in PRICES:
             raise UnknownItemError(request.item)
         self.persist(ItemAdded(request.item, request.count, request.count * PRICES[request.item]))
-        return self.contents(request)
+        return Contents(self.state.items, self.state.cents)
 
     @on(CheckOut)
     def check_out(self, _request: CheckOut) -> Order:

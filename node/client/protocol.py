@@ -29,7 +29,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 
-from node.errors import AskTimeoutError, LinkFullError, MessageError, SendTimeoutError
+from node.errors import LinkFullError, MessageError, SendTimeoutError
 from node.serialization.messages import Ask, message
 
 VERSION = 1
@@ -38,7 +38,7 @@ FRAME_BYTES = 64 * 1024
 REQUEST, PING, BYE = 1, 2, 3
 WELCOME, REFUSED, DIRECTORY, PONG, REPLY, FAILED, WAITING, RETURNED, GOING = range(16, 25)
 
-LOCAL_ERRORS = {cls.__name__: cls for cls in (AskTimeoutError, LinkFullError, SendTimeoutError)}
+LOCAL_ERRORS = {cls.__name__: cls for cls in (LinkFullError, SendTimeoutError)}
 """The errors that only the sending member raises, so that the data lane has no code for them."""
 
 

@@ -44,7 +44,7 @@ asyncio.run(main())
 
 
 def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
-    started = members.start_three(app=APP, arguments=["--protection", "downing"])
+    started = members.start_three(app=APP, arguments=["--hand-over-timeout-s", "2"])
     members.wait_all_up(started)
     host = members.host_of("counter")
     with BlockingClient(seeds=[host.address], connect_timeout_s=LONG_S) as client:
@@ -55,10 +55,6 @@ def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
         host.signal(signal.SIGKILL)
         second = counter.ask(KeyedWhere("2"), LONG_S)
         assert second == members.host_of("counter", but=[host]).address
-        fourth = members.start(
-            "d", port=host.port, seeds=[second], app=APP, arguments=["--protection", "downing"]
-        )
-        members.wait("d is up", lambda: len(fourth.up_members()) == 3, LONG_S)
         next(each for each in others if each.address == second).signal(signal.SIGSTOP)
         assert counter.ask(KeyedWhere("3"), LONG_S) != second
 

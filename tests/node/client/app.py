@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
+import node
 from node import Actor, ActorRef, Ask, message, on
 
 
@@ -19,7 +20,7 @@ class Where(Ask[str]):
     pass
 
 
-@message("till.keyed-where", idempotency_key="key")
+@message("till.keyed-where", **({"idempotency_key": "key"} if hasattr(node, "Client") else {}))
 class KeyedWhere(Ask[str]):
     key: str
 
