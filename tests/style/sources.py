@@ -23,6 +23,7 @@ PURE = (
     ),
     "sharding",
     "singleton",
+    "node/client/contacts.py",
     "node/control/core.py",
     "node/discovery/machine.py",
     "node/discovery/record.py",
