@@ -28,7 +28,7 @@ INTERNAL = {
         "silence",
         "target",
     },
-    ActorSystem: {"daemon", "runtime"},
+    ActorSystem: {"daemon", "monitor", "reporter", "runtime"},
     Cluster: {"ended", "view_changed"},
     Context: set(),
     Entities: set(),

@@ -44,9 +44,9 @@ def scraped(tmp_path_factory):
 
 @pytest.mark.slow
 def test_gauges_and_their_labels_match_a_real_member(scraped):
-    rows = re.findall(r"(?m)^\| `(tenure_\w+)` \|(?: `(\w+)`)? \|", part("Metrics"))
-    assert dict(rows) == {
-        name: family["samples"][0].partition(" ")[2]
+    rows = re.findall(r"(?m)^\| `(tenure_\w+)` \|([^|]+)\|", part("Metrics"))
+    assert {name: set(re.findall(r"\w+", labels)) for name, labels in rows} == {
+        name: set(family["samples"][0].split()[1:]) - {"le"}
         for name, family in scraped.items()
         if family["type"] != "counter"
     }

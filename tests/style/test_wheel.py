@@ -49,6 +49,9 @@ def test_wheel_contains_only_the_six_packages_and_the_licence(wheel: Path) -> No
         for path in (ROOT / package).rglob("*.py")
     }
     assert modules == sources
+    page = {str(path.relative_to(ROOT)) for path in (ROOT / "node/management/static").iterdir()}
+    assert page
+    assert page <= set(names)
 
 
 def test_wheel_installs_and_runs_outside_the_checkout(wheel: Path, tmp_path: Path) -> None:
