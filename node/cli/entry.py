@@ -14,7 +14,15 @@ from dataclasses import replace
 from node.cli.admin import COMMANDS, run_command
 from node.cli.keygen import KEYGEN, make_keys
 from node.cli.member import loop_factory, run_process
-from node.cli.parser import ASK, JOURNAL, SIMULATE, member_parser, unknown_command, unknown_flag
+from node.cli.parser import (
+    ASK,
+    DEMO,
+    JOURNAL,
+    SIMULATE,
+    member_parser,
+    unknown_command,
+    unknown_flag,
+)
 from node.cli.usage import fail
 from node.errors import SettingsError
 from node.exit_codes import (
@@ -36,6 +44,10 @@ def main(argv: Sequence[str] | None = None) -> int:
         from node.cli.ask import main as ask
 
         return ask(arguments[1:], os.environ)
+    if arguments and arguments[0] == DEMO:
+        from node.cli.demo import main as demo
+
+        return demo(arguments[1:])
     if arguments and arguments[0] == JOURNAL:
         from node.cli.journal import main as journal
 

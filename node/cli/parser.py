@@ -20,6 +20,8 @@ from node.settings.model import DEFAULT_PORT, nearest, setting_types
 PROCESSES_FLAG, NO_RESTART_FLAG = "--processes", "--no-restart"
 ASK = "ask"
 ASK_TEXT = "send a JSON message to a singleton or an entity, and print the reply"
+DEMO = "demo"
+DEMO_TEXT = "run a small cluster on this host and show a failover"
 JOURNAL = "journal"
 JOURNAL_TEXT = "list, print or erase the streams of persistent actors"
 SIMULATE = "simulate"
@@ -116,6 +118,7 @@ def member_parser() -> argparse.ArgumentParser:
     texts = {
         **{name: text for name, (_, text) in COMMANDS.items()},
         ASK: ASK_TEXT,
+        DEMO: DEMO_TEXT,
         JOURNAL: JOURNAL_TEXT,
         KEYGEN: KEYGEN_TEXT,
         SIMULATE: SIMULATE_TEXT,
@@ -186,7 +189,7 @@ def without_own_flags(arguments: Sequence[str]) -> list[str]:
 
 def unknown_command(word: str) -> int:
     """Report the error and return the exit code."""
-    known = [*COMMANDS, ASK, JOURNAL, KEYGEN, SIMULATE]
+    known = [*COMMANDS, ASK, DEMO, JOURNAL, KEYGEN, SIMULATE]
     guess = nearest(word, known)
     hint = f"did you mean {guess}?" if guess else f"expected one of {', '.join(known)}"
     return fail(f"unknown command {word!r}: {hint}", USAGE)

@@ -3,14 +3,20 @@
 from __future__ import annotations
 
 import os
+import re
+import signal
 import subprocess
 import sys
 import sysconfig
 import zipfile
+from itertools import takewhile
 from pathlib import Path
 
+import httpx
 import pytest
 
+from bench.harness.ports import ports_in_a_row
+from lease.version import VERSION
 from tests.style.sources import ROOT, WHEEL_PACKAGES
 
 
@@ -63,6 +69,27 @@ def test_wheel_installs_and_runs_outside_the_checkout(wheel: Path, tmp_path: Pat
     ).strip()
     Path(site_packages, "lent.pth").write_text(sysconfig.get_path("purelib") + "\n")
     assert_runs(python, tmp_path)
+    assert_demo_runs(python.with_name("tenure"), tmp_path)
+
+
+def assert_demo_runs(tenure: Path, cwd: Path) -> None:
+    """The demo fails over, keeps its dashboard up, and stops its members when interrupted."""
+    command = [tenure, "demo", "--keep", "--port", str(ports_in_a_row(6)[0])]
+    with subprocess.Popen(command, cwd=cwd, stdout=subprocess.PIPE, text=True) as demo:
+        try:
+            shown = "".join(takewhile(lambda line: "Dashboard" not in line, demo.stdout))
+            assert "No number was lost or repeated" in shown
+            running = next(line for line in demo.stdout if "kill -9" in line)
+            port, pid = map(int, re.search(r":(\d+)\. .* (\d+)$", running).groups())
+            assert f"kill -9 {pid})" not in shown
+            page = httpx.get(f"http://127.0.0.1:{port + 3}/", timeout=60, trust_env=False)
+            assert "<html" in page.text
+        finally:
+            demo.send_signal(signal.SIGINT)
+            demo.communicate(timeout=120)
+    assert demo.returncode == 0
+    with pytest.raises(ProcessLookupError):
+        os.kill(pid, 0)
 
 
 @pytest.mark.long
@@ -89,4 +116,6 @@ def assert_runs(python: Path, cwd: Path) -> None:
     where = run(python, "-c", "import node; print(node.__file__)", cwd=cwd)
     assert where.startswith(str(cwd / "venv"))
     assert "--seed" in run(python, "-m", "node", "--help", cwd=cwd)
+    for package in ("node", "lease"):
+        assert run(python, "-m", package, "--version", cwd=cwd) == f"tenure {VERSION}\n"
     assert "--seed" in run(python.with_name("tenure"), "--help", cwd=cwd)

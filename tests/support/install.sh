@@ -3,7 +3,7 @@
 #
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), helm, docker-compose, postgresql,
-#         pgbouncer, iproute2, tini, systemd-analyze, chromium, promtool, python3.13
+#         pgbouncer, iproute2, tini, systemd-analyze, chromium, promtool, python3.12 to python3.14
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -11,7 +11,7 @@
 set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
-known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.13'
+known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.12 python3.13 python3.14'
 known+=' chromium promtool'
 
 fail() {
@@ -26,10 +26,10 @@ candidates() {
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     iproute2) command -v ip ;;
     tini | systemd-analyze | chromium) command -v "$1" ;;
-    python3.13)
-      command -v python3.13 || true
-      compgen -G "${PYENV_ROOT:-$HOME/.pyenv}/versions/3.13.*/bin/python3.13" || true
-      echo "$programs/python3.13/bin/python3.13"
+    python3.*)
+      command -v "$1" || true
+      compgen -G "${PYENV_ROOT:-$HOME/.pyenv}/versions/${1#python}.*/bin/$1" || true
+      echo "$programs/$1/bin/$1"
       ;;
   esac
 }
@@ -38,7 +38,7 @@ locate() {
   local path
   while read -r path; do
     # A pyenv shim is on PATH even when its version is not selected, and then fails to run.
-    if [ -x "$path" ] && { [ "$1" != python3.13 ] || "$path" -c 'import ensurepip' 2>/dev/null; }; then
+    if [ -x "$path" ] && { [[ $1 != python3.* ]] || "$path" -c 'import ensurepip' 2>/dev/null; }; then
       echo "$path"
       return 0
     fi
@@ -84,7 +84,7 @@ install() {
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
     promtool) unpack_promtool ;;
-    python3.13) from_conda_forge python3.13 'python=3.13' ;;
+    python3.*) from_conda_forge "$1" "python=${1#python}" ;;
     postgresql | pgbouncer | iproute2 | tini | chromium) from_debian "$1" ;;
   esac
 }
