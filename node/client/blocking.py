@@ -14,6 +14,7 @@ from typing import Any, Generic, Self, TypeVar
 
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
+from node.actors.tracer import Tracer
 from node.client.api import Client
 from node.client.directory import SINGLETON
 from node.client.refs import entity_id_of, entity_path
@@ -35,7 +36,7 @@ class _Worker:
     def __init__(self, settings: ClientSettings) -> None:
         self.client = Client(**dataclasses.asdict(settings))
         self._pid = os.getpid()
-        self._lock = threading.Lock()  # orders the last call before the loop's end
+        self._lock = threading.RLock()  # orders the last call before the loop's end
         self._is_stopped = False
         # Not uvloop, even if it is the policy's: its fork handlers act on the parent's loop.
         self._loop = asyncio.SelectorEventLoop()
@@ -95,8 +96,9 @@ class BlockingClient:
 
     def __init__(self, **settings: Any) -> None:
         self.settings = client_settings(settings)
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()  # a signal handler may close the client
         self._worker: _Worker | None = None
+        self._tracer: Tracer | None = None  # inherited from the parent of a fork
         self._is_closed = False
         _clients.add(self)
 
@@ -173,15 +175,17 @@ class BlockingClient:
                 except BaseException:
                     worker.stop()
                     raise
+                worker.client.runtime.tracer = self._tracer
                 weakref.finalize(self, worker.stop)  # also runs at exit
                 self._worker = worker
             return self._worker
 
     def forked(self) -> None:
         """Start afresh in a forked child. For internal use."""
-        # The parent's loop and sockets must never be finalized here.
-        _inherited.append(self._worker)
-        self._lock, self._worker = threading.Lock(), None
+        if self._worker is not None:
+            self._tracer = self._worker.client.runtime.tracer
+            _inherited.append(self._worker)  # its loop and sockets must never be finalized here
+        self._lock, self._worker = threading.RLock(), None
 
 
 class BlockingRef(Generic[M_contra]):
@@ -246,6 +250,6 @@ def _after_fork() -> None:
 
 
 _clients: weakref.WeakSet[BlockingClient] = weakref.WeakSet()
-_inherited: list[_Worker | None] = []
+_inherited: list[_Worker] = []
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_after_fork)

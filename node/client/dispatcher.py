@@ -220,17 +220,16 @@ class Dispatcher:
     def submit(self, delivery: Delivery, *, is_tell: bool) -> None:
         """Send or queue a message. A tell that has an asker is a `send`.
 
-        Raises `MessageError`, `LinkFullError`, or `DeadActorError` if the client is closed.
+        Raises `MessageError`. If the client is closed or its queue is full, an ask fails and a tell
+        raises.
         """
         path, ask = delivery.path, delivery.asker
         assert ask is None or isinstance(ask, LocalAsk)
-        if self._is_closed:
-            raise DeadActorError(f"{path}: this client is closed")
-        if self._queued_bytes >= self._settings.pending_bytes_max:
-            raise LinkFullError(
-                f"{path}: this client has queued {self._queued_bytes} bytes, so the message was "
-                "not sent; send less, or use `await ref.send(…)` for backpressure"
-            )
+        if self._is_closed or self._queued_bytes >= self._settings.pending_bytes_max:
+            if ask is None:
+                raise self._refusal(path)
+            ask.fail(self._refusal(path))  # a timer may be repeating it, and must not get an error
+            return
         number, now = next(self._numbers), self._clock()
         kind = Kind.TELL if is_tell else Kind.ASK
         payload = encode_request(self.codec, kind, delivery, 0 if ask is None else number)
@@ -243,6 +242,14 @@ class Dispatcher:
             self._enqueue(request, self._unrouted.setdefault(request.kind, {}))
             if request.kind not in self._reported:
                 self._route_waiting()
+
+    def _refusal(self, path: str) -> TenureError:
+        if self._is_closed:
+            return DeadActorError(f"{path}: this client is closed")
+        return LinkFullError(
+            f"{path}: this client has queued {self._queued_bytes} bytes, so the message was not "
+            "sent; send less, or wait for each message with `ask` or `send`"
+        )
 
     def _route(self, request: Request, now: float) -> bool:
         """Give a request to a connection, or return False if there is none for it."""

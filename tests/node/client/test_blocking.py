@@ -17,6 +17,7 @@ from node import BlockingClient
 from node.cli import entry
 from tests.node.client.app import Add, Crash, Wait
 from tests.node.client.support import LONG_S, address, gateway, until
+from tests.node.management.test_tracing import Recorder
 
 FORKING = """
 import os, sys
@@ -105,6 +106,23 @@ async def test_forked_children_connect_themselves_and_exit_delivers_tells(cluste
     counter = member.cluster.singleton.start_proxy(type_name="counter")
     assert await counter.ask(Add(0), LONG_S) == 1223
     await until(lambda: gateway(member).session_count == 0)
+
+
+async def test_a_trace_continues_from_a_thread_through_a_forwarding_member(
+    cluster, hidden_data_ports
+):
+    recorder = Recorder()
+    node.enable_tracing(await cluster.member(), recorder.provider)
+    client = BlockingClient(seeds=[address(await cluster.member())])
+    node.enable_tracing(client, recorder.provider)
+
+    def request():
+        with recorder.provider.get_tracer("web").start_as_current_span("request"):
+            client.singleton("counter").ask(Add(1), LONG_S)
+        client.close()
+
+    await asyncio.to_thread(request)
+    assert recorder.ancestry("handle till.add") == ["request", "ask till.add", "handle till.add"]
 
 
 async def test_the_ask_command_sends_and_prints_json(cluster, capsys):

@@ -10,6 +10,7 @@ import pytest
 import node
 from bench.harness.ports import free_port
 from node import ActorRef, Ask, Client, DomainError, PersistentActor, message, on
+from node.actors import retrying
 from tests.node.client import app
 from tests.node.client.app import Add, Echo, Note, Notes, Where
 from tests.node.client.support import LONG_S, address, gateway, until
@@ -218,11 +219,22 @@ async def test_calls_wait_for_a_cluster_that_starts_later(cluster):
         await counter.ask(Add(100), 0.05)
     counter.tell(Add(1))
     counter.tell(Echo(bytes(70_000)))
-    with pytest.raises(node.LinkFullError, match="backpressure"):
+    with pytest.raises(node.LinkFullError, match="send less"):
         counter.tell(Add(10))
     await cluster.member(port=port)
     await client.connected()
     assert await counter.ask(Add(0), LONG_S) == 1
+
+
+async def test_a_full_queue_fails_the_copy_of_a_keyed_ask_and_no_other_timeout(cluster, monkeypatch):
+    monkeypatch.setattr(retrying, "SILENCE_S", 0.0)
+    client = Client(seeds=[f"127.0.0.1:{free_port()}"], pending_bytes_max=65_536)
+    await client.open(wait=False)
+    cluster.stack.push_async_callback(client.close)
+    counter = client.singleton("counter")
+    asks = counter.ask(Where(), 0.5), counter.ask(app.KeyedWhere("k" * 70_000), LONG_S)
+    errors = await asyncio.gather(*asks, return_exceptions=True)
+    assert list(map(type, errors)) == [node.AskTimeoutError, node.LinkFullError]
 
 
 async def test_a_type_that_only_some_members_run_is_found(cluster):
