@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bench.failover.rounds import LEVEL_PAUSE_TTL_S, OUTAGE_TTLS, PAUSES
+from downing.settings import DowningSettings
 from lease.machine import LOOK_TIMEOUT_MAX_S
 from singleton.machine import HEARSAY_S
 
@@ -40,7 +41,11 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
             return 0.0, w.steps_s + 0.45
         case "crash-unproven":
             # The port refuses connections, which the others may notice at once.
-            return _replaced_s(level, w, (0.0, w.detection_s[1]), ttl_counts=level == "lease")
+            # They then wait only for its last grant, which may be one ping older than the crash.
+            timings = DowningSettings(down_after_s=w.down_after_s, contact_s=w.contact_s)
+            saved_s = w.down_after_s - timings.quiet_needed_s + timings.ping_interval_s
+            detection_s = (0.0 if level == "none" else -saved_s, w.detection_s[1])
+            return _replaced_s(level, w, detection_s, ttl_counts=level == "lease")
         case "pause" | "pause-mid" | "pause-short":
             pause_s = PAUSES[fault] * (w.ttl_s if leased else LEVEL_PAUSE_TTL_S)
             least_s, most_s = _replaced_s(level, w, w.detection_s, ttl_counts=leased)

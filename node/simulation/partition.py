@@ -25,7 +25,7 @@ from downing.view import counted
 from gossip.membership import MembershipView, Status
 from lease import Lease
 from node.actors.ref import ActorRef
-from node.errors import TenureError
+from node.errors import MemberEndedError, TenureError
 from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED
 from node.settings.model import Settings
 from node.simulation.scenarios import KINDS, ONE_HOST_KINDS, SCENARIOS, inject_store_faults
@@ -492,7 +492,7 @@ class PartitionWorld(World):
         address = self[name].address
 
         async def down(system: ActorSystem) -> None:
-            with contextlib.suppress(TimeoutError, LookupError):
+            with contextlib.suppress(TimeoutError, LookupError, MemberEndedError):
                 await system.cluster.down(address, timeout_s=40.0)
 
         self.try_call(by, down)

@@ -110,7 +110,7 @@ def test_predicted_gaps_with_default_settings() -> None:
     assert unavailable_s("none", "pause", w) == pytest.approx((12.0, 14.15))
     assert unavailable_s("downing", "pause", w) == pytest.approx((7.0, 9.15))
     assert unavailable_s("lease", "pause-short", w) == pytest.approx((7.5, 15.65))
-    assert unavailable_s("lease+guard", "crash-unproven", w) == pytest.approx((5.0, 9.15))
+    assert unavailable_s("lease+guard", "crash-unproven", w) == pytest.approx((4.294, 9.15))
     assert unavailable_s("none", "blocked", w) is None
 
 
