@@ -9,6 +9,7 @@ import sys
 import threading
 
 import pytest
+from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 import node
 from bench.harness.ports import free_port
@@ -17,7 +18,7 @@ from node import BlockingClient
 from node.cli import entry
 from tests.node.client.app import Add, Crash, Wait
 from tests.node.client.support import LONG_S, address, gateway, until
-from tests.node.management.test_tracing import Recorder
+from tests.node.management.test_tracing import HEADERS, Recorder
 
 FORKING = """
 import os, sys
@@ -117,7 +118,8 @@ async def test_a_trace_continues_from_a_thread_through_a_forwarding_member(
     node.enable_tracing(client, recorder.provider)
 
     def request():
-        with recorder.provider.get_tracer("web").start_as_current_span("request"):
+        context = TraceContextTextMapPropagator().extract(HEADERS)
+        with recorder.provider.get_tracer("web").start_as_current_span("request", context):
             client.singleton("counter").ask(Add(1), LONG_S)
         client.close()
 
