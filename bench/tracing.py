@@ -1,8 +1,8 @@
 """What tracing costs an ask while it is off, in machine instructions. Needs valgrind.
 
-The baseline is the same source with every read of `tracer` replaced by None when it is imported,
-and the branches on it removed. Instruction counts do not depend on the machine's load. Only local
-asks are measured: a remote one passes the same checks and does much more besides.
+The baseline is a copy of the source in which every read of `tracer` is replaced by None, and the
+branches on it are removed. Instruction counts hardly depend on the machine's load. Only local asks
+are measured: a remote one passes the same checks and does much more besides.
 """
 
 from __future__ import annotations
@@ -17,9 +17,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from importlib.machinery import SourceFileLoader
 from pathlib import Path
-from types import CodeType
 
 import uvloop
 
@@ -44,15 +42,12 @@ class _WithoutTracing(ast.NodeTransformer):
         return self.generic_visit(node)
 
 
-def _strip_at_import() -> None:
-    original = SourceFileLoader.get_code
-
-    def get_code(loader: SourceFileLoader, name: str) -> CodeType | None:
-        if name.startswith("node.") and "tracer" in (source := loader.get_source(name) or ""):
-            return compile(_WithoutTracing().visit(ast.parse(source)), loader.path, "exec")
-        return original(loader, name)
-
-    SourceFileLoader.get_code = get_code  # type: ignore[method-assign,assignment]
+def _copy_source(directory: Path, *, is_stripped: bool) -> None:
+    shutil.copytree(ROOT / "node", directory / "node")
+    for package in ("actors", "persistence") if is_stripped else ():
+        for path in (directory / "node" / package).glob("*.py"):
+            if "tracer" in (source := path.read_text()):
+                path.write_text(ast.unparse(_WithoutTracing().visit(ast.parse(source))))
 
 
 async def _ask(count: int) -> None:
@@ -94,15 +89,17 @@ async def _ask(count: int) -> None:
                 os.getppid()
 
 
-def _count(variant: str, asks: int) -> list[float]:
+def _count(asks: int, *, is_stripped: bool) -> list[float]:
     """Return the instructions per ask of each case."""
     with tempfile.TemporaryDirectory() as directory:
-        out = Path(directory, "counts")
+        _copy_source(Path(directory), is_stripped=is_stripped)
+        out, child = Path(directory, "counts"), [sys.executable, "-m", __name__]
         valgrind = ["valgrind", "-q", "--tool=callgrind", "--dump-before=getppid"]
-        child = [sys.executable, "-m", "bench", "tracing", "--child", variant, "--asks", str(asks)]
-        environment = {**os.environ, "PYTHONHASHSEED": "0"}
-        command = [*valgrind, f"--callgrind-out-file={out}", *child]
-        subprocess.run(command, cwd=ROOT, env=environment, check=True, timeout=600)
+        environment = {**os.environ, "PYTHONHASHSEED": "0", "PYTHONPATH": str(ROOT)}
+        environment.pop("PYTHONDONTWRITEBYTECODE", None)
+        measured = [*valgrind, f"--callgrind-out-file={out}", *child, str(asks)]
+        for command in ([*child, "1"], measured):  # the first run compiles the modules
+            subprocess.run(command, cwd=directory, env=environment, check=True, timeout=600)
         parts = (Path(f"{out}.{2 * n + 2}").read_text() for n in range(len(CASES)))
         return [int(re.findall(r"(?m)^totals: (\d+)", part)[0]) / asks for part in parts]
 
@@ -111,20 +108,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.description = __doc__
     parser.add_argument("--asks", type=int, default=2000, help="per case (default: 2000)")
     parser.add_argument("--json", type=Path, help="also write the counts to this file")
-    parser.add_argument("--child", choices=("off", "removed"), help=argparse.SUPPRESS)
 
 
 def run(options: argparse.Namespace) -> int:
-    if options.child:
-        if options.child == "removed":
-            _strip_at_import()
-        with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-            runner.run(_ask(options.asks))
-        return 0
     if options.asks < 1 or shutil.which("valgrind") is None:
         print("this benchmark needs valgrind on PATH, and --asks of at least 1", file=sys.stderr)
         return 2
-    removed, off = _count("removed", options.asks), _count("off", options.asks)
+    removed, off = (_count(options.asks, is_stripped=each) for each in (True, False))
     costs = [100 * (after / before - 1) for before, after in zip(removed, off, strict=True)]
     print("| Instructions per local ask | Tracing removed | Tracing off | Cost |")
     print("| --- | --- | --- | --- |")
@@ -133,3 +123,8 @@ def run(options: argparse.Namespace) -> int:
     if options.json is not None:
         options.json.write_text(json.dumps({"cases": CASES, "removed": removed, "off": off}))
     return 0
+
+
+if __name__ == "__main__":
+    with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
+        runner.run(_ask(int(sys.argv[1])))

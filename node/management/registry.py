@@ -95,6 +95,7 @@ class _Systems:
 
     def collect(self) -> Iterable[Metric]:
         from prometheus_client import Metric
+        from prometheus_client.samples import Sample
 
         with _lock:
             systems = list(self.systems.items())
@@ -109,12 +110,12 @@ class _Systems:
             except TimeoutError:
                 reading.cancel()
                 found = []
-            responsive.add_sample(responsive.name, {"member": label}, bool(found))
+            responsive.add_sample(responsive.name, {"member": label}, float(bool(found)))
             for family in found:
                 empty = Metric(family.name, family.documentation, family.type)
                 merged.setdefault(family.name, empty).samples += (
-                    sample._replace(labels={**sample.labels, "member": label})
-                    for sample in family.samples
+                    Sample(each.name, {**each.labels, "member": label}, float(each.value))
+                    for each in family.samples
                 )
         return list(merged.values())
 

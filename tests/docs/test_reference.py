@@ -24,7 +24,7 @@ DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
     "README.md": ["actor", "cluster"],
     "docs/getting-started.md": ["counter", "app"],
-    "docs/observability.md": ["events", "registry"],
+    "docs/observability.md": ["registry", "events"],
     "docs/tracing.md": ["tracing"],
 }
 

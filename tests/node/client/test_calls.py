@@ -226,7 +226,9 @@ async def test_calls_wait_for_a_cluster_that_starts_later(cluster):
     assert await counter.ask(Add(0), LONG_S) == 1
 
 
-async def test_a_full_queue_fails_the_copy_of_a_keyed_ask_and_no_other_timeout(cluster, monkeypatch):
+async def test_a_full_queue_fails_the_copy_of_a_keyed_ask_and_no_other_timeout(
+    cluster, monkeypatch
+):
     monkeypatch.setattr(retrying, "SILENCE_S", 0.0)
     client = Client(seeds=[f"127.0.0.1:{free_port()}"], pending_bytes_max=65_536)
     await client.open(wait=False)

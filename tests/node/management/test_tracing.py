@@ -20,6 +20,8 @@ from node import (
     ActorSystem,
     Ask,
     AskTimeoutError,
+    BlockingClient,
+    Client,
     PersistentActor,
     Settings,
     SettingsError,
@@ -155,6 +157,30 @@ async def test_trace_follows_a_web_request_to_the_commit_of_a_remote_entity(reco
     assert commit.attributes["tenure.events"] == 1
 
 
+@pytest.mark.slow
+async def test_asks_of_both_kinds_of_client_are_traced(recorder):
+    (port,) = free_ports(1)
+    seeds = (f"127.0.0.1:{port}",)
+
+    def from_a_thread():
+        context = TraceContextTextMapPropagator().extract(HEADERS)
+        with BlockingClient(seeds=seeds) as client:
+            enable_tracing(client, recorder.provider)
+            with recorder.provider.get_tracer("web").start_as_current_span("request", context):
+                return client.entities("cart")["7"].ask(Add(), 60)
+
+    async with ActorSystem(port=port, seeds=seeds, journal="memory:") as host:
+        recorder.setup(host)
+        await host.cluster.up(timeout_s=60)
+        async with Client(seeds=seeds) as client:
+            enable_tracing(client, recorder.provider)
+            assert await recorder.request(client.entities("cart")["7"], Add()) == 1
+        assert recorder.ancestry("commit") == CHAIN
+        recorder.exporter.clear()
+        assert await asyncio.to_thread(from_a_thread) == 2
+        assert recorder.ancestry("commit") == CHAIN
+
+
 def test_trace_survives_the_buffer_during_a_failover(recorder):
     settings = Settings(protection="downing")
     with World(seed=1, nodes="a b web", settings=settings, setup=recorder.setup) as world:
@@ -222,6 +248,18 @@ def test_each_handler_sees_its_own_span_and_reports_its_failure(recorder):
         assert isinstance(error, ActorFailedError)
         assert spans[2].status.status_code is StatusCode.ERROR
         assert "secret" not in spans[2].to_json()
+
+
+def test_handler_that_returns_a_coroutine_is_traced_to_its_end(recorder):
+    class Indirect(Front):
+        @on(Do)
+        def do(self, msg):
+            return Front.do(self, msg)
+
+    with World(seed=1, setup=lambda system: enable_tracing(system, recorder.provider)) as world:
+        seen = world.run(world.spawn(Indirect).ask(Do("span")))
+        (span,) = recorder.named("handle traced.do")
+        assert seen == span.context.span_id % 2**63
 
 
 def test_unsampled_request_records_nothing_on_any_member(recorder):
