@@ -337,8 +337,9 @@ class Cell:
     @property
     def is_keeping_up(self) -> bool:
         """Whether a message needs no credit: the mailbox is short, and no child can inherit it."""
-        is_short = self.mailbox is None or len(self.mailbox) < BATCH
-        return is_short and self.mailbox_max == sys.maxsize and not self.children
+        if self.mailbox_max != sys.maxsize or (self._dependents is not None and self.children):
+            return False
+        return self.mailbox is None or len(self.mailbox) <= BATCH
 
     def _full(self, item: object) -> TenureError | None:
         if self.when_full == "wait" and isinstance(item, Delivery):

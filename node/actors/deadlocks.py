@@ -2,9 +2,12 @@
 
 An actor dequeues nothing while its handler waits, so two actors can fill each other's windows for
 good. A window that makes no progress sends a probe to its recipient. If that actor, or one of its
-descendants, waits for a window too, the probe continues to that window's recipient, also on another
+descendants, waits for a window or a reply, the probe continues to that recipient, also on another
 member. A probe that returns to its own window has found a cycle. The handler that closes the cycle
 may then exceed its windows by a number of messages, which doubles with each further deadlock.
+
+A singleton or entity that is stopping gets such an overdraft whenever its window stalls: the
+recipient may be waiting for the same move, and the handler would be cancelled in the end.
 """
 
 from __future__ import annotations
@@ -16,11 +19,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
+from node.actors.ask import LocalAsk
 from node.actors.gating import frames
+from node.actors.gating.hook import GATED_CELL
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
     from node.actors.cell import Cell
+    from node.actors.ref import ActorRef
     from node.actors.runtime import Runtime
     from node.actors.windows import Task, Window, Windows
 
@@ -28,6 +34,7 @@ CHECK_S = 0.25
 CHECKS_PER_PROBE_MAX = 8
 HOPS_MAX = 64
 OVERDRAFT = 1024  # messages
+_WAITING_MODULES = ("asyncio.", "node.actors.ref", "node.actors.retrying")
 
 
 @dataclass(slots=True, eq=False)
@@ -52,11 +59,18 @@ class Deadlocks:
         self._number = 0
         self._numbers: dict[Window, int] = {}  # of the stalled windows
         self._seen: set[tuple[NodeId, int, str]] = set()
+        self._gated: dict[Task, Cell] = {}  # the singleton or entity that a sender stems from
         self._overdrafts: dict[Task, _Overdraft] = {}  # by the handler's task
         self._delegating: dict[Task, _Overdraft] = {}  # those whose handlers send from other tasks
 
-    def watch(self) -> None:
-        """Check the waiting senders from now on."""
+    def watch(self, task: Task) -> None:
+        """Check on the current task, which is about to wait for a window."""
+        cell = GATED_CELL.get(None)
+        if cell is not None:
+            self._gated[task] = cell
+        self._check_later()
+
+    def _check_later(self) -> None:
         if self._timer is None:
             self._timer = self._runtime.loop.call_later(CHECK_S, self._check, context=self._context)
 
@@ -79,7 +93,7 @@ class Deadlocks:
         for handler, overdraft in self._delegating.items():
             awaited = getattr(handler, "_fut_waiter", None)
             if awaited is not overdraft.awaited:
-                overdraft.awaited, overdraft.tasks = awaited, set(_tasks_of(overdraft.cell))
+                overdraft.awaited, overdraft.tasks = awaited, set(_waits_of(overdraft.cell)[0])
             if task in overdraft.tasks:
                 return overdraft
         return None
@@ -90,6 +104,7 @@ class Deadlocks:
         for handler in [task for task in self._overdrafts if task.done()]:
             del self._overdrafts[handler]
             self._delegating.pop(handler, None)
+        self._free_stopping()
         known, self._numbers = self._numbers, {}
         for window in dict.fromkeys(self._windows.waiting.values()):
             self._number += 1
@@ -98,12 +113,24 @@ class Deadlocks:
             stalls = window.stalls
             window.stalls += 1
             if stalls in (1, 2, 4) or (stalls and stalls % CHECKS_PER_PROBE_MAX == 0):
-                self._pass_on(self._runtime.here, number, window, 0)
+                self._pass_on(self._runtime.here, number, window.blocker(), 0)
         if self._numbers or self._overdrafts:
-            self.watch()
+            self._check_later()
 
-    def _pass_on(self, origin: NodeId, number: int, window: Window, hops: int) -> None:
-        ref = window.blocker()
+    def _free_stopping(self) -> None:
+        waiting = self._windows.waiting
+        self._gated = {task: cell for task, cell in self._gated.items() if task in waiting}
+        stalled = {
+            (cell, waiting[task]): None
+            for task, cell in self._gated.items()
+            if cell.closed and waiting[task].stalls
+        }
+        for cell, window in stalled:
+            tasks, _ = _waits_of(cell)
+            if any(waiting.get(task) is window for task in tasks):
+                self._overdraw(cell, tasks, window).left = OVERDRAFT
+
+    def _pass_on(self, origin: NodeId, number: int, ref: ActorRef[Any], hops: int) -> None:
         node = ref.destination()
         if node is None:
             self.probe(origin, number, ref.path, hops)
@@ -113,27 +140,27 @@ class Deadlocks:
     def probe(self, origin: NodeId, number: int, path: str, hops: int) -> None:
         """Follow the probe of window `number` of `origin` from the actor at `path`."""
         waiting, root = self._windows.waiting, self._runtime.cell_at(path, 0)
-        if not waiting or root is None or hops >= HOPS_MAX or (origin, number, path) in self._seen:
+        if root is None or hops >= HOPS_MAX or (origin, number, path) in self._seen:
             return
         self._seen.add((origin, number, path))
+        self._check_later()
         cells = [root]
         for cell in cells:  # grows while it is read
             cells.extend(cell.children)
-            tasks = _tasks_of(cell)
+            tasks, asked = _waits_of(cell)
+            for ref in asked:
+                self._pass_on(origin, number, ref, hops + 1)
             for window in dict.fromkeys(waiting[task] for task in tasks if task in waiting):
                 if not window.stalls or not window.waiters:
                     continue
                 if origin == self._runtime.here and self._numbers.get(window) == number:
                     self._break(cell, tasks, window)
                     return
-                self._pass_on(origin, number, window, hops + 1)
+                self._pass_on(origin, number, window.blocker(), hops + 1)
 
     def _break(self, cell: Cell, tasks: list[Task], window: Window) -> None:
-        handler, waiting = tasks[0], self._windows.waiting
-        overdraft = self._overdrafts.setdefault(handler, _Overdraft(cell))
+        overdraft = self._overdraw(cell, tasks, window)
         overdraft.left = overdraft.size = 2 * overdraft.size
-        if handler not in waiting:
-            self._delegating[handler] = overdraft
         self._runtime.count("send deadlocks")
         self._runtime.log(
             "actors wait in send for each other, so this one may exceed its window; use tell for "
@@ -141,37 +168,47 @@ class Deadlocks:
             cell.path,
             recipient=window.ref.path,
         )
+
+    def _overdraw(self, cell: Cell, tasks: list[Task], window: Window) -> _Overdraft:
+        """Wake the handler's waiting senders, and return its overdraft."""
+        handler = tasks[0]
+        overdraft = self._overdrafts.setdefault(handler, _Overdraft(cell))
+        if handler not in self._windows.waiting:
+            self._delegating[handler] = overdraft
         window.stalls = 0
         self._windows.overdraw(window, set(tasks))
+        return overdraft
 
 
-def _tasks_of(cell: Cell) -> list[Task]:
-    """Return the task of the actor's running handler or hook, and the tasks that it waits for."""
+def _waits_of(cell: Cell) -> tuple[list[Task], list[ActorRef[Any]]]:
+    """Return the task of the actor's running handler or hook followed by the tasks that it waits
+    for, and the recipients of their pending asks."""
     running = cell.running
     if running is None:
-        return []
-    found: dict[Task, None] = {running[0]: None}
+        return [], []
+    tasks: dict[Task, None] = {running[0]: None}
+    asked: dict[ActorRef[Any], None] = {}
     queue = [running]
     for task, coroutine in queue:  # grows while it is read
         for each in _awaited(task, coroutine):
-            if each not in found:
-                found[each] = None
+            if isinstance(each, LocalAsk):
+                if each.asked is not None:
+                    asked[each.asked] = None
+            elif each not in tasks:
+                tasks[each] = None
                 queue.append((each, each.get_coro()))
-    return list(found)
+    return list(tasks), list(asked)
 
 
-def _awaited(task: Task, coroutine: object) -> Iterator[Task]:
-    """Yield the tasks behind an `await` of a task, `gather`, `wait`, `wait_for` or `TaskGroup`."""
+def _awaited(task: Task, coroutine: object) -> Iterator[Task | LocalAsk]:
+    """Yield what an `await` of a task, `gather`, `wait`, `wait_for`, `TaskGroup` or ask needs."""
     values: list[Any] = [getattr(task, "_fut_waiter", None)]
     for call in frames.stack_of(getattr(coroutine, "coroutine", coroutine)):  # inside its guard
         frame = frames.frame_of(call)
-        if (
-            frame is not None
-            and frames.package_of(frame.f_globals.get("__name__", "")) == "asyncio"
-        ):
+        if frame is not None and frame.f_globals.get("__name__", "").startswith(_WAITING_MODULES):
             values += gc.get_referents(call)
     for value in values:  # grows while it is read
-        if isinstance(value, asyncio.Task):
+        if isinstance(value, asyncio.Task | LocalAsk):
             yield value
         elif isinstance(value, asyncio.TaskGroup):
             yield from getattr(value, "_tasks", ())

@@ -136,23 +136,25 @@ class ActorRef(Extension, Generic[M_contra]):
             raise ValueError(f"invalid timeout_s={timeout_s}: expected positive seconds or None")
         CHECKS[type(message)](message)
         cell, windows = self._cell, runtime.windows
-        if (
-            cell is not None
-            and not cell.closed
-            and (cell.when_full is not None or (cell.is_keeping_up and not windows.waiting))
-        ):
-            await self._offer(cell, message, sender, timeout_s)
-            return
+        if cell is not None and not cell.closed:
+            item = (
+                message if sender is None else Delivery(message, sender, None, self.path, self.uid)
+            )
+            if cell.when_full is not None:
+                await self._offer(cell, item, timeout_s)
+                return
+            if cell.is_keeping_up and not windows.waiting:
+                cell.put(item)
+                if cell.waiting_count > BATCH:
+                    await asyncio.sleep(0)
+                return
         sending = windows.send(self, (self._node, self.path, self.uid), message, sender)
         await (sending if timeout_s is None else self._within(sending, timeout_s))
         if runtime.should_yield():
             await asyncio.sleep(0)
 
-    async def _offer(
-        self, cell: Cell, message: object, sender: ActorRef[Any] | None, timeout_s: float | None
-    ) -> None:
-        """Send to a local mailbox without a credit."""
-        item = message if sender is None else Delivery(message, sender, None, self.path, self.uid)
+    async def _offer(self, cell: Cell, item: object, timeout_s: float | None) -> None:
+        """Send to a local mailbox that has its own overflow policy."""
         taken = cell.offer(item)
         if taken is not None:
             try:

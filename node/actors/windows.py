@@ -127,6 +127,8 @@ class Windows:
             node = ref.destination()
             if node is not None:
                 await self._runtime.remote.room(node)
+            if self._is_closed:
+                raise DeadActorError("this system has stopped, so the message was not sent")
             self._raise_loss(key, ref, "this one was not sent")
             ref.post(message, sender, credit)
         except BaseException:
@@ -180,7 +182,7 @@ class Windows:
                 await asyncio.sleep(0)  # the senders that were woken earlier go first
             else:
                 self._runtime.count("sends delayed")
-                self.deadlocks.watch()
+                self.deadlocks.watch(task)
                 await granted
         except BaseException:
             if granted.done() and not granted.cancelled():
@@ -277,7 +279,7 @@ class Windows:
             credit.release(mailbox_max)
 
     def close(self) -> None:
-        """Wake all senders, whose messages then fail as any does after the shutdown."""
+        """Make all waiting and later senders raise."""
         self._is_closed = True
         self.deadlocks.close()
         for window in dict.fromkeys(self.waiting.values()):

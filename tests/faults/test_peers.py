@@ -152,9 +152,11 @@ async def test_peer_stalled_until_it_is_unreachable_resumes_in_order(members: Me
         assert not set(handled) & set(sender.dead)
 
 
-async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> None:
+@pytest.mark.parametrize("limit", ["window", pytest.param("link", marks=pytest.mark.slow)])
+async def test_send_waits_for_a_peer_that_stops_reading(members: Members, limit: str) -> None:
     """With `await ref.send` the sender slows down, and nothing is lost."""
-    async with ActorSystem(port=0, found=True) as system:
+    window_bytes = 1 << 20 if limit == "window" else 400 << 20
+    async with ActorSystem(port=0, found=True, send_window_bytes=window_bytes) as system:
         peer = await join(members, system, "b", free_port())
         sender = Sender(system)
         sink = system.resolve(f"{peer.address}/user/sink")
@@ -172,8 +174,12 @@ async def test_send_waits_for_a_peer_that_stops_reading(members: Members) -> Non
             waiting = [lane["waiting_bytes"] for lane in lanes if lane["lane"] == "data"]
             return bool(sum(waiting) * 2 >= system.settings.pending_bytes_max)
 
-        await until("the link buffer is half full", is_half_full)
-        assert 100 < sender.sent < 5_000
+        if limit == "window":
+            await until("the window is full", lambda: system.counters().get("sends delayed"))
+            assert 30 < sender.sent < 40
+        else:
+            await until("the link buffer is half full", is_half_full)
+            assert 100 < sender.sent < 5_000
         assert not sending.done()
         os.kill(peer.process.pid, signal.SIGCONT)
         await asyncio.wait_for(sending, WAIT_S)

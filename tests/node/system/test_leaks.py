@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import gc
 import logging
 import random
@@ -19,7 +20,7 @@ from node.actors.pipe import Pipe
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.supervision import AllForOne, Restart, StopReason
-from node.errors import TenureError
+from node.errors import DeadActorError, TenureError
 from node.serialization.messages import Ask, message
 from tests.conftest import HowMany
 from tests.support.runtimes import Greet, Pair
@@ -121,7 +122,8 @@ def test_random_traffic_leaks_no_objects(
                 case 0:
                     ref.tell(Do(rng.randrange(100)), sender=rng.choice(refs))
                 case 1:
-                    await ref.send(Do(rng.randrange(100)))
+                    with contextlib.suppress(DeadActorError):  # the actors also stop themselves
+                        await ref.send(Do(rng.randrange(100)))
                 case _:
                     task = pair.loop.create_task(ask(ref))
                     if rng.random() < 0.1:

@@ -197,3 +197,28 @@ def test_growing_mailbox_is_logged_and_counted_as_it_doubles(caplog):
             (ref.path, 2399),
         ]
         assert world.count("a", "long mailboxes") == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", KINDS)
+def test_overloaded_recipient_stays_useful_through_a_rolling_restart(kind):
+    async def load():
+        for number in range(3_000):
+            asks.append(asyncio.ensure_future(outcome(ref.ask(Job(number, 0.02), 1.0))))
+            await asyncio.sleep(0.01)
+
+    with Jobs() as world:
+        name, ref_on = world.target(kind)
+        ref, asks, began = ref_on("c"), [], world.now
+        task = world.begin("c", load())
+        for node in "ab":
+            world.run_for(s=4)
+            assert world.leave(node).exit_code == 0
+            world.restart(node)
+            world.until_all_up()
+        assert world.now - began < 30
+        world.run_until(task.done)
+        world.run_for(s=2)
+        assert sum(isinstance(ask.result(), str) for ask in asks) >= 0.95 * 1_500
+        dead = [letter.message.number for letter in world.dead_letters]
+        assert sorted(world.done[name, ""] + dead) == list(range(3_000))

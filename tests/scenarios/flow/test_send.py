@@ -5,6 +5,7 @@ import asyncio
 import pytest
 
 from node import (
+    ActorSystem,
     DeadActorError,
     MailboxFullError,
     Pool,
@@ -288,3 +289,55 @@ def test_entities_that_wait_for_their_types_budget_do_not_deadlock():
         world.run(burst(), node="a")
         world.run_for(s=5)
         assert sum(len(each) for (_, source), each in world.done.items() if source == "out") == 400
+
+
+def test_handler_may_send_to_an_actor_that_asks_it_back():
+    class Asker(Worker):
+        async def job(self, msg):
+            if msg.source == "serve":
+                await directly(other("a").send(Job(n, source="ping")) for n in range(300))
+            elif msg.source == "ping":
+                await first("b").ask(Job(msg.number, source="pong"))
+            return await super().job(msg)
+
+    with Jobs("a b", actor=Asker, settings=SMALL) as world:
+        _, first = world.target("singleton")
+        _, other = world.target("entity", "b")
+        world["a"].call(first("a").tell, Job(source="serve"))
+        world.run_for(s=3)
+        assert world.done["one", "pong"] == list(range(300))
+
+
+def test_draining_entity_may_send_to_a_neighbour_in_its_moving_shard():
+    class Neighbour(Worker):
+        async def job(self, msg):
+            if msg.source == "b" and self.name != "next":
+                await world.many[world.here().name]["next"].send(Job(msg.number, source="relayed"))
+            return await super().job(msg)
+
+    with Jobs("a b", actor=Neighbour, shard_count=1, settings=SMALL) as world:
+        host = world.run(world.many["b"]["first"].ask(Job()), node="b")
+        world["b"].call(
+            lambda: [world.many["b"]["first"].tell(Job(n, 0.01, "b")) for n in range(200)]
+        )
+        world.run_for(s=0.1)
+        world.leave(host)
+        world.run_for(s=3)
+        assert world.done["next", "relayed"] == list(range(200))
+        assert world.lost() == {}
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_waiting_sender_raises_when_its_own_member_stops(kind):
+    async def run():
+        async with ActorSystem(port=0, found=True, **SMALL) as system:
+            if kind == "singleton":
+                ref = system.cluster.singleton.start_proxy(type_name="nowhere")
+            else:
+                ref = system.cluster.sharding.start_proxy(type_name="nowhere")["x"]
+            sending = asyncio.ensure_future(directly(ref.send(Job(n)) for n in range(10**4)))
+            await asyncio.sleep(0)
+        with pytest.raises(DeadActorError):
+            await sending
+
+    asyncio.run(run())
