@@ -45,7 +45,7 @@ unexport PYTHONDONTWRITEBYTECODE
 	test test-all test-rest test-uvloop test-slow test-stock-loop test-python test-long \
 	test-style test-etcd test-kubernetes test-deployment compile-tests \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
-	bench-scale bench-persistence-faults bench-persistence-speed
+	bench-scale bench-overload bench-persistence-faults bench-persistence-speed
 
 help:
 	@echo 'make setup            create .venv with all dependencies'
@@ -66,6 +66,7 @@ help:
 	@echo 'make bench-failover   each protection level against each fault, in $$(FAILOVER_OUT)'
 	@echo 'make bench-sharding   entity cost, rolling restarts, crashes and a lost lease'
 	@echo 'make bench-scale      join, rebalance, leave and crash with up to a million entities'
+	@echo 'make bench-overload   twice the capacity with rolling restarts, for ten minutes'
 	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar measures those too'
 	@echo 'make bench-persistence-faults  kills, pauses, partitions and PostgreSQL crashes'
 	@echo 'make bench-persistence-speed   writes, replay and memory; PEERS=all compares them'
@@ -169,6 +170,9 @@ bench-lease: $(STAMP)
 
 bench-failover: $(STAMP)
 	$(BIN)/python -m bench failover --rounds 10 --out $(FAILOVER_OUT)
+
+bench-overload: $(STAMP)
+	$(BIN)/python -m bench overload $(PAGE)
 
 bench-sharding: $(STAMP)
 	$(BIN)/python -m bench sharding --json $(SHARDING_JSON)

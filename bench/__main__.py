@@ -16,6 +16,7 @@ from bench.harness.processes import run_main
 from bench.lease import command as lease
 from bench.lease import load as lease_load
 from bench.messaging import command as messaging
+from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.scale import command as scale
@@ -32,6 +33,7 @@ BENCHMARKS = {
     "failover": (failover, "failover time for each protection level and fault"),
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
     "scale": (scale, "join, rebalance, leave and crash with many entities and shards"),
+    "overload": (overload, "twice the capacity with rolling restarts, for ten minutes"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
 }
 

@@ -1,0 +1,1 @@
+"""Twice the capacity, with rolling restarts."""
