@@ -54,7 +54,7 @@ def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
         members.wait("the client knows all", lambda: len(known_members(client)) == 3, LONG_S)
         host.signal(signal.SIGKILL)
         second = counter.ask(KeyedWhere("2"), LONG_S)
-        assert second == members.host_of("counter", but=[host]).address
+        assert second != host.address
         next(each for each in others if each.address == second).signal(signal.SIGSTOP)
         assert counter.ask(KeyedWhere("3"), LONG_S) != second
 

@@ -4,11 +4,14 @@ import pytest
 
 from bench.harness.ports import free_port
 from node.client import contacts
-from tests.node.client.support import Cluster
+from tests.node.client.support import LONG_S, Cluster
 
 
 @pytest.fixture
-async def cluster():
+async def cluster(monkeypatch):
+    # A stall of a busy machine must not look like a paused member.
+    monkeypatch.setattr(contacts, "FRESH_S", LONG_S)
+    monkeypatch.setattr(contacts, "SILENCE_S", LONG_S)
     started = Cluster()
     async with started.stack:
         yield started

@@ -188,7 +188,7 @@ async def test_a_lost_connection_fails_a_plain_ask_and_repeats_a_keyed_one(
     cluster, hidden_data_ports, tmp_path
 ):
     def setup(system):
-        app.setup(system)
+        system.cluster.singleton.start_proxy(type_name="counter")  # it never replies
         system.cluster.singleton.start(type_name="ledger", actor=Ledger)
 
     member = await cluster.member(setup, journal=f"sqlite://{tmp_path}/journal.db")
@@ -196,7 +196,7 @@ async def test_a_lost_connection_fails_a_plain_ask_and_repeats_a_keyed_one(
     client = await cluster.client(balancer.address)
     counter, ledger = client.singleton("counter"), client.singleton("ledger")
     assert await ledger.ask(Book("first"), LONG_S) == 1
-    plain = asyncio.ensure_future(counter.ask(app.Wait(2.0), LONG_S))
+    plain = asyncio.ensure_future(counter.ask(Add(1), LONG_S))
     await until(lambda: gateway(member).ask_count == 1)
     balancer.flowing.clear()
     keyed = asyncio.ensure_future(ledger.ask(Book("second"), LONG_S))
