@@ -10,6 +10,7 @@ from __future__ import annotations
 import argparse
 
 from bench import smoke
+from bench.client import command as client
 from bench.failover import command as failover
 from bench.gossip import command as gossip
 from bench.harness.processes import run_main
@@ -26,6 +27,7 @@ from bench.sharding import command as sharding
 BENCHMARKS = {
     "smoke": (smoke, "startup, join, failover and memory"),
     "messaging": (messaging, "local and remote message throughput and latency"),
+    "client": (client, "a client's ask latency, as a ratio to a member's"),
     "gossip": (gossip, "membership and failure detection, simulated or with real processes"),
     "partition": (partition, "downing during partitions, pauses and crashes"),
     "lease": (lease, "lease latency, takeovers, pauses and store outages"),
