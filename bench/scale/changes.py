@@ -53,11 +53,16 @@ class Cluster(ProcessGroup):
             self._leave(self._coordinator())
             self._until("all shards have a home", lambda: self._total("shards") >= allocated)
         self._fill()
+        self._client.ask("wake_shards", count=self._entities)  # finds the ids before the kill
         with self._phase("crash"):
             victim = self._coordinator()
             self._hosts.remove(victim)
             victim.signal(signal.SIGKILL)
+            self._until("a new coordinator", lambda: self._coordinator() is not victim)
+            self._client.ask("wake_shards", count=self._entities)
             self._until("all shards have a home", lambda: self._total("shards") >= allocated)
+        with self._phase("refill", asks=False):
+            self._fill()
 
     def _start(self, name: str, *flags: str) -> Child:
         command = [sys.executable, "-m", "node", "--app", APP, "--port", "0", "--name", name]

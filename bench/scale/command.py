@@ -29,7 +29,8 @@ PHASES = {
     "join": "process start → the joiner has a shard",
     "rebalance": "→ the shards are even, at 64 moves per second",
     "leave": "SIGTERM → the process has exited and its shards have new homes",
-    "crash": "SIGKILL → every shard has been asked for and has a new home",
+    "crash": "SIGKILL → every shard has a home again",
+    "refill": "→ all entities run again, on the one remaining host",
 }
 STALL_MAX_S = 1.0  # contact survives this with the `lan` preset
 LINEAR = 1.5  # the growth that still counts as linear, because larger heaps miss the caches more
@@ -57,9 +58,9 @@ def metrics() -> Iterator[Metric]:
         yield Metric(f"{phase}_collection_s", "s", "longest garbage collection, in processor time")
         if phase == "crash":
             yield Metric("crash_failed_asks", "", "asks in flight to the killed host are lost")
-        elif phase != "fill":
+        elif "fill" not in phase:
             yield Metric(f"{phase}_failed_asks", "", "with a timeout of 5 s", 0)
-        if phase != "fill":
+        if "fill" not in phase:
             yield Metric(f"{phase}_slowest_ask_s", "s", "of those that got a reply")
     yield Metric("leave_hooks_missed", "", "entities whose `post_stop` did not finish", 0)
     yield Metric("entity_bytes", "B", "resident memory per entity")

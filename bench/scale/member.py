@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.harness.session import facts, requests, resident_bytes, say
-from node import Actor, ActorSystem, Ask, Entities, StopReason, TenureError, message, on
+from node import Actor, ActorRef, ActorSystem, Ask, Entities, StopReason, TenureError, message, on
 from node.control.core import AllReleased
 
 TYPE, ROLE = "item", "host"
@@ -96,6 +96,8 @@ class Member:
         self._system = system
         self._watch = Watch()
         self._items: Entities[Any]
+        self._shards = 0
+        self._one_per_shard: list[ActorRef[Any]] = []
         self._asks: set[asyncio.Task[None]] = set()
         self._asker: asyncio.Task[None] | None = None
         self._outcomes: Counter[str] = Counter()
@@ -122,7 +124,7 @@ class Member:
         return {}
 
     async def proxy(self, shards: int) -> dict[str, object]:
-        sharding = self._system.cluster.sharding
+        sharding, self._shards = self._system.cluster.sharding, shards
         self._items = sharding.start_proxy(type_name=TYPE, shard_count=shards, role=ROLE)
         return {}
 
@@ -149,6 +151,15 @@ class Member:
             for ref in refs:
                 ref.tell(Wake())
             await asyncio.gather(*(ref.ask(Touch(), FILL_TIMEOUT_S) for ref in refs[-20:]))
+        return {}
+
+    async def wake_shards(self, count: int) -> dict[str, object]:
+        """Send one message to each shard, because a shard is allocated only on demand."""
+        if not self._one_per_shard:
+            refs = (self._items[str(number)] for number in range(min(count, 20 * self._shards)))
+            self._one_per_shard = list({ref.shard_id: ref for ref in refs}.values())
+        for ref in self._one_per_shard:
+            ref.tell(Wake())
         return {}
 
     async def begin_asks(self, count: int, per_s: float) -> dict[str, object]:

@@ -22,7 +22,7 @@ from node.cli.supervisor import flags_of
 from node.control.exit_report import exit_report, parse_exit_report
 from node.leases.crash_guard import Report
 from node.settings.model import Settings
-from node.system.shutdown import ShutdownStarted
+from node.system.shutdown import ShutdownPostponed, ShutdownStarted
 from node.transport import cluster_key, keys
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="children are found in /proc")
@@ -143,6 +143,32 @@ def test_member_that_outlives_its_shutdown_limit_is_killed(leaves, tmp_path):
             supervisor.signal(signal.SIGTERM)
         assert group.wait_end(supervisor, WAIT_S) == 128 + signal.SIGKILL
         assert "killing a member that did not shut down in time" in supervisor.log()
+
+
+def postpone_shutdown(system):
+    """An application whose shutdown outlasts the supervisor's limit, but keeps making progress."""
+
+    def started(_event):
+        for _ in range(14):
+            system.events.publish(ShutdownPostponed())
+            time.sleep(0.5)
+
+    loop = asyncio.get_running_loop()
+    system.events.subscribe(ShutdownStarted, started)
+    loop.call_soon(lambda: loop.create_task(system.leave()))
+
+
+@pytest.mark.slow
+def test_member_that_postpones_its_shutdown_is_not_killed(tmp_path):
+    with ProcessGroup(tmp_path) as group:
+        command = (
+            *(sys.executable, "-m", "node", "--processes", "1", "--no-restart", "--found"),
+            *("--port", str(free_ports(1)[0]), "--shutdown-timeout-s", "1.5"),
+            *("--app", f"{__name__}:postpone_shutdown"),
+        )
+        supervisor = group.spawn("supervisor", command)
+        assert group.wait_end(supervisor, WAIT_S) != 128 + signal.SIGKILL
+        assert "member exited" in supervisor.log()
 
 
 def test_members_of_a_supervisor_bind_different_ports():
