@@ -15,17 +15,22 @@ from gossip.membership import NodeId
 from sharding.shard_index import ShardIndex
 
 WAVE_MIN = 16
-WAVE_PARTS = 64  # a wave is this part of all shards, and at least `WAVE_MIN`
-STALL_S = 0.5
+WAVE_PARTS = 64  # the first wave is this part of all shards, and at least `WAVE_MIN`
+STALL_S = PROMPT_S = 0.5
 
 
 class Waves:
-    """If no shard stops for `STALL_S`, the entities are waiting for something other than the
-    processor, and the wave doubles. `due_at` is when `take` must be called again."""
+    """The size of a wave adapts to what limits the moves. `due_at` is when `take` is due again.
+
+    If half a wave moves within `PROMPT_S`, the next is half as large again, so that round trips do
+    not add up. If no shard stops for `STALL_S`, the entities are waiting for something other than
+    the processor, and the moving shards double.
+    """
 
     def __init__(self, shard_count: int) -> None:
         self.due_at = math.inf
-        self._size = max(WAVE_MIN, shard_count // WAVE_PARTS)
+        self._size = self._first_size = max(WAVE_MIN, shard_count // WAVE_PARTS)
+        self._begun_at = -math.inf  # the latest wave
 
     def progressed(self) -> None:
         """Note that a leaving node has stopped a shard. `take` must follow."""
@@ -41,12 +46,16 @@ class Waves:
             count = 0
             if is_stalled:
                 count = max(moving, self._size)
-            elif moving <= self._size // 2:  # fewer and larger commands than one for each stop
+            elif movable and moving <= self._size // 2:  # fewer commands than one for each stop
+                if now < self._begun_at + PROMPT_S:
+                    self._size += self._size // 2
                 count = self._size - moving
             shards += islice(movable, count)
             is_done &= len(movable) <= count
+        if shards:
+            self._begun_at = now
         if is_done:
-            self.due_at = math.inf
+            self.due_at, self._begun_at, self._size = math.inf, -math.inf, self._first_size
         elif is_stalled or self.due_at == math.inf:
             self.due_at = now + STALL_S
         return shards

@@ -215,6 +215,18 @@ def test_shards_of_a_leaving_node_move_in_waves():
     assert {home for _, home in driver.states().values()} == {A}
 
 
+def test_waves_grow_so_that_round_trips_do_not_add_up():
+    driver, sizes = leaving_with(256), []
+    for _ in range(6):
+        shards = moving(driver)
+        sizes.append(len(shards))
+        driver.pass_s(0.3)
+        driver.begun("a", *shards)
+        driver.begun("b", *shards)
+        driver.stopped("b", *shards)
+    assert sizes == [16, 24, 36, 54, 81, 45]
+
+
 def test_wave_doubles_while_no_shard_stops():
     driver, sizes = leaving_with(100), []
     for _ in range(4):
