@@ -8,6 +8,7 @@ import dataclasses
 import os
 import signal
 import sys
+import threading
 import time
 from pathlib import Path
 
@@ -123,7 +124,7 @@ def test_supervisor_that_does_not_read_never_blocks_its_member():
 def hang_in_shutdown(system):
     """An application that blocks the event loop once the shutdown has begun."""
     loop = asyncio.get_running_loop()
-    system.events.subscribe(ShutdownStarted, lambda _: loop.call_soon(time.sleep, 3600))
+    system.events.subscribe(ShutdownStarted, lambda _: loop.call_soon(threading.Event().wait, 3600))
     if os.environ["LEAVES"]:
         loop.call_soon(lambda: loop.create_task(system.leave()))
 
@@ -149,7 +150,8 @@ def postpone_shutdown(system):
     """An application whose shutdown outlasts the supervisor's limit, but keeps making progress."""
 
     def started(_event):
-        for _ in range(14):
+        until = time.monotonic() + 7.0
+        while time.monotonic() < until:
             system.events.publish(ShutdownPostponed())
             time.sleep(0.5)
 
