@@ -33,6 +33,8 @@ def shown_default(field: dataclasses.Field[object]) -> str:
     """How the table writes a default of `Settings`; the command line has its own default port."""
     if field.name == "port":
         return str(DEFAULT_PORT)
+    if field.name.startswith("bind_"):
+        return f"`{flag_name(field.name.removeprefix('bind_'))}`"
     by_preset = ("seed_stable_s", "probe_interval_s", "ack_timeout_s", "down_after_s", "contact_s")
     if field.name in by_preset:
         return "by preset"
