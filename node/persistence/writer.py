@@ -168,19 +168,20 @@ class StreamWriter:
     def limit_waits(self, timed_out: Callable[[], None]) -> None:
         """Call `timed_out` and give up if a wait for the journal exceeds the stop timeout."""
         runtime = self._client.runtime
-
-        def check() -> None:
-            left_s = runtime.stop_timeout_s
-            if self.is_blocked:
-                left_s += self._progress_at - runtime.clock()
-            if left_s > 0.001:
-                self._timer = runtime.loop.call_later(left_s, check)
-            else:
-                timed_out()
-                self.give_up()
-
         if self._timer is None:
-            self._timer = runtime.loop.call_later(runtime.stop_timeout_s, check)
+            limit_s = runtime.stop_timeout_s
+            self._timer = runtime.loop.call_later(limit_s, self._check_wait, timed_out)
+
+    def _check_wait(self, timed_out: Callable[[], None]) -> None:
+        runtime = self._client.runtime
+        left_s = runtime.stop_timeout_s
+        if self.is_blocked:
+            left_s += self._progress_at - runtime.clock()
+        if left_s > 0.001:
+            self._timer = runtime.loop.call_later(left_s, self._check_wait, timed_out)
+        else:
+            timed_out()
+            self.give_up()
 
     def close(self) -> None:
         """Cancel the timer of `limit_waits`, and drop the references to the actor."""
