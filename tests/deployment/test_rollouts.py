@@ -114,7 +114,7 @@ def count(release: Release, event: str) -> list[int]:
 
 def warnings(release: Release) -> list[str]:
     """Return every line that is not a log record of level info."""
-    lines = [line for pod in release.kubelet.pods.values() for line in pod.sandbox.log.splitlines()]
+    lines = [line for pod in release.kubelet.pods.values() for line in pod.sandbox.lines()]
     return [
         line for line in lines if not line.startswith("{") or json.loads(line)["level"] != "info"
     ]
@@ -123,8 +123,9 @@ def warnings(release: Release) -> list[str]:
 def check_installation(release: Release) -> None:
     member = release.members()[0]
     assert {os.stat(f"/proc/{pid}").st_uid for pid in member.pids()} == {10001}
-    status = member.execute("python", "-m", "node", "status")
-    assert status.returncode == 0, status.stderr
+    for command in (["status"], ["rebalance", "account"]):  # the second one changes state
+        done = member.execute("python", "-m", "node", *command)
+        assert done.returncode == 0, done.stderr
 
     def endpoints() -> set[str]:
         path = f"/apis/discovery.k8s.io/v1/namespaces/{NAMESPACE}/endpointslices"

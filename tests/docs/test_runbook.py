@@ -27,6 +27,11 @@ def test_quoted_texts_are_in_the_code() -> None:
     assert [text for text in quoted if not any(text in string for string in strings)] == []
 
 
+def test_every_alert_has_a_section() -> None:
+    alerts = re.findall(r"alert: (\w+)", page("examples/prometheus/alerts.yml"))
+    assert sorted(re.findall(r"`(Tenure\w+)`", page(RUNBOOK))) == sorted(alerts)
+
+
 def test_named_metrics_are_documented() -> None:
     named = set(re.findall(r"tenure_\w+", page(RUNBOOK)))
     assert named

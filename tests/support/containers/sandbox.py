@@ -128,6 +128,10 @@ class Sandbox:
     def log(self) -> str:
         return self._log.read_text()
 
+    def lines(self) -> list[str]:
+        """Return the complete lines of the log."""
+        return self.log.split("\n")[:-1]
+
     def pids(self) -> list[int]:
         """Return PID 1 of the container and then its first descendants, as this machine's pids."""
         chain = [self._process.pid] if self._process and self.exit_code is None else []

@@ -1,0 +1,15 @@
+"""What can be checked of the Dockerfile without root."""
+
+from __future__ import annotations
+
+import tomllib
+
+from tests.docs.pages import page
+from tests.support.containers.image import stages
+
+
+def test_the_build_stage_copies_every_package() -> None:
+    """The build backend leaves a missing package out of the wheel without an error."""
+    wheel = tomllib.loads(page("pyproject.toml"))["tool"]["hatch"]["build"]["targets"]["wheel"]
+    copied = {arguments for instruction, arguments in stages()[0] if instruction == "COPY"}
+    assert {f"{package} {package}" for package in wheel["packages"]} <= copied
