@@ -31,7 +31,8 @@ class Peer:
 
     `parts` are the modes of its adapter; without "receive", the driver starts the second process.
     `rows` restricts its remote workloads (empty: all). A peer that uses CPU while idle runs
-    `alone`, after the others.
+    `alone`, after the others. One that contacts other hosts by itself runs `isolated`, in a network
+    namespace that has only loopback.
     """
 
     name: str
@@ -40,6 +41,7 @@ class Peer:
     parts: tuple[str, ...] = ("receive", "drive", "local")
     rows: tuple[str, ...] = ()
     alone: bool = False
+    isolated: bool = False
 
     @property
     def installed(self) -> tuple[str, ...]:
@@ -51,7 +53,7 @@ PEERS = {
     for peer in (
         Peer(name="casty", requirement="casty>=0.30.2,<0.31", python_min=(3, 12)),
         Peer(name="xoscar", requirement="xoscar>=0.12.2,<0.13"),
-        Peer(name="ray", requirement="ray>=2.50,<3", parts=("drive",), alone=True),
+        Peer(name="ray", requirement="ray>=2.50,<3", parts=("drive",), alone=True, isolated=True),
         Peer(
             name="thespian",
             requirement="thespian>=4.0.1,<5",

@@ -11,8 +11,8 @@ from pathlib import Path
 from bench.harness import flags
 from bench.harness.environments import CACHE, PEERS
 from bench.messaging import results
-from bench.messaging.rounds import Bench, Plan
-from bench.messaging.table import MAIN_METRICS, reported, summarize
+from bench.messaging.rounds import ALL_ROWS, Bench, Plan
+from bench.messaging.table import MAIN_METRICS, reported, selected, summarize
 from bench.reporting import report
 
 ALL_MET, MISSED, NOT_MEASURED = 0, 1, 3
@@ -26,6 +26,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--peers", type=flags.names(PEERS), default=(), metavar="NAME,…",
         help=f"also measure these libraries: {', '.join(PEERS)}")  # fmt: skip
     add("--rounds", type=flags.above(0), metavar="N", help=f"interleaved rounds ({ROUNDS})")
+    add("--rows", type=flags.names(ALL_ROWS), default=(), metavar="NAME,…",
+        help=f"run only these workloads: {', '.join(ALL_ROWS)}")  # fmt: skip
     add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
     flags.add_quick(parser)
     flags.add_outputs(parser, results=True)
@@ -37,6 +39,7 @@ def plan_of(arguments: argparse.Namespace) -> Plan:
         for_s=QUICK_ROW_S if arguments.quick else ROW_S,
         peers=arguments.peers,
         environments=arguments.envs,
+        only=frozenset(arguments.rows),
     )
 
 
@@ -46,8 +49,10 @@ def run(arguments: argparse.Namespace) -> int:
     load_before = round(os.getloadavg()[0], 2)
     rounds = bench.run()
     figures = [one.figures for one in rounds]
-    main_rows = [summarize(metric, figures, plan.peers) for metric in MAIN_METRICS]
-    others = [summarize(metric, figures, plan.peers) for metric in reported(plan.peers)]
+    main_rows, others = (
+        [summarize(metric, figures, plan.peers) for metric in selected(metrics, plan.takes)]
+        for metrics in (MAIN_METRICS, reported(plan.peers))
+    )
     report.draw("bench messaging: main metrics", main_rows, with_p95=False)
     report.draw("bench messaging: absolute figures", others, with_p95=False)
     written = results.content(plan, [*main_rows, *others], rounds, bench.facts, load_before)
@@ -56,7 +61,8 @@ def run(arguments: argparse.Namespace) -> int:
         print(f"written to {arguments.json}")
     if arguments.results is not None:
         peers = f" --peers {','.join(plan.peers)}" if plan.peers else ""
-        command = f"python -m bench messaging{peers}{' --quick' * arguments.quick}"
+        rows = f" --rows {','.join(arguments.rows)}" if arguments.rows else ""
+        command = f"python -m bench messaging{peers}{rows}{' --quick' * arguments.quick}"
         results.write_page(arguments.results, command, written, main_rows, others)
     return exit_code([*main_rows, *others])
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from bench.harness.environments import PEERS
 from bench.messaging.rounds import Plan, Round
-from bench.messaging.table import CURVE, OURS, RAW
+from bench.messaging.table import CURVE, OURS, PRODUCTION, RAW
 from bench.reporting import plots, report
 from bench.reporting.pages import Page
 from bench.reporting.report import Row, shown
@@ -29,8 +29,14 @@ PANELS = {
     "bulk_64k_mb_per_s": "tells of 64 KiB, MB/s",
     "bulk_1m_mb_per_s": "tells of 1 MiB, MB/s",
 }
-PREFIXES = {OURS: "remote", CURVE: "curve", **{name: name for name in PEERS}, RAW: "raw"}
-COLOURS = {OURS: "#1f6f5c", CURVE: "#7db8a6", RAW: "#9a9a9a"}
+PREFIXES = {
+    OURS: "remote",
+    CURVE: "curve",
+    PRODUCTION: "production",
+    **{name: name for name in PEERS},
+    RAW: "raw",
+}
+COLOURS = {OURS: "#1f6f5c", CURVE: "#7db8a6", PRODUCTION: "#4e9481", RAW: "#9a9a9a"}
 
 
 def content(

@@ -8,6 +8,7 @@ of figures.
 from __future__ import annotations
 
 import contextlib
+import shutil
 import socket
 import statistics
 import subprocess
@@ -28,11 +29,24 @@ from bench.harness.environments import PEERS, NotAvailableError, Peer, interpret
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, clean_environment
 from bench.messaging.raw import RAW_ROWS
-from bench.messaging.table import CURVE, FLOOR, OFF, ON, OURS, RAW
+from bench.messaging.table import CURVE, FLOOR, OFF, ON, OURS, PRODUCTION, RAW
 
 REMOTE_ROWS = ("ask1", "ask64", "ask1024", "tell_100", "tell_1k", "tell_64k", "tell_1m")
 LOCAL_ROWS = ("local_tell", "local_ask1", "local_ask64")
 COST_ROWS = ("local_tell", "tell_100")
+PRODUCTION_ROWS = ("ask1", "ask64")
+ALL_ROWS = (*REMOTE_ROWS, *LOCAL_ROWS, "spawn", "probe", *(f"cost_{row}" for row in COST_ROWS))
+PLAIN_APP, PRODUCTION_APP = "bench.harness.messaging_app", "bench.messaging.production"
+# Runs a command in a new network namespace that has only loopback.
+ISOLATED = (
+    "unshare",
+    "--map-root-user",
+    "--net",
+    "sh",
+    "-c",
+    'ip link set lo up && exec "$@"',
+    "-",
+)
 COST_TURNS = 4
 SCRAPE_INTERVAL_S = 1.0
 HTTP_TIMEOUT_S = 10.0
@@ -48,7 +62,7 @@ Figures = Mapping[str, float]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The size of a run. Tests use `only` to select workloads."""
+    """The size of a run. `only` selects workloads; empty means all."""
 
     rounds: int
     for_s: float
@@ -135,12 +149,15 @@ class Bench:
             if "receive" in peer.parts and not peer.alone:
                 sides.append((name, partial(self._peer_pair, peer, stack)))
         sides.append((CURVE, partial(self._curve_pair, stack)))
+        if any(map(self.plan.takes, PRODUCTION_ROWS)):
+            sides.insert(1, (PRODUCTION, partial(self._production_pair, stack)))
         for side, open_pair in sides:
             try:
                 drivers[side] = open_pair()
                 self._note(side, drivers[side].facts)
             except NotMeasuredError as reason:
-                one.give_up(side, rows, str(reason))
+                names = [name for row in rows for name in _variants(side, row)]
+                one.give_up(side, names, str(reason))
         return drivers
 
     def _remote_rows(self, one: Round, drivers: Mapping[str, _Pair], number: int) -> None:
@@ -151,12 +168,11 @@ class Bench:
             if not self.plan.takes(row):
                 continue
             for side in sides[turn:] + sides[:turn]:
-                if side != RAW:
-                    one.take(side, row, partial(drivers[side].driver.measure, row, for_s))
-                elif row in RAW_ROWS:
-                    one.take(RAW, row, partial(self._raw, row))
-                    if (tuned := f"{row}_tuned") in RAW_ROWS:
-                        one.take(RAW, tuned, partial(self._raw, tuned))
+                for name in _variants(side, row):
+                    if side == RAW:
+                        one.take(RAW, name, partial(self._raw, name))
+                    else:
+                        one.take(side, name, partial(drivers[side].driver.measure, name, for_s))
 
     def _raw(self, row: str) -> Figures:
         command = [sys.executable, "-m", "bench.messaging.raw", row, str(self.plan.for_s)]
@@ -164,16 +180,21 @@ class Bench:
             return child.reply()
 
     def _pair(
-        self, stack: ExitStack, *, port: int = 0, each: Sequence[Sequence[str]] = ((), ())
+        self,
+        stack: ExitStack,
+        *,
+        app: str = PLAIN_APP,
+        port: int = 0,
+        each: Sequence[Sequence[str]] = ((), ()),
     ) -> _Pair:
         """Start two members. `each` holds the extra flags of the receiver and the driver."""
-        receiver = self._member(stack, "receive", ["--port", str(port), "--found", *each[0]])
+        receiver = self._member(stack, app, "receive", ["--port", str(port), "--found", *each[0]])
         address = receiver.reply()["address"]
-        driver = self._member(stack, "drive", ["--port", "0", "--seed", address, *each[1]])
+        driver = self._member(stack, app, "drive", ["--port", "0", "--seed", address, *each[1]])
         return _Pair(driver, driver.reply()["ready"], address)
 
-    def _member(self, stack: ExitStack, part: str, flags: Sequence[str]) -> Child:
-        command = [sys.executable, "-m", "node", "--app", f"bench.harness.messaging_app:{part}"]
+    def _member(self, stack: ExitStack, app: str, part: str, flags: Sequence[str]) -> Child:
+        command = [sys.executable, "-m", "node", "--app", f"{app}:{part}"]
         command += ["--loop", "uvloop", "--log-level", "warning", *flags]
         child = Child(command, self._log(part))
         stack.callback(child.kill)
@@ -182,11 +203,15 @@ class Bench:
     def _curve_pair(self, stack: ExitStack) -> _Pair:
         port = free_port()
         homes = make_keys(self._directory, f"{ADDRESS}:{port}")
-        pair = self._pair(stack, port=port, each=[["--keys", str(home)] for home in homes])
-        for lane, lane_port in (("control", port), ("data", int(str(pair.facts["data_port"])))):
-            if (found := mechanism_at(lane_port)) != "CURVE":
-                raise NotMeasuredError(f"failed: the {lane} lane uses {found}, not CURVE")
-        return pair
+        each = [["--keys", str(home)] for home in homes]
+        return _encrypted(self._pair(stack, port=port, each=each))
+
+    def _production_pair(self, stack: ExitStack) -> _Pair:
+        key = str(self._directory / "cluster.key")
+        _keygen("--cluster-key", key)
+        flags = ["--cluster-key", key, "--protection", "downing+lease"]
+        flags += ["--lease", f"sqlite:///{self._directory / 'leases.db'}"]
+        return _encrypted(self._pair(stack, app=PRODUCTION_APP, each=(flags, flags)))
 
     def _peer_pair(self, peer: Peer, stack: ExitStack) -> _Pair:
         """Start a peer's driver, and its receiver if that is a separate program."""
@@ -202,6 +227,10 @@ class Bench:
         if isinstance(python, str):
             raise NotMeasuredError(python)
         command = [str(python), "-m", "bench.messaging.peer", peer.name, part, str(port)]
+        if peer.isolated:
+            if shutil.which(ISOLATED[0]) is None:
+                raise NotMeasuredError(f"not available: {peer.name} needs unshare and iproute2")
+            command = [*ISOLATED, *command]
         return Child(command, self._log(f"{peer.name}-{part}"))
 
     def _peer_alone(self, one: Round, peer: Peer) -> None:
@@ -294,7 +323,7 @@ class Bench:
                         one.take(FLOOR, row, partial(children[OURS].measure, "floor", for_s))
 
     def _local_of_ours(self) -> Child:
-        return Child([sys.executable, "-m", "bench.harness.messaging_app"], self._log("local"))
+        return Child([sys.executable, "-m", PLAIN_APP], self._log("local"))
 
     def _first(self, child: Child, row: str) -> Figures:
         child.reply()
@@ -334,22 +363,44 @@ class _Pair:
     address: str
 
 
+def _variants(side: str, row: str) -> list[str]:
+    """Return the workloads that a side runs in the turn of `row`."""
+    if side == RAW:
+        return [name for name in (row, f"{row}_tuned") if name in RAW_ROWS]
+    if side == PRODUCTION:
+        return [name for name in (*PRODUCTION_ROWS, "ask64_spread") if name.split("_")[0] == row]
+    return [row]
+
+
+def _encrypted(pair: _Pair) -> _Pair:
+    """Return the pair if both lanes of its receiver use CURVE."""
+    ports = {"control": pair.address.rpartition(":")[2], "data": str(pair.facts["data_port"])}
+    for lane, port in ports.items():
+        if (found := mechanism_at(int(port))) != "CURVE":
+            raise NotMeasuredError(f"failed: the {lane} lane uses {found}, not CURVE")
+    return pair
+
+
+def _keygen(*arguments: str) -> None:
+    done = subprocess.run(
+        [sys.executable, "-m", "node", "keygen", *arguments],
+        cwd=ROOT,
+        env=clean_environment(),
+        capture_output=True,
+        text=True,
+        timeout=KEYGEN_TIMEOUT_S,
+        check=False,
+    )
+    if done.returncode:
+        last = (done.stderr.strip().splitlines() or ["no output"])[-1]
+        raise NotMeasuredError(f"not available: key generation failed: {last}")
+
+
 def make_keys(directory: Path, receiver_address: str) -> tuple[Path, Path]:
     """Create mutually trusted key directories for a receiver and a driver."""
     homes = (directory / "receiver-keys", directory / "driver-keys")
     for home, flags in zip(homes, (["--address", receiver_address], []), strict=True):
-        done = subprocess.run(
-            [sys.executable, "-m", "node", "keygen", str(home), *flags],
-            cwd=ROOT,
-            env=clean_environment(),
-            capture_output=True,
-            text=True,
-            timeout=KEYGEN_TIMEOUT_S,
-            check=False,
-        )
-        if done.returncode:
-            last = (done.stderr.strip().splitlines() or ["no output"])[-1]
-            raise NotMeasuredError(f"not available: key generation failed: {last}")
+        _keygen(str(home), *flags)
     lines = "".join((home / "public").read_text() for home in homes)
     for home in homes:
         (home / "trusted").write_text(lines)

@@ -5,7 +5,7 @@ Ratios are computed within each round, and their median is compared with the tar
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -15,6 +15,7 @@ from bench.reporting.report import Metric, Row
 
 OURS = "tenure"
 CURVE = "tenure with CURVE"
+PRODUCTION = "production path"
 RAW = "raw"
 FLOOR = "floor"
 OFF = "metrics off"
@@ -45,6 +46,14 @@ class Derived(Metric):
     def peers(self) -> set[str]:
         """The peers that this metric needs."""
         return {figure.side for figure in (self.value, self.over) if figure} & PEERS.keys()
+
+    @property
+    def workload(self) -> str:
+        """The name by which `--rows` selects this metric."""
+        side, row, _ = self.value
+        if side == ON:
+            return f"cost_{row}"
+        return row.removesuffix("_tuned").removesuffix("_spread").removesuffix("_bulk")
 
     def of(self, one: Round) -> float:
         """Return the value in one round. Raises `NotMeasuredError` if a figure is missing."""
@@ -80,6 +89,15 @@ def _slower(name: str, value: Figure, over: Figure, most: float, note: str) -> D
     return Derived(name, "×", note, most, value=value, over=over)
 
 
+def _production(name: str, row: str, plain_row: str, note: str) -> Derived:
+    value, over = Figure(PRODUCTION, row, "per_s"), _ours(plain_row, "per_s")
+    return Derived(name, "×", note, 0.7, value=value, over=over, at_least=True)
+
+
+def _versus(name: str, row: str, key: str, other: str, note: str) -> Derived:
+    return Derived(name, "×", note, value=_ours(row, key), over=Figure(other, row, key))
+
+
 def _cost(name: str, row: str, most: float, note: str) -> Derived:
     on, off = Figure(ON, row, "per_s"), Figure(OFF, row, "per_s")
     return Derived(name, "%", note, most, value=on, over=off, loss=True)
@@ -99,23 +117,29 @@ MAIN_METRICS = (
     Derived("remote_ask_p50_us", "µs", "one outstanding", value=_P50),
     _slower("remote_ask_p50_vs_raw", _P50, Figure(RAW, "ask1", "p50_us"), 1.35, "of a pyzmq echo"),
     _slower("remote_ask_p99_vs_p50", _ours("ask1", "p99_us"), _P50, 4, "of tenure's median"),
-    _slower("remote_ask_p50_vs_casty", _P50, Figure("casty", "ask1", "p50_us"), 0.9, "of casty"),
+    _slower("remote_ask_p50_vs_casty", _P50, Figure("casty", "ask1", "p50_us"), 0.75, "of casty"),
+    _versus("remote_ask_p50_vs_ray", "ask1", "p50_us", "ray", "of Ray actors"),
     _faster("remote_asks64_vs_raw", "ask64", "per_s", RAW, 1.2, "of a pyzmq echo, 64 outstanding"),
     Derived(
-        "remote_asks64_vs_raw_tuned", "×", "of a tuned pyzmq echo",
-        value=_ours("ask64", "per_s"), over=Figure(RAW, "ask64_tuned", "per_s"),
+        "remote_asks64_vs_raw_tuned", "×", "of a tuned pyzmq echo", 1.1,
+        value=_ours("ask64", "per_s"), over=Figure(RAW, "ask64_tuned", "per_s"), at_least=True,
     ),
     _faster("remote_asks64_vs_casty", "ask64", "per_s", "casty", 2, "64 askers"),
+    _versus("remote_asks64_vs_ray", "ask64", "per_s", "ray", "64 askers"),
     _faster("remote_asks1024_vs_casty", "ask1024", "per_s", "casty", 3, "1,024 askers"),
     _faster("remote_tell_vs_raw", "tell_100", "per_s", RAW, 1.5, "100 B, of DEALER to ROUTER"),
-    _faster("remote_tell_vs_casty", "tell_100", "per_s", "casty", 3, "100 B"),
-    _faster("bulk_1k_vs_raw", "tell_1k", "mb_per_s", RAW, 0.5, "of PUSH to PULL, copied"),
-    _faster("bulk_64k_vs_raw", "tell_64k", "mb_per_s", RAW, 0.7, "of PUSH to PULL, copied"),
+    _faster("remote_tell_vs_casty", "tell_100", "per_s", "casty", 4, "100 B"),
+    _versus("remote_tell_vs_ray", "tell_100", "per_s", "ray", "100 B"),
+    _faster("bulk_1k_vs_raw", "tell_1k", "mb_per_s", RAW, 0.6, "of PUSH to PULL, copied"),
+    _faster("bulk_64k_vs_raw", "tell_64k", "mb_per_s", RAW, 0.8, "of PUSH to PULL, copied"),
     _faster("bulk_1m_vs_raw", "tell_1m", "mb_per_s", RAW, 0.9, "of PUSH to PULL, copied"),
     _faster("bulk_1k_vs_casty", "tell_1k", "mb_per_s", "casty", 1.3, "1 KiB"),
     _faster("bulk_64k_vs_xoscar", "tell_64k", "mb_per_s", "xoscar", 1.5, "64 KiB"),
     _faster("bulk_1m_vs_casty", "tell_1m", "mb_per_s", "casty", 2.5, "1 MiB"),
     _slower("curve_ask_p50_vs_plain", Figure(CURVE, "ask1", "p50_us"), _P50, 1.5, "with keys"),
+    _production("production_ask_vs_plain", "ask1", "ask1", "rate, one outstanding"),
+    _production("production_asks64_vs_plain", "ask64", "ask64", "64 askers, one entity"),
+    _production("production_spread64_vs_plain", "ask64_spread", "ask64", "64 askers, 64 entities"),
     Derived("probe_p99_ms_under_bulk", "ms", "control lane", 20, value=_ours("probe", "p99_ms")),
     _floor("probe_bulk_mb_per_s", _ours("probe_bulk", "mb_per_s"), "MB/s", "during the pings"),
     _cost("metrics_cost_local", "local_tell", 5, "of local tells, scraped every second"),
@@ -150,6 +174,13 @@ def reported(peers: Sequence[str]) -> list[Derived]:
         for name, row, key, unit in _REPORTED_ROWS
         if f"{prefix}_{name}" not in known and (side, row) != (RAW, "ask1024")
     ]
+    found += [
+        _floor(f"production_{name}", Figure(PRODUCTION, row, key), unit, PRODUCTION)
+        for name, row, key, unit in (
+            *_REPORTED_ROWS[:3],
+            ("spread64_per_s", "ask64_spread", "per_s", "/s"),
+        )
+    ]
     found.append(_floor("raw_tuned_asks64_per_s", Figure(RAW, "ask64_tuned", "per_s"), "/s", RAW))
     found.append(_floor("floor_tell_per_s", Figure(FLOOR, "local_tell", "per_s"), "/s", FLOOR))
     for peer in peers:
@@ -161,6 +192,11 @@ def reported(peers: Sequence[str]) -> list[Derived]:
             for name, row, key, unit in names
         ]
     return found
+
+
+def selected(metrics: Sequence[Derived], takes: Callable[[str], bool]) -> list[Derived]:
+    """Return the metrics that a run measures if it `takes` only some workloads."""
+    return [metric for metric in metrics if takes(metric.workload)]
 
 
 def summarize(metric: Derived, rounds: Sequence[Round], peers: Sequence[str]) -> Row:

@@ -26,6 +26,7 @@ from bench.messaging.table import (
     OFF,
     ON,
     OURS,
+    PRODUCTION,
     RAW,
     reported,
     summarize,
@@ -58,6 +59,9 @@ def bench() -> tuple[Bench, list[rounds.Round]]:
         (RAW, "tell_100", {"n", "per_s", "mb_per_s"}),
         (RAW, "tell_1m", {"n", "per_s", "mb_per_s"}),
         (CURVE, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
+        (PRODUCTION, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
+        (PRODUCTION, "ask64", {"n", "per_s"}),
+        (PRODUCTION, "ask64_spread", {"n", "per_s"}),
         (OURS, "probe", {"n", "unanswered", "p50_us", "p99_us", "p99_ms", "max_us"}),
         (OURS, "probe_bulk", {"n", "per_s", "mb_per_s"}),
         (ON, "tell_100", {"per_s"}),
@@ -118,7 +122,14 @@ def test_missing_figures_outrank_missed_targets_in_the_exit_code(
 
 
 @pytest.mark.parametrize(
-    "arguments", [["--peers", "casty,nobody"], ["--rounds", "0"], ["--rounds", "x"], ["--what"]]
+    "arguments",
+    [
+        ["--peers", "casty,nobody"],
+        ["--rows", "ask2"],
+        ["--rounds", "0"],
+        ["--rounds", "x"],
+        ["--what"],
+    ],
 )
 def test_usage_error_exits_with_2(
     arguments: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]

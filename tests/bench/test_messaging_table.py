@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bench.harness.environments import PEERS
+from bench.messaging.rounds import ALL_ROWS
 from bench.messaging.table import (
     CURVE,
     MAIN_METRICS,
@@ -16,6 +17,7 @@ from bench.messaging.table import (
     Figure,
     Round,
     reported,
+    selected,
     summarize,
 )
 
@@ -54,6 +56,13 @@ def test_metric_names_are_unique_and_stable() -> None:
     names = [one.name for one in MAIN_METRICS] + [one.name for one in reported(list(PEERS))]
     assert len(names) == len(set(names))
     assert set(NAMES) <= set(names)
+
+
+def test_every_metric_belongs_to_a_workload_that_can_be_selected() -> None:
+    assert {one.workload for one in [*MAIN_METRICS, *reported(list(PEERS))]} == set(ALL_ROWS)
+    names = {one.name for one in selected(MAIN_METRICS, lambda row: row == "ask64")}
+    assert {"remote_asks64_vs_raw_tuned", "production_spread64_vs_plain"} <= names
+    assert "remote_ask_p50_vs_raw" not in names
 
 
 def test_a_ratio_is_the_median_of_ratios() -> None:

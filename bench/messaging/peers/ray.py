@@ -1,5 +1,9 @@
 # mypy: disable-error-code="import-not-found, misc, no-untyped-def"
-"""ray: one process per actor, on one machine, without the dashboard."""
+"""ray: one process per actor, on one machine, without the dashboard and usage statistics.
+
+ray probes cloud metadata services and an outside address when it starts, so the benchmark runs this
+adapter in a network namespace that has only loopback.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +63,9 @@ class RaySide:
 async def drive(port: int) -> AsyncIterator[Side]:
     """Start a local ray cluster, which chooses its own ports."""
     ray.init(
-        num_cpus=4,
+        address="local",
+        num_cpus=os.cpu_count(),
+        _node_ip_address="127.0.0.1",
         include_dashboard=False,
         logging_level=logging.ERROR,
         log_to_driver=False,
