@@ -389,16 +389,21 @@ class DataOutbox:
         if self._frames:
             payloads, items, cost = self._frames.popleft()
         elif self._size and not full_only:
-            self._seal()
-            payloads, items, cost = self._frames.popleft()
+            payloads, items = self._payloads, self._items  # `_seal`, inlined
+            cost = self._size + ITEM_BYTES * len(items)
+            self._sealed_cost += cost
+            self._payloads, self._items, self._size = [], [], 0
+            self.urgent_count = 0
         elif self.is_streaming and not self._size:
             return self._next_mixed()
         else:
             return None
-        head = self._head(self.version, type(payloads) is Piece)
-        if type(payloads) is Piece:
-            return Frame((head + payloads.header, payloads.data), items, cost)
-        return Frame((b"".join([head, *payloads]),), items, cost)
+        parts: tuple[Buffer, ...]
+        if isinstance(payloads, list):
+            parts = (b"".join([self._head(self.version, False), *payloads]),)
+        else:
+            parts = (self._head(self.version, True) + payloads.header, payloads.data)
+        return tuple.__new__(Frame, (parts, items, cost))  # skips a constructor in Python
 
     def sent(self, frame: Frame) -> None:
         """See `Outbox`."""

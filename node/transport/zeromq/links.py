@@ -10,7 +10,7 @@ it connects, so a link that becomes kept switches to a second connection. Other 
 closed silently when they are idle or too many are open, but never with data queued. Data links stay
 open.
 
-This is the hot path: one send per frame, one callback per turn, and no work per message.
+This is the hot path: one send per frame, at most one callback per turn, and no work per message.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Generic, TypeVar
 
 import zmq
+import zmq.backend
 
 from gossip.membership import NodeId
 from node.addresses import packed_number, resolve, without_brackets
@@ -41,7 +42,13 @@ _QUIET_LINGER_MS = 200  # lets a silently closed link deliver what libzmq has ac
 _REPLACED_AFTER_S = 0.02  # time for data on the old connection to arrive
 # After sending this much on one link, yield to the event loop.
 _FLUSH_BYTES_MAX = 4 * 1024 * 1024
+# A smaller chunk is copied. pyzmq releases shared memory through a Python thread, whose wake-up
+# and turn at the GIL cost more than that.
+_SHARED_BYTES_MIN = 128 * 1024
 
+# pyzmq's `Socket.send` is a Python wrapper, and combining its flags is a Python call too.
+_send = zmq.backend.Socket.send
+_LAST, _MORE = int(zmq.NOBLOCK), int(zmq.NOBLOCK | zmq.SNDMORE)
 
 Queue = TypeVar("Queue", bound=Outbox)
 
@@ -58,6 +65,7 @@ class _Link(Generic[Queue]):
         "blocked",
         "dialled_at",
         "dirty",
+        "eager_turn",
         "failure",
         "give_up",
         "greet",
@@ -98,6 +106,7 @@ class _Link(Generic[Queue]):
         self.on_hold = False  # blocked until `next_wire` takes over
         self.is_sparse = True  # the last frame held at most one message
         self.dirty = False  # will be flushed at the end of this turn
+        self.eager_turn = -1  # the last turn in which a message was sent without waiting
         self.dialled_at = 0.0
         self.sent_at = 0.0
         self.number = ""  # the numeric address that was dialled
@@ -152,6 +161,7 @@ class Links(Generic[Queue]):
         self._links: dict[NodeId, _Link[Queue]] = {}
         self._dirty: list[_Link[Queue]] = []
         self.in_turn = False  # `flush_turn` will be called, so no callback is needed
+        self._turn = 0  # advances whenever frames have been read or a batch has been flushed
         self._backoff = Backoff(timing)
         self._idle_waiters: list[asyncio.Future[None]] = []
         self._kept: dict[NodeId, int] = {}  # peer -> port
@@ -178,7 +188,7 @@ class Links(Generic[Queue]):
         if self._closed or len(self._links) >= self._links_max:
             return None
         link: _Link[Queue] = _Link(to, port)
-        link.outbox = self._make_outbox(to, lambda: self._woken(link))
+        link.outbox = self._make_outbox(to, partial(self._woken, link))
         self._links[to] = link
         if self._backoff.is_failing(link.address):
             link.outbox.bar()
@@ -296,6 +306,7 @@ class Links(Generic[Queue]):
     def flush_turn(self) -> None:
         """Flush all links that have new data."""
         self.in_turn = False
+        self._turn += 1
         if self._dirty:
             self._flush_dirty()
 
@@ -306,19 +317,20 @@ class Links(Generic[Queue]):
         if link.dirty:
             self._flush(link, full_only=True)
             return
-        link.dirty = True
-        self._dirty.append(link)
-        if self.in_turn:
-            return
-        if link.is_sparse:
-            # Send immediately, to minimize the latency of sequential asks. Later messages of this
-            # turn are batched.
+        if link.is_sparse and not self.in_turn and link.eager_turn != self._turn:
+            # Send immediately and schedule nothing, to minimize the latency of sequential asks.
+            # Further messages are batched until a reply or their flush begins the next turn.
+            link.eager_turn = self._turn
             self._flush(link)
             link.is_sparse = True
-        if len(self._dirty) == 1:
+            return
+        link.dirty = True
+        self._dirty.append(link)
+        if not self.in_turn and len(self._dirty) == 1:
             self._loop.call_soon(self._flush_dirty)
 
     def _flush_dirty(self) -> None:
+        self._turn += 1
         dirty, self._dirty = self._dirty, []
         for link in dirty:
             link.dirty = False
@@ -343,20 +355,20 @@ class Links(Generic[Queue]):
                     if frame is None:
                         break
                 link.held = frame
-                link.is_sparse = len(frame.items) <= 1
-                parts = frame.parts
+                parts, items, cost = frame
+                link.is_sparse = len(items) <= 1
                 if len(parts) == 1:
-                    socket.send(parts[0], zmq.NOBLOCK)
+                    _send(socket, parts[0], _LAST)
                     self.bytes_sent += len(parts[0])
                 else:
                     # libzmq queues a message atomically, so the second part cannot block.
-                    socket.send(parts[0], zmq.NOBLOCK | zmq.SNDMORE)
-                    socket.send(parts[1], zmq.NOBLOCK, copy=False)
+                    _send(socket, parts[0], _MORE)
+                    _send(socket, parts[1], _LAST, copy=len(parts[1]) < _SHARED_BYTES_MIN)
                     self.bytes_sent += len(parts[0]) + len(parts[1])
                 link.held = None
                 outbox.sent(frame)
                 self.frames_sent += 1
-                left_bytes -= frame.cost
+                left_bytes -= cost
                 if left_bytes <= 0:
                     self._flush_later(link)
                     return
