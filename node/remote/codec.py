@@ -41,6 +41,7 @@ from __future__ import annotations
 
 import enum
 import math
+import os
 from collections.abc import Callable
 from itertools import chain
 from typing import Any, NamedTuple
@@ -104,10 +105,13 @@ class Envelope(NamedTuple):
     hops: int
 
 
-# Frames of this size or more are decoded in one step.
-_MANY_BYTES = 2048
-_END = b"\xd4\x7f\x00"
-_END_VALUE = msgpack.ExtType(0x7F, b"\0")
+# A larger frame gets an unpacker of its own, because an unpacker's buffer never shrinks.
+_REUSED_BYTES_MAX = 128 * 1024
+# The sentinel that follows each frame in the unpacker. It never leaves this process, so no peer can
+# end a frame with it.
+_END_VALUE = int.from_bytes(os.urandom(8), "big") | 1 << 63
+_END = msgpack.packb(_END_VALUE)
+_FIRST_PART = msgpack.ExtType(PART_CODE, bytes(4))
 
 _KINDS = {int(kind): kind for kind in Kind}
 _RefMaker = Callable[[NodeId, str, int], ActorRef[Any]]
@@ -206,41 +210,39 @@ class Codec:
         if size > self._frame_bytes_max:
             refused("frame too large", f"{size} bytes")
             return []
-        if size >= _MANY_BYTES:
-            found = self._many_values(frame)
-            if found is not None:
+        # An unpacker cannot report that it stopped inside a value. The sentinel comes out last only
+        # if the frame is complete.
+        unpacker = self._unpacker if size <= _REUSED_BYTES_MAX else self._new_unpacker()
+        try:
+            unpacker.feed(frame)
+            unpacker.feed(_END)
+            found = list(unpacker)
+            if found and found.pop() == _END_VALUE:
                 return found
+        except (ValueError, TypeError, MemoryError, RecursionError, msgpack.UnpackException):
+            pass
+        self._unpacker = self._new_unpacker()
+        return self._valid_values(frame, refused)
+
+    def _valid_values(
+        self, frame: bytes | memoryview, refused: Callable[[str, str], None]
+    ) -> list[Any]:
+        """Decode value by value, to find where a frame is malformed."""
         found = []
-        unpacker = self._unpacker
-        before = end = unpacker.tell()
+        unpacker = self._new_unpacker()
+        end = 0
         try:
             unpacker.feed(frame)
             for raw in unpacker:
                 found.append(raw)
                 # read here: after the loop, tell() includes an incomplete value
                 end = unpacker.tell()
-            is_whole, detail = end - before == size, "truncated"
+            is_whole, detail = end == len(frame), "truncated"
         except (ValueError, TypeError, MemoryError, RecursionError, msgpack.UnpackException) as e:
             is_whole, detail = False, f"{type(e).__name__}: {e}"
         if not is_whole:
-            self._unpacker = self._new_unpacker()
             refused("bad frame", detail)
         return found
-
-    def _many_values(self, frame: bytes | memoryview) -> list[Any] | None:
-        """Decode a large frame in one step, or return None if it is malformed.
-
-        An unpacker cannot report that it stopped inside a value. A sentinel is therefore appended,
-        which comes out last only if the frame is complete, and the unpacker is not reused.
-        """
-        unpacker = self._new_unpacker()
-        try:
-            unpacker.feed(frame)
-            unpacker.feed(_END)
-            found = list(unpacker)
-        except (ValueError, TypeError, MemoryError, RecursionError, msgpack.UnpackException):
-            return None
-        return found if found and found.pop() == _END_VALUE else None
 
     def values_of_large(
         self, envelope: bytes, parts: tuple[bytes, ...], refused: Callable[[str, str], None]
@@ -265,10 +267,9 @@ class Codec:
 
     def _read_extension(self, code: int, data: bytes) -> object:
         """Decode a ref or a part. Anything else stays an `ExtType`, which no field accepts."""
+        if code == PART_CODE and (index := int.from_bytes(data[:4], "big")) < len(self._parts):
+            return self._parts[index]
         unknown = msgpack.ExtType(code, data)
-        if code == PART_CODE:
-            index = int.from_bytes(data[:4], "big")
-            return self._parts[index] if index < len(self._parts) else unknown
         if code != REF_CODE or len(data) > REF_BYTES_MAX:
             return unknown
         try:
@@ -302,6 +303,8 @@ class Codec:
             if len(self.taken) >= PARTS_MAX:
                 return value.data  # the receiver's part limit is reached, so send it inline
             self.taken.append(value.data)
+            if len(self.taken) == 1:
+                return _FIRST_PART
             return msgpack.ExtType(PART_CODE, (len(self.taken) - 1).to_bytes(4, "big"))
         raise TypeError(f"{type(value).__name__} is not serializable")
 

@@ -123,10 +123,14 @@ class Inbound:
 
     def frame(self, sender: NodeId, frame: bytes | memoryview, memory: LinkMemory) -> None:
         """Handle a data frame from `sender`."""
+        self._deliver(sender, self._codec.values(frame, self._refused), memory)
+
+    def _deliver(self, sender: NodeId, values: list[Any], memory: LinkMemory) -> None:
         cells, unpackers, asks = memory.cells, memory.unpackers, self._asks
+        now = None  # when the asks among the values arrived
         last: Cell | None = None  # consecutive messages to one actor are enqueued together
         batch: list[object] = []
-        for raw in self._codec.values(frame, self._refused):
+        for raw in values:
             length = len(raw) if type(raw) is list else 0
             # Fast path: a tell to a running actor.
             if length == 4 and raw[0] == SHORT_TELL:
@@ -161,8 +165,11 @@ class Inbound:
                 else:
                     self._complete(ask, packed, None)
                 continue
-            if 5 <= length <= 6 and raw[0] == SHORT_ASK and self._short_ask(sender, raw, memory):
-                continue
+            if (length == 6 or length == 5) and raw[0] == SHORT_ASK:
+                if now is None:
+                    now = self._runtime.clock()
+                if self._short_ask(sender, raw, memory, now):
+                    continue
             try:
                 self._take(sender, raw, memory)
             except MessageError as error:
@@ -170,24 +177,20 @@ class Inbound:
         if last is not None:
             last.put_all(batch)
 
-    def _short_ask(self, node: NodeId, raw: list[Any], memory: LinkMemory) -> bool:
+    def _short_ask(self, node: NodeId, raw: list[Any], memory: LinkMemory, now: float) -> bool:
         """Fast path for a valid ask to a running actor. Returns False in any other case."""
+        _, number, tag, body, corr, life_s = raw if len(raw) == 6 else (*raw, inf)
         try:
-            cell, unpack, target = (
-                memory.cells[raw[1]],
-                memory.unpackers[raw[2]],
-                memory.names[raw[1]],
-            )
-            message = unpack(raw[3])
+            cell = memory.cells[number]
+            message = memory.unpackers[tag](body)
         except (KeyError, TypeError, MessageError):
             return False
-        corr = raw[4]
-        if cell.closed or type(corr) is not int or corr < 0 or type(target) is not _KnownTarget:
+        if cell.closed or type(corr) is not int or corr < 0:
             return False
-        life_s = raw[5] if len(raw) > 5 else inf
-        if type(life_s) is not float:
+        if type(life_s) is not float and type(life_s) is not int:
             return False
-        late_at = self._runtime.clock() + life_s * self._backlogs.late_part
+        target: Any = memory.names[number]  # a `_KnownTarget`, or it would have no cell
+        late_at = now + life_s * self._backlogs.late_part
         asker = RemoteAsk(self._replies, node, corr, type(message), life_s, late_at)
         cell.put(Delivery(message, None, asker, target.path, target.uid))
         return True
@@ -233,12 +236,8 @@ class Inbound:
         values = self._codec.values_of_large(whole.envelope, whole.parts, refused)
         if only_names:
             self._skip(sender, values, memory)
-            return
-        for raw in values:
-            try:
-                self._take(sender, raw, memory)
-            except MessageError as error:
-                self._refused("bad envelope", str(error))
+        else:
+            self._deliver(sender, values, memory)
 
     def _take(self, node: NodeId, raw: object, memory: LinkMemory) -> None:
         """Handle any value of a frame. Raises `MessageError` if it is malformed."""
