@@ -170,12 +170,13 @@ class Authority:
     @property
     def open_until(self) -> float:
         """The time until which the runtime starts steps: `valid_until`, unless unguarded."""
-        return self.valid_until
+        return math.inf if self._gate is None else self._gate.until
 
     @property
     def is_open(self) -> bool:
         """True while the runtime starts steps: `held`, unless unguarded."""
-        return self.held
+        gate = self._gate  # `held`, inlined: this is read several times per message
+        return gate is None or gate.until == math.inf or gate.clock() < gate.until
 
     def remaining_s(self) -> float:
         """Return the seconds until authority expires unless renewed, or 0.0 if it is not held."""
