@@ -13,7 +13,7 @@ The sender of a frame is the process named in its connection's Hello. Other fram
 
 A frame above `frame_bytes_max` is not reported: libzmq closes its connection without reading it.
 
-This is the hot path: two receives, one option read and one lookup per frame. One callback reads a
+This is the hot path: two receives and one lookup per frame. One callback reads a
 limited batch, runs the actors that it woke and flushes what they sent.
 """
 
@@ -50,6 +50,7 @@ _EVENTS = (
     | zmq.EVENT_HANDSHAKE_SUCCEEDED
     | HANDSHAKE_FAILED
 )
+_NOBLOCK, _POLLIN = int(zmq.NOBLOCK), int(zmq.POLLIN)  # operations on flags run Python code
 _SPARSE_BYTES = 512
 _ALONE_MIN = 8  # after this many single frames in a row, expect another single frame
 _REKEY_RETRY_S = 0.5
@@ -291,7 +292,11 @@ class Listener:
 
     def _drain_again(self) -> None:
         self._scheduled = False
-        self._drain()
+        socket = self._socket
+        if socket is not None and zmq.zmq_poll([(socket, _POLLIN)], 0):
+            self._drain()
+        else:  # cheaper than a turn whose receive raises
+            self._nothing_left(0)
 
     def _drain(self) -> None:
         drained = False
@@ -317,7 +322,7 @@ class Listener:
             if left_bytes <= 0:
                 return False
             try:
-                first = socket.recv(zmq.NOBLOCK)
+                first = socket.recv(_NOBLOCK)
             except zmq.Again:
                 self._nothing_left(taken)
                 return True
@@ -328,18 +333,15 @@ class Listener:
                 self._skipping = bool(socket.getsockopt(zmq.RCVMORE))
                 continue
             connection = introduced.get(first)
-            whole = None
-            if connection is None:
-                # A Frame object has the connection's metadata, which a Hello needs.
-                whole = socket.recv(zmq.NOBLOCK, copy=False)
-                frame = whole.bytes
-            else:
-                frame = socket.recv(zmq.NOBLOCK)
+            # A Frame object has the connection's metadata, which a Hello needs. Its `more` is also
+            # faster than the socket option.
+            whole = socket.recv(_NOBLOCK, copy=False)
+            frame = whole.bytes
             size = len(frame)
             left_bytes -= size
             self.frames_received += 1
             self.bytes_received += size
-            if socket.getsockopt(zmq.RCVMORE):
+            if whole.more:
                 if connection is None or not is_data:
                     self._skipping = True
                     self._refuse("malformed", "a message of several parts")
@@ -373,8 +375,8 @@ class Listener:
 
     def _take_piece(self, socket: zmq.Socket[bytes], connection: _Connection, header: bytes) -> int:
         """Receive the chunk in the second part of a message, and return its size."""
-        piece = socket.recv(zmq.NOBLOCK, copy=False)
-        if socket.getsockopt(zmq.RCVMORE):
+        piece = socket.recv(_NOBLOCK, copy=False)
+        if piece.more:
             self._skipping = True
             self._refuse("malformed", "a message of several parts")
             return len(piece)
@@ -383,10 +385,8 @@ class Listener:
             self._inbox.data_piece(connection.sender, header, piece.buffer, connection.memory)
         return len(piece)
 
-    def _source_of(self, frame: zmq.Frame | None) -> _Source:
+    def _source_of(self, frame: zmq.Frame) -> _Source:
         """Read the connection's metadata from a frame."""
-        if frame is None:
-            return _Source(b"", None, is_known=False)
         try:
             key = bytes.fromhex(str(frame.get("User-Id"))) if self._authorise is not None else b""
             return _Source(key, identify(int(frame.get("__fd")), self._port))
@@ -398,7 +398,7 @@ class Listener:
         routing_id: bytes,
         frame: bytes,
         known: _Connection | None,
-        whole: zmq.Frame | None,
+        whole: zmq.Frame,
     ) -> None:
         """Handle a Hello, an empty frame, or a frame of a client or an unaccepted connection."""
         if not frame:
