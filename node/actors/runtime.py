@@ -46,7 +46,7 @@ LEVELS_MAX = 32
 KILL_S = 1.0  # how long a shutdown waits for the actors that it had to kill
 PUMP_S = 0.001  # how long actors may run before the event loop gets control back
 BLOCKED_AFTER_S = 0.1
-THREAD_CHECKS_UNCACHED = 16
+THREAD_CHECKS_UNCACHED = 4
 SENDS_TOGETHER = 32  # calls of `send` before other tasks get a turn
 NOWHERE = NodeId("local", 0, 0)
 
@@ -458,9 +458,12 @@ class Runtime:
         """
         if self._is_pumping:
             return
+        turns = self.turns
+        if not turns:  # the frames held only replies
+            self.is_idle = True
+            return
         self._is_pumping = True
         self.is_idle = False
-        turns = self.turns
         self.looked_at = now = self.clock()
         self.until = now + PUMP_S
         round_left = len(turns)
@@ -494,6 +497,7 @@ class Runtime:
 
     def begin_turn(self) -> None:
         """Announce a `pump` call later in this callback, so that none has to be scheduled."""
+        self._thread_checks = 0  # sequential remote asks gain nothing from caching the thread
         if not self.turns:
             self.is_idle = False
 
