@@ -1,6 +1,6 @@
 """The production path: asks to sharded entities that have async handlers.
 
-`receive` and `drive` are applications for `python -m node --app`. The benchmark starts their members
+`receive` and `drive` are applications for `python -m node --app`. The benchmark starts the members
 with a cluster key, downing and a lease. Only the receiver hosts entities, so every ask is remote.
 """
 

@@ -47,7 +47,7 @@ _FLUSH_BYTES_MAX = 4 * 1024 * 1024
 _SHARED_BYTES_MIN = 128 * 1024
 
 # pyzmq's `Socket.send` is a Python wrapper, and combining its flags is a Python call too.
-_send = zmq.backend.Socket.send
+_send: Callable[..., object] = zmq.backend.Socket.send
 _LAST, _MORE = int(zmq.NOBLOCK), int(zmq.NOBLOCK | zmq.SNDMORE)
 
 Queue = TypeVar("Queue", bound=Outbox)
