@@ -179,7 +179,8 @@ class Inbound:
 
     def _short_ask(self, node: NodeId, raw: list[Any], memory: LinkMemory, now: float) -> bool:
         """Fast path for a valid ask to a running actor. Returns False in any other case."""
-        _, number, tag, body, corr, life_s = raw if len(raw) == 6 else [*raw, inf]
+        fields: list[Any] = raw if len(raw) == 6 else [*raw, inf]
+        _, number, tag, body, corr, life_s = fields
         try:
             cell = memory.cells[number]
             message = memory.unpackers[tag](body)
