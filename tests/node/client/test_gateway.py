@@ -164,6 +164,21 @@ async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
     assert len(await under_load(client, restart_all)) == 3
 
 
+@pytest.mark.slow
+async def test_tells_beyond_the_window_arrive_once_although_their_member_leaves(
+    cluster, hidden_data_ports
+):
+    host, leaving = await cluster.member(), await cluster.member()
+    balancer = await cluster.balancer(leaving.cluster.self_id.port, host.cluster.self_id.port)
+    counter = (await cluster.client(balancer.address)).singleton("counter")
+    assert await counter.ask(Where(), LONG_S) == address(host)
+    for number in range(30_000):
+        counter.tell(app.Note(number))
+    await asyncio.sleep(0.01)
+    await leaving.leave()
+    assert sorted(await counter.ask(app.Notes(), LONG_S)) == list(range(30_000))
+
+
 async def test_an_ask_without_a_host_returns_to_its_client_when_the_member_leaves(cluster):
     def proxy(system):
         system.cluster.singleton.start_proxy(type_name="counter")
