@@ -23,7 +23,9 @@ def release(image, tmp_path):
 
 
 def test_planned_changes_fail_no_ask_and_log_no_warning(release, records) -> None:
-    cluster = install(release, records, replicas=3)
+    # Request timeouts grow with the TTL, and the API server shares its cores with the pods. A lease
+    # that is not handed over also outlasts any ask.
+    cluster = install(release, records, replicas=3, lease_ttl_s=40)
     check_installation(release)
     key, first_pods = release.key(), release.pods()
 
@@ -82,14 +84,14 @@ def test_the_cluster_and_its_state_survive_faults(release, records) -> None:
     records.assert_continued(before)
 
 
-def install(release: Release, records: Records, replicas: int) -> str:
+def install(release: Release, records: Records, replicas: int, **settings: float) -> str:
     """Install the chart, wait until asks succeed and return the cluster's id."""
     release.apply(
         replicas=replicas,
         app="ledger:setup",
         service={"port": 8080, "drainSeconds": 1},
         # Pods share two cores here, so a handler can be descheduled for longer than the default.
-        settings={"blocked_after_s": 5},
+        settings={"blocked_after_s": 5, **settings},
         extraVolumes=[{"name": "records", "hostPath": {"path": str(records.folder)}}],
         extraVolumeMounts=[{"name": "records", "mountPath": "/records"}],
     )

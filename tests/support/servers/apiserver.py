@@ -42,7 +42,7 @@ class ApiServer:
     """An API server and its own etcd, in `folder`. It listens on `address`."""
 
     def __init__(self, folder: Path, address: str = "127.0.0.1") -> None:
-        self.etcd = EtcdCluster(folder)
+        self.etcd = EtcdCluster(folder, options=["--unsafe-no-fsync"])
         self.process: subprocess.Popen[bytes] | None = None
         self.port = free_port()
         self.address = address
