@@ -388,8 +388,9 @@ class Daemon:
         if key not in self._logged and len(self._logged) < 64:
             self._logged.add(key)
             logger.log(
-                # After any restart, peers keep dialling the previous process for a while.
-                logging.INFO if reason == "wrong-uid" else logging.WARNING,
+                # After any restart, peers keep dialling the previous process for a while. After a
+                # reconnection, the older connection's frames can arrive last.
+                logging.INFO if reason in ("wrong-uid", "superseded") else logging.WARNING,
                 "a frame was refused; further ones of this kind are only counted",
                 extra={"lane": lane.value, "reason": reason, "detail": detail[:200]},
             )

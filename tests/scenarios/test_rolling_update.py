@@ -14,6 +14,7 @@ from node.logs import TextFormatter
 from node.settings.model import Settings
 from node.singletons.proxy import DrainMark
 from node.testkit import World
+from node.transport.interface import Lane
 from tests.deployment.ledger import Account, Add, Echo
 
 LEASED = {"protection": "downing+lease", "lease": "sqlite:leases.db"}
@@ -179,3 +180,13 @@ def test_a_late_reply_is_a_dead_letter_unless_its_ask_was_internal(ask, delay_s,
         world.run_for(s=8)
         assert [letter.message for letter in world.dead_letters] == lost
         assert world.system("a").counters()["own messages lost: not_sent"] == 1 - len(lost)
+
+
+def test_a_frame_that_a_reconnection_overtook_is_no_warning(caplog) -> None:
+    with World(seed=1, nodes="a b") as world:
+        world.until_all_up()
+        caplog.clear()
+        inbox = world["a"].transport._inbox
+        for reason in ("superseded", "malformed"):
+            world["a"].call(inbox.frame_refused, Lane.CONTROL, reason, "")
+        assert ["reason=malformed" in text for text in warnings(caplog)] == [True]
