@@ -8,6 +8,7 @@ import pytest
 from node import AskTimeoutError, PersistentActor, message, on
 from node.serialization.messages import Ask
 from tests.scenarios.flow.jobs import KINDS, Job, Jobs, Worker, outcome
+from tests.support.marks import slow
 
 
 def ask_all(world, node, ref, count, timeout_s, **fields):
@@ -18,7 +19,7 @@ def ask_all(world, node, ref, count, timeout_s, **fields):
     return world.run(run(), node=node)
 
 
-@pytest.mark.parametrize(("wait_s", "timeout_s"), [(0.01, 1.0), (0.1, 1.0), (0.02, 0.2)])
+@pytest.mark.parametrize(("wait_s", "timeout_s"), [slow(0.01, 1.0), (0.1, 1.0), slow(0.02, 0.2)])
 def test_overloaded_entity_stays_useful_and_recovers_at_once(wait_s, timeout_s):
     async def load(part, for_s):
         asks = []
@@ -53,7 +54,7 @@ def test_asks_expire_behind_a_stuck_handler_and_free_the_mailbox(kind, node):
         assert world.done[name, "late"] == []
 
 
-def test_time_spent_in_a_buffer_counts_at_the_host_whatever_its_clock():
+def test_time_spent_in_a_buffer_counts_at_the_host():
     class Late(Worker):
         async def post_stop(self, reason):
             await asyncio.sleep(2.0)

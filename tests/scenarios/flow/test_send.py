@@ -15,6 +15,7 @@ from node import (
     SettingsError,
 )
 from tests.scenarios.flow.jobs import KINDS, Job, Jobs, Producer, Worker, outcome
+from tests.support.marks import slow, slow_after_first
 
 SMALL = {"send_window_bytes": 64 * 1024}  # about 60 small messages
 WINDOW = 64
@@ -25,7 +26,7 @@ class Saver(Worker):
         await asyncio.sleep(1.0)
 
 
-@pytest.mark.parametrize("node", ["a", "b"])
+@pytest.mark.parametrize("node", [slow("a"), "b"])
 @pytest.mark.parametrize("kind", [*KINDS, "plain"])
 def test_slow_recipient_holds_about_one_window_with_default_settings(kind, node):
     with Jobs("a b") as world:
@@ -101,7 +102,7 @@ def test_stuck_entities_do_not_delay_the_others():
         assert world.done["quick", "b"] == list(range(200))
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", slow_after_first(reversed(KINDS)))
 def test_mailbox_max_refuses_tells_and_asks_and_delays_sends(kind):
     with Jobs("a b", mailbox_max=3) as world:
         name, ref_on = world.target(kind)
@@ -123,7 +124,7 @@ def test_mailbox_max_refuses_tells_and_asks_and_delays_sends(kind):
         assert world.lost() == {"MAILBOX_FULL": 3}
 
 
-@pytest.mark.parametrize("limit", [0, -1, 1.5, True, "3"])
+@pytest.mark.parametrize("limit", slow_after_first([0, -1, 1.5, True, "3"]))
 def test_invalid_mailbox_max_is_refused_at_the_start(limit):
     with Jobs("a") as world:
         cluster = world.system("a").cluster
@@ -159,8 +160,8 @@ def test_send_raises_once_its_recipient_has_stopped(node):
         assert len(world.done[name, node]) + len(world.dead_letters) - producer.sent in (0, 1)
 
 
-@pytest.mark.parametrize("silent", [False, True])
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("silent", [slow(False), True])
+@pytest.mark.parametrize("kind", slow_after_first(reversed(KINDS)))
 def test_sender_continues_after_the_host_crashed_with_its_credits(kind, silent):
     with Jobs(settings=SMALL) as world:
         name, ref_on = world.target(kind)
@@ -200,7 +201,7 @@ def test_paused_host_keeps_its_senders_waiting_until_it_is_unreachable():
         assert world.done[name, "b"] == list(range(producer.sent))
 
 
-@pytest.mark.parametrize("old", ["a", "b"])
+@pytest.mark.parametrize("old", slow_after_first("ab"))
 @pytest.mark.parametrize("kind", [*KINDS, "plain"])
 def test_send_across_an_old_link_waits_only_for_the_connection(kind, old):
     with Jobs("a b", old=old, settings=SMALL) as world:
@@ -236,7 +237,9 @@ async def with_task_group(sends):
             group.create_task(each)
 
 
-@pytest.mark.parametrize("style", [directly, with_wait_for, with_gather, with_task_group])
+@pytest.mark.parametrize(
+    "style", slow_after_first([directly, with_wait_for, with_gather, with_task_group])
+)
 @pytest.mark.parametrize(("kind", "host"), [("plain", "a"), ("entity", "b")])
 def test_handlers_that_send_to_each_other_do_not_deadlock(kind, host, style):
     class Player(Worker):
@@ -327,7 +330,7 @@ def test_draining_entity_may_send_to_a_neighbour_in_its_moving_shard():
         assert world.lost() == {}
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", slow_after_first(reversed(KINDS)))
 def test_waiting_sender_raises_when_its_own_member_stops(kind):
     async def run():
         async with ActorSystem(port=0, found=True, **SMALL) as system:
