@@ -102,6 +102,31 @@ def test_a_numeric_tag_keeps_its_digits(render) -> None:
     assert container["image"] == f"{IMAGE['repository']}:20260101"
 
 
+def test_a_digest_can_replace_the_tag(render) -> None:
+    digest = "sha256:" + "ab" * 32
+    (container,) = pod_spec(render(image=IMAGE | {"tag": digest}))["containers"]
+    assert container["image"] == f"{IMAGE['repository']}@{digest}"
+
+
+@pytest.mark.parametrize("port", [8550, 9000, 25520])
+def test_the_probes_and_the_service_reach_their_ports(render, port) -> None:
+    objects = render(settings={"http": "[::]:9000"}, service={"port": port})
+    (container,) = pod_spec(objects)["containers"]
+    ports = {each["name"]: each["containerPort"] for each in container["ports"]}
+    assert len(set(ports.values())) == len(container["ports"])
+    for probe in ("startupProbe", "readinessProbe", "livenessProbe"):
+        assert ports[container[probe]["httpGet"]["port"]] == 9000
+    assert ports[objects["Service"]["spec"]["ports"][0]["targetPort"]] == port
+
+
+@pytest.mark.parametrize("has_journal", [False, True])
+def test_the_notes_mention_only_a_journal_that_is_missing(tmp_path, has_journal) -> None:
+    values = yaml.safe_load(block("docs/kubernetes.md", "postgresql")) if has_journal else {}
+    values["image"] = IMAGE
+    notes = helm(tmp_path, "install", "--dry-run=client", NAME, CHART, values=values)
+    assert ("No journal is configured" in notes) != has_journal
+
+
 def test_the_key_is_random_unless_a_secret_is_named(render) -> None:
     assert render()["Secret"]["data"] != render()["Secret"]["data"]
     objects = render(clusterKey={"existingSecret": "mine"})
@@ -118,6 +143,10 @@ def test_the_key_is_random_unless_a_secret_is_named(render) -> None:
         ({"settings": {"shutdown_timeout_s": 600}}, "settings.shutdown_timeout_s"),
         ({"settings": {"journal": "postgresql://app:password@db/app"}}, "settings.journal"),
         ({"settings": {"lease-ttl-s": 5}}, "lease-ttl-s"),
+        ({"settings": {"http": "127.0.0.1:8550"}}, "settings.http"),
+        ({"downing": "none"}, "downing=none"),
+        ({"podLabels": {"app.kubernetes.io/name": "shop"}}, "app.kubernetes.io/name"),
+        ({"podAnnotations": {"prometheus.io/port": 8550}}, "podAnnotations"),
     ],
 )
 def test_a_wrong_value_is_named(render, values, named) -> None:

@@ -30,6 +30,25 @@ and $$ keeps the kubelet from expanding $(NAME).
 {{- $text | replace "$" "$$" | quote }}
 {{- end }}
 
+{{/* The address of the HTTP API, which the kubelet must be able to probe. */}}
+{{- define "tenure.http" -}}
+{{- $http := toString (dig "http" "0.0.0.0:8550" .Values.settings) }}
+{{- if not (regexMatch `^(0\.0\.0\.0|\[::\]):[1-9][0-9]*$` $http) }}
+{{- fail (printf "settings.http=%s cannot be reached by the kubelet's probes: use 0.0.0.0:PORT or [::]:PORT" $http) }}
+{{- end }}
+{{- $http }}
+{{- end }}
+
+{{- define "tenure.httpPort" -}}
+{{ include "tenure.http" . | splitList ":" | last }}
+{{- end }}
+
+{{/* The name of the Service's container port. A container must not list a port twice. */}}
+{{- define "tenure.servicePortName" -}}
+{{- $names := dict "25520" "control" "25521" "data" (include "tenure.httpPort" .) "management" }}
+{{- get $names (toString (int .Values.service.port)) | default "app" }}
+{{- end }}
+
 {{/* The member's settings, as environment variables. */}}
 {{- define "tenure.settings" -}}
 {{- $managed := dict
@@ -47,10 +66,13 @@ and $$ keeps the kubelet from expanding $(NAME).
 {{- fail (printf "settings.%s is set by the chart: remove it, and see values.yaml for the value that controls it" $name) }}
 {{- end }}
 {{- end }}
+{{- if eq (lower .Values.downing) "none" }}
+{{- fail "downing=none is not possible at the chart's protection levels: name a strategy, such as lease-majority" }}
+{{- end }}
 {{- $defaults := dict
   "store" (printf "kubernetes://%s" .Release.Namespace)
   "discovery" "lease"
-  "http" "0.0.0.0:8550"
+  "http" (include "tenure.http" .)
   "log" "json"
 }}
 - name: TENURE_NAME

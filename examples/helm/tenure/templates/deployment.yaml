@@ -1,6 +1,12 @@
 {{- $drainSeconds := ternary (int .Values.service.drainSeconds) 0 (gt (int .Values.service.port) 0) }}
 {{- $repository := required "image.repository is empty: build examples/docker/Dockerfile, push the image and set its name" .Values.image.repository }}
 {{- $tag := required "image.tag is empty: set the tag of your image" .Values.image.tag }}
+{{- $tag = ternary $tag (toJson $tag) (kindIs "string" $tag) }}
+{{- range $label, $_ := include "tenure.labels" . | fromYaml }}
+{{- if hasKey $.Values.podLabels $label }}
+{{- fail (printf "podLabels: %s is set by the chart: use another label" $label) }}
+{{- end }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -42,7 +48,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: member
-          image: {{ printf "%s:%s" $repository (ternary $tag (toJson $tag) (kindIs "string" $tag)) | quote }}
+          image: {{ print $repository (ternary "@" ":" (hasPrefix "sha256:" $tag)) $tag | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           # `command` would replace the image's init.
           args: [python, -m, node, --processes, "1"]
@@ -54,9 +60,9 @@ spec:
           ports:
             - { name: control, containerPort: 25520 }
             - { name: data, containerPort: 25521 }
-            - { name: management, containerPort: 8550 }
-            {{- with .Values.service.port }}
-            - { name: app, containerPort: {{ . }} }
+            - { name: management, containerPort: {{ include "tenure.httpPort" . }} }
+            {{- if and .Values.service.port (eq (include "tenure.servicePortName" .) "app") }}
+            - { name: app, containerPort: {{ .Values.service.port }} }
             {{- end }}
           startupProbe:
             httpGet: { path: /health/live, port: management }

@@ -8,5 +8,5 @@ spec:
   selector:
     {{- include "tenure.selector" . | nindent 4 }}
   ports:
-    - { name: app, port: {{ .Values.service.port }}, targetPort: app }
+    - { name: app, port: {{ .Values.service.port }}, targetPort: {{ include "tenure.servicePortName" $ }} }
 {{- end }}
