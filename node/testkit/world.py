@@ -271,9 +271,11 @@ class World(Stage):
     def until_all_up(self, *, within_s: float = 30.0) -> World:
         """Advance time until all running or starting nodes see each other as up and reachable.
 
-        Raises `WorldError`, listing the differences, after `within_s`.
+        Raises `WorldError`, listing the differences, after `within_s`. Also raises it if a node
+        fails to start meanwhile, for example because `setup` passes an invalid option.
         """
         seen: list[MembershipView | None] = []
+        starting = [node for node in self.nodes if node.error is None]
 
         def all_up() -> bool:
             nonlocal seen
@@ -284,7 +286,12 @@ class World(Stage):
             is_due = any(node.is_due for node in self.nodes)
             return not is_due and not view_differences(self.views())
 
-        if not self.timeline.run(self.now + within_s, all_up):
+        is_up = self.timeline.run(self.now + within_s, all_up)
+        for node in starting if self.running else self.nodes:
+            if node.error is not None:
+                what = f"{node.name} did not start: {node.error}"
+                raise WorldError(self.timeline.report(what)) from node.error
+        if not is_up:
             flaws = "\n  ".join(view_differences(self.views()))
             what = f"not all up within {within_s} s:\n  {flaws}"
             raise WorldError(self.timeline.report(what))

@@ -371,6 +371,22 @@ def test_absent_and_failed_nodes_get_different_errors() -> None:
         assert isinstance(world["b"].error, SettingsError)
 
 
+@pytest.mark.parametrize("failing", ["b", "ab"])
+def test_until_all_up_raises_the_error_of_a_setup(failing) -> None:
+    def setup(system: ActorSystem) -> None:
+        if system.settings.name in failing:
+            raise SettingsError("not like this")
+
+    with World(1, "a b", seeds="a", setup=setup) as world:
+        with pytest.raises(WorldError, match=f"{failing[0]} did not start: not like this"):
+            world.until_all_up()
+        if failing == "b":
+            world.until_all_up()  # a test may go on without the node
+        else:
+            with pytest.raises(WorldError, match="did not start: not like this"):
+                world.until_all_up()
+
+
 CLUSTER = """
 import logging
 from tests.node.testkit.test_world import _counting, _host
