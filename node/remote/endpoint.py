@@ -178,7 +178,7 @@ class Remote:
             self.send(ref.node, Delivery(message, None, ask, ref.path, ref.uid))
             return
         definitions = with_definitions(names, b"") if names.fresh else b""
-        ask.corr, ask.node = corr, ref.node
+        ask.corr, ask.node = corr, ref._node
         asks[corr] = ask
         link.send_short(definitions + payload, (ASKED, ref, message, ask, definitions))
         link.urgent_count = count = link.urgent_count + 1

@@ -54,6 +54,7 @@ class Replies:
         self._links = links
         self._cached = links.cached
         self._short_bytes_max = links.short_bytes_max
+        self._plain_bytes_max = min(links.short_bytes_max, LARGE_BYTES_MIN - 1)
         self._codec = codec
 
     def send_reply(self, node: NodeId, corr: int, cls: type, value: object) -> None:
@@ -66,7 +67,7 @@ class Replies:
             except (TypeError, ValueError, OverflowError) as error:
                 schema.check(value)  # names the limit of an int
                 raise unpackable("answer", error) from error
-            if len(payload) < LARGE_BYTES_MIN and len(payload) <= self._short_bytes_max:
+            if len(payload) <= self._plain_bytes_max:
                 link.send_short(payload, (ANSWERED, value, cls))
                 link.urgent_count = count = link.urgent_count + 1
                 if count >= ANSWERS_TOGETHER:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from dataclasses import dataclass
+from typing import Any
 
 from node.serialization.shape_tables import SentShapes
 
@@ -11,7 +12,8 @@ NAMES_MAX = 4096  # per connection, enforced on both sides
 _RESERVE = 4  # the most numbers that one message defines
 
 
-class Tag(NamedTuple):
+@dataclass(slots=True, eq=False)
+class Tag:
     """The number of a message class on one connection, and its pack function."""
 
     number: int
