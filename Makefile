@@ -67,7 +67,7 @@ help:
 	@echo 'make bench-sharding   entity cost, rolling restarts, crashes and a lost lease'
 	@echo 'make bench-scale      join, rebalance, leave and crash with up to a million entities'
 	@echo 'make bench-overload   twice the capacity with rolling restarts, for ten minutes'
-	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar measures those too'
+	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar,ray measures those too'
 	@echo 'make bench-persistence-faults  kills, pauses, partitions and PostgreSQL crashes'
 	@echo 'make bench-persistence-speed   writes, replay and memory; PEERS=all compares them'
 

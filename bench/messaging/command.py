@@ -18,7 +18,7 @@ from bench.reporting import report
 ALL_MET, MISSED, NOT_MEASURED = 0, 1, 3
 
 ROUNDS, QUICK_ROUNDS = 5, 2
-ROW_S, QUICK_ROW_S = 1.0, 0.2
+ROW_S, QUICK_ROW_S = 0.5, 0.2
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -276,7 +276,7 @@ class Bench:
         if not rows:
             return
         order = (OFF, ON, ON, OFF) if number % 2 == 0 else (ON, OFF, OFF, ON)
-        for_s = self.plan.for_s / COST_TURNS
+        for_s = self.plan.for_s / 2
         try:
             with ExitStack() as stack:
                 http = [f"{ADDRESS}:{free_port()}" for _ in range(2)]
