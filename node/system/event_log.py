@@ -120,7 +120,11 @@ class EventLog:
             case gossip.LookingFor():
                 self._both(INFO, "looking", event.explain)
             case gossip.BootstrapBlocked():
-                fix = f"if you are sure that no cluster is running, {self._bootstrap_command()}"
+                fix = (
+                    f"check that the other members are running and can reach this one at "
+                    f"{self._runtime.here.address}; if you are sure that no cluster is running, "
+                    f"{self._bootstrap_command()}"
+                )
                 for_s = round(event.for_s)
                 _log(WARNING, "bootstrap is blocked", for_s=for_s, explain=event.explain, fix=fix)
                 self.write("bootstrap_blocked", event.explain)

@@ -369,6 +369,7 @@ def test_blocked_bootstrap_warns_periodically_until_an_operator_unblocks_it(capl
         fixes = [r.fix for r in caplog.records if r.message == "bootstrap is blocked"]
         assert len(fixes) == 6
         assert all("python -m node bootstrap" in fix for fix in fixes)
+        assert sum(f"reach this one at {world['c'].address};" in fix for fix in fixes) == 3
         world["c"].call(world.system("c").cluster.bootstrap)
         world.settle(within_s=3)
         with pytest.raises(BootstrapRefusedError, match="already belongs"):
