@@ -193,9 +193,12 @@ class ActorRef(Extension, Generic[M_contra]):
             async with asyncio.timeout(timeout_s):
                 await room
         except TimeoutError as error:
+            found = self._runtime.explain_send(self.path) if self._node is None else None
+            whom, why = found or (self.address, "")
+            advice = f"no host is known: {why}" if why else "send less, or raise timeout_s"
             raise SendTimeoutError(
-                f"no capacity for a message to {self.address} within {timeout_s:g} s, so it was "
-                f"not sent; send less, or raise timeout_s"
+                f"no capacity for a message to {whom} within {timeout_s:g} s, so it was "
+                f"not sent; {advice}"
             ) from error
 
     async def ask(self, message: Ask[T], timeout_s: float = 5.0) -> T:

@@ -66,8 +66,9 @@ class Runtime:
     `self_id` is the member's identity, or None without a network; it changes when the member takes
     a new uid. `remoting` builds the connection to other members, and `persistence` returns the
     system's `node.persistence.service.Persistence`. `explain_timeout` may return the recipient and
-    the cause of an ask's timeout. `stop_timeout_s` bounds each coroutine of a stopping actor, and
-    user code that blocks the loop for `blocked_after_s` is reported.
+    the cause of an ask's timeout, and `explain_send` those of a send's. `stop_timeout_s` bounds
+    each coroutine of a stopping actor, and user code that blocks the loop for `blocked_after_s` is
+    reported.
     """
 
     # An instance dict of 30 or more entries is slow: without slots each tell costs 2 % more.
@@ -95,6 +96,7 @@ class Runtime:
         "counters",
         "diagnostics",
         "events",
+        "explain_send",
         "explain_timeout",
         "gate",
         "is_idle",
@@ -134,6 +136,7 @@ class Runtime:
         self.rng = rng
         self.self_id = self_id
         self.explain_timeout = explain_timeout
+        self.explain_send: Callable[[str], tuple[str, str] | None] = lambda path: None
         self.persistence = persistence or _no_journal
         self.output: OutputGate | None = None  # set while a persistent actor's code runs
         self.stop_timeout_s = stop_timeout_s

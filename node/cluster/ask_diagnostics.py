@@ -1,4 +1,4 @@
-"""Explain why an ask to a singleton or an entity timed out: where it went, or what it awaits."""
+"""Explain why an ask or a send to a singleton or an entity timed out."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class AskDiagnostics:
-    """Builds the text of an `AskTimeoutError` from the state of the proxies and regions."""
+    """Builds the text of a timeout error from the state of the proxies and regions."""
 
     def __init__(
         self,
@@ -47,6 +47,21 @@ class AskDiagnostics:
             if region is not None and part and "/" not in part:
                 whom = f"entity {region.type_name}/{part}"
                 return whom, _sent(ask) or self._of_entity(region, unescaped(part))
+        return None
+
+    def explain_send(self, path: str) -> tuple[str, str] | None:
+        """Return the recipient and why it has no host (empty if it has one), like `explain`."""
+        if path.startswith(SINGLETONS):
+            proxy = self._proxies.find(path.removeprefix(SINGLETONS))
+            if proxy is not None:
+                name = proxy.type_name
+                why = "" if proxy.host else self._cluster.explain_singleton(name)[1]
+                return f"singleton {name}", why
+        elif path.startswith(ENTITIES):
+            region, part = self._regions.parse(path)
+            if region is not None and part and "/" not in part:
+                host = region.host_of(region.shard_of(unescaped(part)))
+                return f"entity {region.type_name}/{part}", "" if host else self._of_region(region)
         return None
 
     def _of_singleton(self, proxy: SingletonProxy) -> str:

@@ -216,6 +216,7 @@ class ClusterNode:
             runtime, core, singletons, sharding, host, held, settings, transport, wall_clock, feed
         )
         self._ask_diagnostics = AskDiagnostics(runtime, core, self.cluster, proxies, regions)
+        runtime.explain_send = self._ask_diagnostics.explain_send
         self.gateway = Gateway(runtime, settings, self.cluster, proxies, regions)
         transport.serve_clients(self.gateway.accept)
         transport.open(self_id, self.daemon)
