@@ -36,7 +36,7 @@ async def embed(
             Plain or async. `terminate_process` ends the whole service.
 
     Raises:
-        SettingsError, AddressInUseError, NoSeedError: The member cannot start.
+        SettingsError, AddressInUseError: The member cannot start.
     """
     settings = settings or settings_from_environment()
     system = ActorSystem(settings)

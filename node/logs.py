@@ -32,6 +32,12 @@ def configure_logging(form: str, level: str, stream: TextIO | None = None) -> No
     root.setLevel(level.upper())
 
 
+def prints_fields() -> bool:
+    """Return whether the root logger has a formatter of this module, which prints `extra`."""
+    handlers = logging.getLogger().handlers
+    return any(isinstance(each.formatter, TextFormatter | JsonFormatter) for each in handlers)
+
+
 def _handler_for(stream: TextIO) -> logging.Handler:
     try:
         fd = stream.fileno()

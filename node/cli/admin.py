@@ -13,6 +13,7 @@ from node.addresses import parse_address
 from node.cli.usage import Parser, fail
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, NOT_REACHABLE, USAGE
+from node.settings.spellings import duration_s
 
 TIMEOUT_S = 5.0
 DOWN_TIMEOUT_S = 30.0
@@ -93,7 +94,7 @@ def _parser(name: str, text: str) -> argparse.ArgumentParser:
 
 def _timeout(text: str) -> float:
     try:
-        timeout_s = float(text)
+        timeout_s = duration_s(text)
     except ValueError:
         timeout_s = 0.0
     if not 0 < timeout_s <= TIMEOUT_MAX_S:

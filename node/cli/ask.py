@@ -15,6 +15,8 @@ from node.client.api import Client
 from node.client.protocol import JsonAsk
 from node.client.settings import configured
 from node.errors import ConnectError, TenureError, UnknownTypeError
+from node.serialization.domain_errors import DomainError
+from node.settings.spellings import duration_s
 
 EXIT_CODES = (
     "exit codes: 0 success, 1 the ask failed, 2 invalid usage, 66 no such singleton or sharded "
@@ -47,7 +49,9 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         return fail(_printable(str(error)), exit_codes.USAGE)
     except TenureError as error:
         code = next((code for kind, code in _CODES if isinstance(error, kind)), exit_codes.FAILED)
-        return fail(_printable(f"{type(error).__name__}: {error}"), code)
+        # The text of an error whose class is not imported here starts with that class's name.
+        prefix = "" if type(error) is DomainError else f"{type(error).__name__}: "
+        return fail(_printable(f"{prefix}{error}"), code)
     except KeyboardInterrupt:
         return exit_codes.INTERRUPTED
     return exit_codes.OK
@@ -78,8 +82,8 @@ def _printable(text: str) -> str:
 
 def _seconds(text: str) -> float:
     try:
-        if 0 < float(text) < 1e8:
-            return float(text)
+        if 0 < (seconds := duration_s(text)) < 1e8:
+            return seconds
     except ValueError:
         pass
     raise argparse.ArgumentTypeError(f"invalid value {text!r:.40}: expected seconds above 0")

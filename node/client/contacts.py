@@ -267,7 +267,9 @@ class Contacts:
         faults = {each.address: at.why for each, at in self._attempts.items() if at.why}
         for contact in self._contacts.values():
             if not contact.is_live(now):
-                why = _NO_WELCOME if contact.directory is None else "it does not reply to pings"
+                why = "it does not reply to pings"
+                if contact.directory is None:
+                    why = "no reply yet" if now - contact.dialled_at < _PROMPT_S else _NO_WELCOME
                 faults.setdefault(
                     contact.target.address, "it is leaving" if contact.is_going else why
                 )
@@ -449,6 +451,7 @@ class Contacts:
         return effects
 
 
+_PROMPT_S = 0.5  # a dial younger than this is not evidence of a fault
 _NO_WELCOME = "no reply: it may be unreachable or paused, or run release 0.1, which has no clients"
 
 

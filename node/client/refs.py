@@ -108,7 +108,7 @@ def entity_path(type_name: str, entity_id: str) -> str:
     """Return the path of an entity. Raises `ValueError` for an invalid id."""
     if not (isinstance(entity_id, str) and 0 < len(entity_id) <= ID_MAX and is_unicode(entity_id)):
         raise ValueError(
-            f"invalid entity id {str(entity_id)[:80]!r}: expected a string of 1 to {ID_MAX} "
+            f"invalid entity id {entity_id!r:.80}: expected a string of 1 to {ID_MAX} "
             "characters of valid Unicode"
         )
     return f"{SHARDED}{type_name}/{escaped(entity_id)}"

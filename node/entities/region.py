@@ -87,7 +87,7 @@ class Region:
         """Return the shard of an id. Raises `ValueError` for an invalid id."""
         if not isinstance(entity_id, str) or not 0 < len(entity_id) <= ID_MAX:
             raise ValueError(
-                f"invalid entity id {str(entity_id)[:80]!r}: expected a string of 1 to {ID_MAX} "
+                f"invalid entity id {entity_id!r:.80}: expected a string of 1 to {ID_MAX} "
                 f"characters"
             )
         if not entity_id.isascii() and not is_unicode(entity_id):

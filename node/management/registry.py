@@ -15,11 +15,10 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any
 
 from node.management.metrics import families
+from node.system.actor_system import ActorSystem
 
 if TYPE_CHECKING:
     from prometheus_client import CollectorRegistry, Metric
-
-    from node.system.actor_system import ActorSystem
 
 READ_TIMEOUT_S = 2.0
 
@@ -43,9 +42,14 @@ def register_metrics(
     Raises:
         ValueError: The system is already in this registry, or another one there has this `name`.
         RuntimeError: The system is not open.
+        TypeError: `system` is not an `ActorSystem`. A client has no metrics.
     """
     from prometheus_client import REGISTRY
 
+    if not isinstance(system, ActorSystem):
+        raise TypeError(
+            f"expected an ActorSystem, got {type(system).__name__}: only members have metrics"
+        )
     target = REGISTRY if registry is None else registry
     system.runtime.check_thread()
     if name is not None and not (isinstance(name, str) and name):

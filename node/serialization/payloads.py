@@ -16,6 +16,8 @@ def require_wire_name(cls: type) -> str:
     """Return the wire name of a class. Raises `MessageError` if it is not registered."""
     name = wire_name(cls)
     if name is None:
+        if issubclass(cls, type):
+            raise MessageError("expected a message, got a class: write Get() instead of Get")
         raise MessageError(
             f"{cls.__qualname__} is not a registered message and cannot leave the process; "
             f'decorate the class with @message("some.name")'
@@ -34,7 +36,7 @@ def message_from(tag: str, body: object, shape: Shape | None = None) -> object:
     otherwise by position. Raises `MessageError` for an unknown name or incompatible fields."""
     cls = message_class(tag)
     if cls is None:
-        raise MessageError(f"unknown message type {tag!r}; import its module on this node")
+        raise MessageError(f"unknown message type {tag!r}; import its module on the receiver")
     if shape is None or shape.data == SHAPES[cls]:
         return schema_of(cls).unpack(body)
     return shape.read(body, cls)

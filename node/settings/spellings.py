@@ -28,6 +28,8 @@ def from_text(name: str, text: str, kind: type) -> object:
     if kind is str:
         return _choice(text) if name in CHOICES else text.rstrip("\r\n")
     word = _unquoted(text).lower()
+    if kind is float:
+        return duration_s(text)
     if kind is tuple:
         return split_list(text)
     if kind is bool:
@@ -38,11 +40,19 @@ def from_text(name: str, text: str, kind: type) -> object:
         return kind(word)
     except ValueError:
         pass
-    if kind is float:
-        return _quantity(word, _SECONDS, "a number of seconds, or a duration such as 500ms or 2m")
     if "bytes" in name:
         return int(_quantity(word, _BYTES, "an integer, or a size such as 64KiB or 8MB"))
     raise ValueError("an integer")
+
+
+def duration_s(text: str) -> float:
+    """Return the seconds in `15`, `15s` or `1m30s`. Raises `ValueError`, as `from_text` does."""
+    word = _unquoted(text).lower()
+    try:
+        return float(word)
+    except ValueError:
+        pass
+    return _quantity(word, _SECONDS, "a number of seconds, or a duration such as 500ms or 2m")
 
 
 def split_list(text: str, *, at_spaces: bool = True) -> tuple[str, ...]:

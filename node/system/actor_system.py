@@ -21,9 +21,9 @@ from node.actors.supervision import Supervision
 from node.cluster.api import Cluster
 from node.control.driver import Daemon
 from node.environment.interface import Environment
-from node.errors import SettingsError
+from node.errors import MemberEndedError, SettingsError
 from node.leases.registry import Leases
-from node.logs import dropped_lines
+from node.logs import dropped_lines, prints_fields
 from node.monitoring.monitor import Monitor
 from node.monitoring.reporter import Reporter, Sources
 from node.serialization.messages import report_unsupported
@@ -172,7 +172,12 @@ class ActorSystem:
 
     def _exited(self, exit_: Exit) -> None:
         if exit_.code:
-            logger.error("member ended", extra={"reason": exit_.reason, "exit_code": exit_.code})
+            logger.error(
+                "member ended",
+                extra={"reason": exit_.reason, "exit_code": exit_.code},
+                # The standard formatter omits fields, but prints an exception.
+                exc_info=None if prints_fields() else MemberEndedError(exit_.reason),
+            )
         self.cluster.ended(exit_)
         _opened(self._shutdown).exited(exit_)
 

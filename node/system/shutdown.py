@@ -130,7 +130,7 @@ class CoordinatedShutdown:
                         node, begun + HOSTED_PART * timeout_s, limit
                     )
                     begun += self._extra_s
-                    self._fail_held_soon(node)
+                    self._fail_held_soon(node, end)
                 # A handler and the `post_stop` after it each get the stop timeout.
                 in_time = await runtime.stop_actors(2 * self._settings.stop_timeout_s)
                 if node is not None and not node.daemon.closed and self._awaits_host(node):
@@ -211,12 +211,13 @@ class CoordinatedShutdown:
                 limit.reschedule((limit.when() or since) + extra_s)
         return True
 
-    def _fail_held_soon(self, node: ClusterNode) -> None:
+    def _fail_held_soon(self, node: ClusterNode, end: Exit) -> None:
         """Fail the asks that wait for a host, so that their actors can stop."""
+        why = f"this member has ended ({end.reason})" if end.code else _NO_SUCCESSOR
 
         def fail() -> None:
-            node.proxies.fail_held(_NO_SUCCESSOR)
-            node.regions.fail_held(_NO_SUCCESSOR, besides=_coordinated_types(node))
+            node.proxies.fail_held(why)
+            node.regions.fail_held(why, besides=_coordinated_types(node))
 
         if _is_alone(node):
             fail()

@@ -12,6 +12,7 @@ from node import (
     Actor,
     ActorSystem,
     Ask,
+    Client,
     DeadActorError,
     JoinRefusedError,
     MemberEndedError,
@@ -19,6 +20,7 @@ from node import (
     embed,
     message,
     on,
+    register_metrics,
     terminate_process,
 )
 from node.testkit import World
@@ -50,6 +52,8 @@ async def test_a_refused_member_raises_and_logs_the_reason(caplog):
                 with pytest.raises(JoinRefusedError, match="keep-majority") as caught:
                     await system.cluster.up(timeout_s=200)
     assert reasons(caplog) == [str(caught.value)]
+    (record,) = [each for each in caplog.records if each.getMessage() == "member ended"]
+    assert str(caught.value) in logging.Formatter().format(record)
 
 
 def test_a_member_that_a_strategy_downs_logs_the_reason(caplog):
@@ -77,6 +81,9 @@ async def test_every_call_on_a_downed_member_fails_without_waiting():
             for ping in (Ping(), Ping("key")):
                 with pytest.raises(DeadActorError):
                     await ref.ask(ping, timeout_s=20)
+        for ref in refs[:2]:
+            with pytest.raises(DeadActorError, match=r"has ended \(downed"):
+                await ref.ask(Ping(), timeout_s=20)
 
 
 async def test_embed_loads_the_environment_and_serves_the_api(monkeypatch):
@@ -113,3 +120,15 @@ async def test_an_ignored_protection_level_is_reported(monkeypatch, caplog):
         pass
     warnings = [each for each in caplog.records if each.levelno == logging.WARNING]
     assert "TENURE_PROTECTION" in [vars(each).get("variables") for each in warnings]
+
+
+def test_a_client_cannot_register_metrics():
+    with pytest.raises(TypeError, match="got Client: only members have metrics"):
+        register_metrics(Client(seeds=["127.0.0.1"]))
+
+
+def test_an_entity_id_of_another_type_is_shown_as_it_is():
+    with World(seed=1, nodes="a b") as world:
+        entities = world.system("a").cluster.sharding.start(type_name="many", actor=Pong)
+        with pytest.raises(ValueError, match="invalid entity id 7: expected a string"):
+            entities[7]

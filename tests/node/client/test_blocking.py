@@ -15,6 +15,7 @@ import node
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, clean_environment
 from node import BlockingClient
+from node.cli import ask as ask_command
 from node.cli import entry
 from tests.node.client.app import Add, Crash, Wait
 from tests.node.client.support import LONG_S, address, gateway, until
@@ -131,7 +132,7 @@ async def test_the_ask_command_sends_and_prints_json(cluster, capsys):
     seed = address(await cluster.member())
 
     async def ask(*arguments):
-        argv = ["ask", "--seed", seed, "--timeout-s", "60", *arguments]
+        argv = ["ask", "--seed", seed, "--timeout-s", "1m", *arguments]
         code = await asyncio.to_thread(entry.main, argv)
         output = capsys.readouterr()
         return code, json.loads(output.out) if code == 0 else output.err
@@ -151,3 +152,12 @@ async def test_the_ask_command_sends_and_prints_json(cluster, capsys):
     ):
         found = await ask(*arguments)
         assert (found[0], text in found[1], found[1].count("\n")) == (code, True, 1), found
+
+
+def test_the_ask_command_names_a_domain_error_once(monkeypatch, capsys):
+    async def decline(*_):
+        raise node.DomainError("CartFullError: limit=3")  # as decoded without its class
+
+    monkeypatch.setattr(ask_command, "_ask", decline)
+    assert ask_command.main(["--seed", "127.0.0.1", "cart/a", "cart.add"], {}) == 1
+    assert capsys.readouterr().err == "tenure: CartFullError: limit=3\n"

@@ -109,6 +109,10 @@ async def test_invalid_calls_fail_at_the_caller(cluster):
     for entity_id in ("", "x" * 257, 7, "\ud800"):
         with pytest.raises(ValueError, match="invalid entity id"):
             client.entities("till")[entity_id]
+    with pytest.raises(ValueError, match="invalid entity id 7: expected a string"):
+        client.entities("till")[7]
+    with pytest.raises(node.MessageError, match="got a class"):
+        counter.tell(Where)
     with pytest.raises(node.SettingsError, match="type_name='a/b'"):
         client.singleton("a/b")
     with pytest.raises(node.WrongThreadError):

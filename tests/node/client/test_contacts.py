@@ -164,3 +164,10 @@ def test_a_kind_is_unknown_only_after_a_newer_directory():
     driver.silent.clear()
     driver.run(2)
     assert driver.unknown == ["/singleton/other"]
+
+
+def test_a_new_dial_is_not_explained_as_a_fault():
+    machine = c.Contacts(random.Random(1))
+    machine.handle(c.SeedsFound((SEED[:2],)), 100.0)
+    assert machine.explain(100.0) == "seed:1: no reply yet"
+    assert "unreachable or paused" in machine.explain(101.0)
