@@ -15,6 +15,7 @@ With discovery through the lease store, the store decides instead of these rules
 
 from __future__ import annotations
 
+import ipaddress
 import math
 from collections import defaultdict
 from collections.abc import Iterable
@@ -27,6 +28,7 @@ from gossip.messages import JoinRequest, LookingToo
 from gossip.state import GossipState
 
 NAMED_MAX = 8
+VACANT_PROBES = 1.5  # times `island_probe_s`; see `_is_absent`
 
 
 @dataclass(slots=True)
@@ -37,6 +39,7 @@ class _Contact:
     replied_at: float = -math.inf  # it replied to our request, so it knows that we are waiting
     asked_at: float = -math.inf  # it sent us a request, but may not know about us yet
     refused_at: float = -math.inf  # our own kernel refused a connection to it
+    refused_since: float = math.inf  # the first of those refusals since we last heard from it
     candidate_until: float = -math.inf  # it is a candidate, according to itself or to a contact
     relay_until: float = -math.inf  # it is a candidate according to itself
 
@@ -52,6 +55,9 @@ class Bootstrap:
         self._state = state
         self._valid_s = state.settings.answer_valid_s
         self._own: Address = state.self_id[:2]
+        self._vacant_s = VACANT_PROBES * state.settings.island_probe_s
+        if _is_loopback(state.self_id.host):
+            self._vacant_s = 0.0
         self._contacts: dict[Address, _Contact] = {}
         self._added: list[Address] = []
         self._memories: dict[Address, Memory] = {self._own: Memory()}
@@ -135,8 +141,10 @@ class Bootstrap:
 
     def refused(self, address: Address, now: float) -> None:
         """Record that no process listens at an address of this host."""
-        if address in self._contacts:
-            self._contacts[address].refused_at = now
+        if contact := self._contacts.get(address):
+            if contact.refused_at <= max(contact.heard_at, now - self._valid_s):
+                contact.refused_since = now
+            contact.refused_at = now
 
     def asked(self, address: Address, request: JoinRequest, now: float) -> None:
         """Record the request of another process that has no cluster."""
@@ -248,7 +256,7 @@ class Bootstrap:
         silent = [
             address
             for address in {*self._seeds, *candidates}
-            if not self._has_replied(address, now) and not self._is_vacant(address, now)
+            if not self._has_replied(address, now) and not self._is_absent(address, now)
         ]
         if silent:
             return (
@@ -306,8 +314,25 @@ class Bootstrap:
             return False
         return now - contact.refused_at <= self._valid_s
 
+    def _is_absent(self, address: Address, now: float) -> bool:
+        """A closed port may be a failed mapping, whose member still probes its seeds.
+
+        A loopback address is of no use to a container, so a start there does not wait.
+        """
+        if not self._is_vacant(address, now):
+            return False
+        contact = self._contacts[address]
+        return contact.refused_at - contact.refused_since >= self._vacant_s
+
     def _is_looking(self, contact: _Contact, now: float) -> bool:
         return now - contact.heard_at <= self._valid_s and contact.heard_at >= contact.refused_at
+
+
+def _is_loopback(host: str) -> bool:
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
 
 
 def _text(address: Address) -> str:

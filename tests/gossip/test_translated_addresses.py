@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import math
 import random
 from dataclasses import replace
 
 import pytest
 
-from gossip.events import Dial, Dialled, DialOutcome, IslandMet, Started
+from gossip.events import Dial, Dialled, DialOutcome, IslandMet, PeerFrame, Started
 from gossip.machine import GossipMachine
 from gossip.membership import Cause, Member, NodeId, mapped_net_ns
+from gossip.messages import Head, WhoAreYou
 from gossip.settings import GossipSettings
 from tests.gossip import cluster as harness
 
@@ -63,17 +65,42 @@ def test_a_second_cluster_is_found_through_a_virtual_seed():
     assert any(isinstance(fact, IslandMet) for fact in second.facts)
 
 
-@pytest.mark.parametrize("is_mapped", [False, True])
-def test_only_an_unmapped_process_bootstraps_past_a_refusing_seed_on_its_host(is_mapped):
-    me = NodeId("10.0.0.1", 2, 7)
+def bootstraps_at(host, *, is_mapped=False, asked_at=math.inf):
+    """Return when a process bootstraps whose other seed, on its own host, refuses every dial.
+
+    From `asked_at` on, a member at that seed probes the process, as it does all its seeds.
+    """
+    me, seed, settings = NodeId(host, 2, 7), NodeId(host, 1, 8), GossipSettings()
     record = Member(me, net_ns=mapped_net_ns(me) if is_mapped else 1)
-    machine = GossipMachine(
-        record, cluster_name="t", settings=GossipSettings(), rng=random.Random(1)
-    )
-    for effect in machine.handle(Started(((me.host, 1), me[:2])), 0.0):
-        if isinstance(effect, Dial):
-            machine.handle(Dialled(effect.peer, effect.attempt, DialOutcome.REFUSED, None), 0.01)
-    assert bool(machine.cluster_id) is not is_mapped
+    machine = GossipMachine(record, cluster_name="t", settings=settings, rng=random.Random(1))
+    now, effects = 0.0, machine.handle(Started((seed[:2], me[:2])), 0.0)
+    while now < 30.0:
+        for dial in (effect for effect in effects if isinstance(effect, Dial)):
+            machine.handle(Dialled(dial.peer, dial.attempt, DialOutcome.REFUSED, None), now)
+        if machine.cluster_id:
+            return now
+        now = min(machine.deadline, asked_at)
+        if now == asked_at:
+            asked_at += settings.island_probe_s
+            machine.handle(PeerFrame(seed, Head(5), (WhoAreYou("t", 5, 1, 1),)), now)
+        effects = machine.tick(now)
+    return None
+
+
+@pytest.mark.parametrize("host", ["127.0.0.1", "10.0.0.1"])
+@pytest.mark.parametrize("is_mapped", [False, True])
+def test_only_an_unmapped_process_bootstraps_past_a_refusing_seed_on_its_host(host, is_mapped):
+    assert (bootstraps_at(host, is_mapped=is_mapped) is None) is is_mapped
+
+
+@pytest.mark.parametrize("host", ["127.0.0.1", "127.0.0.2", "::1", "localhost"])
+def test_refusing_seed_on_loopback_delays_no_bootstrap(host):
+    assert bootstraps_at(host) == 0.0
+
+
+@pytest.mark.parametrize("asked_at", [0.05, 1.0, 2.5])
+def test_running_seed_behind_a_failed_mapping_prevents_a_bootstrap(asked_at):
+    assert bootstraps_at("10.0.0.1", asked_at=asked_at) is None
 
 
 @pytest.mark.parametrize("mapped", ["", "b", "a b"])
