@@ -36,6 +36,37 @@ class Credit:
 KEPT = Credit()
 
 
+class SharedCredit(Credit):
+    """The credit of a message that has copies. It ends when each holder has ended it once."""
+
+    __slots__ = ("_credit", "_holders", "_why")
+
+    def __init__(self, credit: Credit) -> None:
+        self._credit = credit
+        self._holders = 1
+        self._why: str | None = None
+
+    def share(self) -> SharedCredit:
+        """Add a holder."""
+        self._holders += 1
+        return self
+
+    def release(self, mailbox_max: int = 0) -> None:
+        """See `Credit`. The limit of one holder says nothing about the others."""
+        self._holders -= 1
+        if self._holders:
+            return
+        if self._why is None:
+            self._credit.release()
+        else:
+            self._credit.lose(self._why)
+
+    def lose(self, why: str) -> None:
+        """See `Credit`."""
+        self._why = why
+        self.release()
+
+
 def cost_of(message: object) -> int:
     """Estimate the bytes that a queued message occupies, without serializing it."""
     return MESSAGE_BYTES + _size(message, _DEPTH_MAX)

@@ -17,7 +17,7 @@ import sys
 from collections import OrderedDict
 from typing import TYPE_CHECKING, Any
 
-from node.actors.credits import Credit, cost_of
+from node.actors.credits import Credit, SharedCredit, cost_of
 from node.actors.deadlocks import Deadlocks
 from node.errors import DeadActorError
 
@@ -267,11 +267,14 @@ class Windows:
         self._last_dequeued = delivery
 
     def reclaim(self, delivery: object) -> Credit | None:
-        """Undo `dequeued` for a message that is forwarded at once, and return its credit."""
+        """Return a share of a dequeued message's credit, for a copy that is forwarded at once."""
         if delivery is None or delivery is not self._last_dequeued:
             return None
-        self._last_dequeued = None
-        return self._dequeued.pop()[0]
+        credit = self._dequeued[-1][0]
+        if not isinstance(credit, SharedCredit):
+            credit = SharedCredit(credit)
+            self._dequeued[-1] = credit, 0
+        return credit.share()
 
     def _release_dequeued(self) -> None:
         dequeued, self._dequeued, self._last_dequeued = self._dequeued, [], None

@@ -6,6 +6,7 @@ import pytest
 
 from node import (
     ActorSystem,
+    Broadcast,
     DeadActorError,
     MailboxFullError,
     Pool,
@@ -13,6 +14,7 @@ from node import (
     Router,
     SendTimeoutError,
     SettingsError,
+    on,
 )
 from tests.scenarios.flow.jobs import KINDS, Job, Jobs, Producer, Worker, outcome
 from tests.support.marks import slow, slow_after_first
@@ -49,6 +51,27 @@ def test_router_passes_the_backpressure_of_its_routees_on():
         producer = Producer(world, "b", world.system("b").resolve(address), 10**5, wait_s=0.1)
         world.run_for(s=3)
         assert 50 < len(world.done["routee", "b"]) >= producer.sent - WINDOW - 2
+
+
+@pytest.mark.parametrize("order", ["slow fast", "fast slow"])
+def test_broadcast_passes_on_the_backpressure_of_its_slowest_routee(order):
+    class Routee(Worker):
+        def __init__(self, world):
+            super().__init__(names.pop(0), world)
+
+        @on(Job)
+        async def job(self, msg):
+            await asyncio.sleep(0.1 if self.name == "slow" else 0.001)
+            await super().job(msg)
+
+    names = order.split()
+    with Jobs("a b", settings=SMALL) as world:
+        pool = Pool(Routee, (world,), count=2)
+        address = world.spawn(Router, pool, Broadcast(), name="pool", node="a").address
+        producer = Producer(world, "b", world.system("b").resolve(address), 300)
+        world.run_for(s=3)
+        assert 25 < len(world.done["slow", "b"]) >= producer.sent - WINDOW - 2
+        assert producer.sent > WINDOW + 20
 
 
 @pytest.mark.parametrize("kind", KINDS)
