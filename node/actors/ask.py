@@ -2,7 +2,8 @@
 
 Both know when the caller stops waiting. `life_s` is the time that the ask had left when it reached
 this member, and `late_at` is the clock reading at which half of that has passed. A mailbox compares
-only `late_at` until then. It is infinite for an ask that does not expire.
+only `late_at` until then. It is infinite for an ask that does not expire, and once an ask has its
+reply, because the caller then expects the other copies of a broadcast to be handled too.
 
 `trace` is an opaque trace context, which follows the ask to every member that it passes.
 """
@@ -79,7 +80,7 @@ class LocalAsk:
                 self.fail(ActorFailedError("MessageError", str(error)))
                 raise
         if not self.future.done():
-            self.value = value
+            self.value, self.late_at = value, inf
             self.future.set_result(None)
 
     def complete(self, value: object) -> None:
@@ -129,7 +130,7 @@ class RemoteAsk:
         """Send the reply. One of the wrong type fails the ask and raises `MessageError`."""
         if self._is_done:
             return
-        self._is_done = True
+        self._is_done, self.late_at = True, inf
         try:
             self._remote.send_reply(self.node, self.corr, self.cls, value)
         except MessageError as error:

@@ -68,6 +68,7 @@ class ClientAsk(LocalAsk):
     def answer(self, value: object) -> None:
         """Send the reply. One that cannot be sent fails the ask and raises `MessageError`."""
         if not self.future.done():
+            self.late_at = math.inf
             try:
                 self.session.reply(self, value)
             except MessageError as error:

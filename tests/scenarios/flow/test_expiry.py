@@ -5,7 +5,7 @@ import logging
 
 import pytest
 
-from node import AskTimeoutError, PersistentActor, message, on
+from node import AskTimeoutError, Broadcast, PersistentActor, Pool, Router, message, on
 from node.serialization.messages import Ask
 from tests.scenarios.flow.jobs import KINDS, Job, Jobs, Worker, outcome
 from tests.support.marks import slow
@@ -223,3 +223,22 @@ def test_overloaded_recipient_stays_useful_through_a_rolling_restart(kind):
         assert sum(isinstance(ask.result(), str) for ask in asks) >= 0.95 * 1_500
         dead = [letter.message.number for letter in world.dead_letters]
         assert sorted(world.done[name, ""] + dead) == list(range(3_000))
+
+
+@pytest.mark.parametrize("node", ["a", "b"])
+def test_answered_broadcast_still_reaches_a_slow_routee(node):
+    class Routee(Worker):
+        def __init__(self, world):
+            super().__init__(names.pop(), world)
+
+        async def pre_start(self):
+            await asyncio.sleep(3.0 if self.name == "slow" else 0.0)
+
+    names = ["slow", "fast"]
+    with Jobs("a b") as world:
+        pool = Pool(Routee, (world,), count=2)
+        address = world.spawn(Router, pool, Broadcast(), name="pool", node="a").address
+        assert ask_all(world, node, world.system(node).resolve(address), 1, 1.0) == ["a"]
+        world.run_for(s=4)
+        assert world.done["slow", ""] == world.done["fast", ""] == [0]
+        assert world.lost() == {}
