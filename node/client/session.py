@@ -17,6 +17,7 @@ from node.client.payloads import encode_reply, error_fields, packed_reply, shape
 from node.errors import (
     ActorFailedError,
     DeadActorError,
+    AskTimeoutError,
     LinkFullError,
     MessageError,
     TenureError,
@@ -54,7 +55,7 @@ class Host(Protocol):
 class ClientAsk(LocalAsk):
     """A client's ask or `send`, with the correlation id `number`. No coroutine awaits it."""
 
-    __slots__ = ("is_explained", "is_json", "number", "path", "session", "task")
+    __slots__ = ("began_at", "is_explained", "is_json", "number", "path", "session", "task")
 
     def __init__(
         self, session: Session, future: asyncio.Future[None], schema: ValueSchema, of: Envelope
@@ -63,6 +64,7 @@ class ClientAsk(LocalAsk):
         self.session = session
         self.number, self.path = of.corr, of.path
         self.is_json = self.is_explained = False
+        self.began_at: float | None = None  # of an ask
         self.task: asyncio.Task[None] | None = None  # of a `send`
 
     def answer(self, value: object) -> None:
@@ -238,6 +240,7 @@ class Session:
 
     def _begin(self, ask: ClientAsk, timeout_s: float, extras: object) -> None:
         now = self._runtime.ask_timers.add(ask, timeout_s * EXPLAIN_PART)
+        ask.began_at = now
         ask.timeout_s = ask.life_s = timeout_s
         ask.late_at = now + timeout_s * self._runtime.backlogs.late_part
         trace = extras.get(TRACE) if type(extras) is dict else None
@@ -285,6 +288,7 @@ class Session:
             schema = ANSWERS[protocol.JsonAsk]
         payload = encode_reply(self._host.codec, ask.number, schema, value)
         self._write((protocol.REPLY, self._host_of(ask)), payload)
+        self._measure(ask, None)
         self._finish(ask)
 
     def fail(self, ask: ClientAsk, error: TenureError) -> None:
@@ -294,11 +298,13 @@ class Session:
             self._write((protocol.RETURNED, ask.number))
         else:
             self._write((protocol.FAILED, self._host_of(ask), ask.number, *error_fields(error)))
+            self._measure(ask, error)
         self._finish(ask)
 
     def expire(self, ask: ClientAsk) -> None:
         """Handle the timer of a pending ask."""
         if ask.is_explained:
+            self._measure(ask, AskTimeoutError())
             self._finish(ask)
             return
         ask.is_explained = True
@@ -306,6 +312,14 @@ class Session:
         ask.asked = self._runtime.ref_at(None, ask.path)
         if why := ask.asked.silence(ask)[1]:
             self._write((protocol.WAITING, ask.number, printable(why)))
+
+    def _measure(self, ask: ClientAsk, error: TenureError | None) -> None:
+        """Count a client's ask like one of this member, because a client has no metrics."""
+        if ask.began_at is not None:
+            meters = self._runtime.meters
+            meters.ask_ended(self._runtime.clock() - ask.began_at, is_remote=True)
+            if error is not None:
+                meters.ask_failed(error)
 
     def _host_of(self, ask: ClientAsk) -> int:
         router = self._runtime.router(ask.path, 0)

@@ -94,6 +94,9 @@ async def test_errors_are_those_of_a_member(cluster, hidden_data_ports, hops):
     with pytest.raises(node.AskTimeoutError, match=r"singleton counter within 0\.2 s"):
         await counter.ask(app.Wait(1.0), 0.2)
     await until(lambda: gateway(seed).ask_count == 0)
+    meters = seed.runtime.meters
+    assert sum(meters.remote_asks.counts) >= 6
+    assert meters.ask_failures >= 3
 
 
 async def test_invalid_calls_fail_at_the_caller(cluster):
