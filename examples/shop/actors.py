@@ -16,13 +16,13 @@ from node import ActorRef, ActorSystem, Ask, DomainError, PersistentActor, messa
 PRICES = {"tea": 450, "cup": 1200, "book": 2500}  # in cents
 
 
-class UnknownItemError(DomainError, name="shop.unknown-item"):
+class UnknownItemError(DomainError, name="webshop.unknown-item"):
     """The shop does not sell `item`."""
 
     item: str
 
 
-class EmptyCartError(DomainError, name="shop.empty-cart"):
+class EmptyCartError(DomainError, name="webshop.empty-cart"):
     """There is nothing to check out."""
 
 
@@ -34,7 +34,7 @@ class Contents:
     cents: int
 
 
-@message("shop.order")
+@message("webshop.order")
 class Order:
     """Event: the cart was checked out. It is also the reply, and the reminder."""
 
@@ -42,7 +42,7 @@ class Order:
     cents: int
 
 
-@message("shop.item-added")
+@message("webshop.item-added")
 class ItemAdded:
     """Event: the price is stored too, because a replay must not depend on today's prices."""
 
@@ -51,7 +51,7 @@ class ItemAdded:
     cents: int
 
 
-@message("shop.add-item", entity_id="cart_id", idempotency_key="request_id")
+@message("webshop.add-item", entity_id="cart_id", idempotency_key="request_id")
 class AddItem(Ask[Contents]):
     """Put `count` of `item` into the cart."""
 
@@ -61,7 +61,7 @@ class AddItem(Ask[Contents]):
     request_id: str
 
 
-@message("shop.check-out", entity_id="cart_id", idempotency_key="request_id")
+@message("webshop.check-out", entity_id="cart_id", idempotency_key="request_id")
 class CheckOut(Ask[Order]):
     """Order the cart's items, and empty it."""
 
@@ -69,14 +69,14 @@ class CheckOut(Ask[Order]):
     request_id: str
 
 
-@message("shop.get-cart", entity_id="cart_id")
+@message("webshop.get-cart", entity_id="cart_id")
 class GetCart(Ask[Contents]):
     """Read a cart."""
 
     cart_id: str
 
 
-@message("shop.get-payment")
+@message("webshop.get-payment")
 class GetPayment(Ask[int | None]):
     """Read the id of an order's payment, which is None until the order is charged."""
 

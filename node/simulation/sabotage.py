@@ -99,6 +99,8 @@ def _no_gate() -> Patches:
         (Gate, "is_open", lambda self, now: True),
         (Gate, "is_open_now", property(lambda self: True)),
         (Authority, "held", property(lambda self: True)),
+        (Authority, "is_open", property(lambda self: True)),
+        (Authority, "open_until", property(lambda self: math.inf)),
         *_without_lease(),
     ]
 

@@ -55,7 +55,7 @@ def test_head_is_never_mistaken_for_a_hello() -> None:
         assert wire.decode_data_head(wire.encode_data_head(cluster_id, 2) + b"x") == cluster_id
 
 
-@pytest.mark.parametrize("frame", [b"", b"TD\x01", b"TC" + bytes(10), b"TD\x04" + bytes(9)])
+@pytest.mark.parametrize("frame", [b"", b"TD\x01", b"TC" + bytes(10), b"TD\x7f" + bytes(9)])
 def test_data_frame_with_an_invalid_head_is_refused(frame: bytes) -> None:
     with pytest.raises(wire.WireError):
         wire.decode_data_head(frame)
