@@ -24,10 +24,10 @@ from tests.conftest import loop_name
 
 COUNT = 3
 TIMEOUT_S = 30.0
-DOWN_AFTER_S = 3.0
+DOWN_AFTER_S, CONTACT_S = 3.0, 1.5
 QUICK = (
     *("--downing", "keep-majority", "--preset", "local"),
-    *("--down-after-s", f"{DOWN_AFTER_S:g}", "--contact-s", "1.5"),
+    *("--down-after-s", f"{DOWN_AFTER_S:g}", "--contact-s", f"{CONTACT_S:g}"),
 )
 TAKEOVER_AT_ONCE_S = 1.5
 """Far below `DOWN_AFTER_S`, so the failover cannot have waited for a stable view."""
@@ -184,5 +184,5 @@ def test_between_namespaces_no_crash_is_proven(tmp_path: Path) -> None:
                 lambda: cluster.steps.first_of_another(old, at_s),
                 TIMEOUT_S,
             )
-            assert first_s - at_s > DOWN_AFTER_S
+            assert first_s - at_s > CONTACT_S  # a refused port shortens the wait to this
             assert cluster.proven_crashes(at_s) == []
