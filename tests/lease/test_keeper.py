@@ -440,7 +440,7 @@ async def test_cancelled_acquire_leaves_nothing_held(requests: int) -> None:
     await asyncio.sleep(0)
     async with asyncio.timeout(5.0):
         while store.requests < requests:
-            await asyncio.sleep(0.001)
+            await asyncio.sleep(0)  # a timer could fire after the store's, on a busy machine
         task.cancel()
         with pytest.raises(asyncio.CancelledError):
             await task

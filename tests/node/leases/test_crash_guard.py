@@ -19,7 +19,7 @@ from node.errors import SettingsError
 from node.leases.crash_guard import Guard, Report, Reported, parse
 from node.settings.model import Settings
 
-TTL_S = 0.6
+TTL_S = 60.0
 
 
 def lease_of(store: SqliteStore, owner: str = "dead") -> Lease:
@@ -66,7 +66,8 @@ async def test_late_write_of_a_dead_holder_is_freed_too(tmp_path: Path) -> None:
     await until_looked(guard, 1)
     assert await dead.acquire()
     await dead.close()
-    await giving_back
+    await until_looked(guard, guard.looks + 2)
+    giving_back.cancel()
     record = await store.read("x")
     assert record is not None
     assert record.free
