@@ -16,8 +16,8 @@ from node.client import protocol
 from node.client.payloads import encode_reply, error_fields, packed_reply, shape_from
 from node.errors import (
     ActorFailedError,
-    DeadActorError,
     AskTimeoutError,
+    DeadActorError,
     LinkFullError,
     MessageError,
     TenureError,
