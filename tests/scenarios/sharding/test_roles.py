@@ -32,7 +32,7 @@ class Mixed(World):
         *,
         roles: dict[str, str] | None = None,
         asks: dict[str, str] | None = None,
-        proxies: dict[str, str] | None = None,
+        proxies: dict[str, str | None] | None = None,
         absent: str = "",
     ) -> None:
         self.roles, self.asks, self.proxies = roles or {}, asks or {}, proxies or {}
@@ -146,7 +146,7 @@ def test_unknown_role_on_one_member_does_not_delay_failover(
 def test_simultaneous_starts_with_different_roles_yield_one_instance(seed: int) -> None:
     """Neither member has seen the other's record yet."""
     roles = {"a": "x", "b": "y"}
-    with Mixed("a b c", roles=roles, asks=roles, proxies={"c": ""}) as world:
+    with Mixed("a b c", roles=roles, asks=roles, proxies={"c": None}) as world:
         world.run_for(s=0.001 * seed)
         world.until_all_up()
         world.until_hosted()
