@@ -428,9 +428,10 @@ async def until(true: Callable[[], bool]) -> None:
 @contextlib.contextmanager
 def thread_busy(store: SqliteStore) -> Iterator[None]:
     """Block the store's thread, so that requests queue up and form one batch."""
-    go = threading.Event()
-    store._executor.submit(go.wait)
+    go, blocked = threading.Event(), threading.Event()
+    store._executor.submit(lambda: (blocked.set(), go.wait()))
     try:
+        assert blocked.wait(20.0)  # until then, a job of an earlier batch could serve requests
         yield
     finally:
         go.set()
