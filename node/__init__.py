@@ -92,13 +92,13 @@ if TYPE_CHECKING:
     from node.persistence.errors import IdempotencyKeyError as IdempotencyKeyError
     from node.persistence.errors import PersistError as PersistError
     from node.persistence.errors import RecoveryError as RecoveryError
-    from node.persistence.outbox import Undeliverable as Undeliverable
-    from node.persistence.runs import JobEnded as JobEnded
-    from node.persistence.runs import Run as Run
-    from node.persistence.runs import job as job
-    from node.persistence.states import Changed as Changed
-    from node.persistence.work_handles import Jobs as Jobs
-    from node.persistence.work_handles import Outbox as Outbox
+    from node.persistence.state_forms import Changed as Changed
+    from node.persistence.work.handles import Jobs as Jobs
+    from node.persistence.work.handles import Outbox as Outbox
+    from node.persistence.work.outbox import Undeliverable as Undeliverable
+    from node.persistence.work.runs import JobEnded as JobEnded
+    from node.persistence.work.runs import Run as Run
+    from node.persistence.work.runs import job as job
     from node.projections.errors import ProjectionError as ProjectionError
     from node.projections.handle import Projection as Projection
     from node.projections.messages import Entry as Entry
@@ -157,10 +157,10 @@ _HOMES = {
     "node.management.registry": ("register_metrics",),
     "node.management.tracing": ("enable_tracing",),
     "node.persistence.actor": ("DurableActor", "PersistentActor", "Reminders"),
-    "node.persistence.states": ("Changed",),
-    "node.persistence.runs": ("JobEnded", "Run", "job"),
-    "node.persistence.outbox": ("Undeliverable",),
-    "node.persistence.work_handles": ("Jobs", "Outbox"),
+    "node.persistence.state_forms": ("Changed",),
+    "node.persistence.work.runs": ("JobEnded", "Run", "job"),
+    "node.persistence.work.outbox": ("Undeliverable",),
+    "node.persistence.work.handles": ("Jobs", "Outbox"),
     "node.persistence.errors": ("IdempotencyKeyError", "PersistError", "RecoveryError"),
     "node.serialization.messages": ("Ask", "message"),
     "node.projections.errors": ("ProjectionError",),

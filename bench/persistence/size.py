@@ -15,7 +15,7 @@ from bench.persistence.stores import Store
 from bench.reporting.report import Metric, Row
 from node import ActorSystem, Ask, DurableActor, PersistentActor, message, on
 from node.journal.urls import journal_from_url
-from node.persistence.cleaning import ROWS_MAX
+from node.persistence.commits.cleaning import ROWS_MAX
 
 ACTORS = 100
 PARTS = 10

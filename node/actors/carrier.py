@@ -63,7 +63,7 @@ class Recipient(Protocol):
 
 
 class OutputGate(Protocol[R_contra]):
-    """Holds back a persistent actor's messages; `node.persistence.transaction` implements it."""
+    """Holds back a persistent actor's messages. Its `Transaction` implements this."""
 
     def hold(self, ref: R_contra, message: object, sender: R_contra | None) -> None: ...
     def before_await(self, ref: R_contra) -> None: ...

@@ -27,8 +27,8 @@ from node.serialization.schema import ValueSchema, value_schema
 
 if TYPE_CHECKING:
     from node.journal.store import Head
-    from node.persistence.client import JournalClient
-    from node.persistence.transaction import Transaction
+    from node.persistence.commits.client import JournalClient
+    from node.persistence.commits.transaction import Transaction
 
 T = TypeVar("T")
 
@@ -352,7 +352,7 @@ def feeds_of(cls: type) -> dict[str, Feed[Any]]:
 
 
 async def _recover(actor: Any, client: JournalClient, head: Head) -> None:
-    """The hook of `node.persistence.recovery`. Raises `RecoveryError`."""
+    """The hook of `node.persistence.state.recovery`. Raises `RecoveryError`."""
     cell = actor.context._cell
     # Not every erasure leaves a mark, so any stream without events counts as erased.
     host = host_of(cell.runtime, cell.path) if head.seq == head.erased else None

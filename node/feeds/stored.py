@@ -17,8 +17,8 @@ from node.journal.errors import JournalDamagedError
 from node.journal.store import KEPT_PREFIX, Head, Range
 
 if TYPE_CHECKING:
-    from node.persistence.client import JournalClient
-    from node.persistence.transaction import Transaction
+    from node.persistence.commits.client import JournalClient
+    from node.persistence.commits.transaction import Transaction
 
 Rows = list[tuple[bytes, bytes]]
 ReadValues = Callable[[Sequence[Range]], Awaitable[list[Rows | JournalDamagedError]]]

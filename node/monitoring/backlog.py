@@ -10,7 +10,7 @@ from node.monitoring.texts import PATH_MAX, error_class, short
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
     from node.persistence.service import Persistence
-    from node.persistence.work import WorkBook
+    from node.persistence.work.pending import PendingWork
 
 SLICE = 500  # actors that are counted between two awaits
 FAILING_MAX = 10
@@ -63,7 +63,7 @@ class BacklogCounter:
             self._task = self._runtime.loop.create_task(self._count(books), context=context)
         return self._latest
 
-    async def _count(self, books: list[WorkBook]) -> None:
+    async def _count(self, books: list[PendingWork]) -> None:
         backlog = Backlog()
         for start in range(0, len(books), SLICE):
             some = books[start : start + SLICE]
@@ -72,8 +72,8 @@ class BacklogCounter:
         self._latest = backlog
 
 
-def _added(backlog: Backlog, books: list[WorkBook]) -> Backlog:
-    from node.persistence.stored_work import summarize
+def _added(backlog: Backlog, books: list[PendingWork]) -> Backlog:
+    from node.persistence.work.rows import summarize
 
     found, before = summarize(books), {row.kind: row for row in backlog.totals}
     totals = []

@@ -7,14 +7,14 @@ from datetime import datetime, tzinfo
 from typing import Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
-from node.persistence import schedules
 from node.persistence.executor import PersistentExecutor
 from node.persistence.queries import ASYNC_QUERY
-from node.persistence.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
-from node.persistence.runs import Declared, collect_jobs
-from node.persistence.states import DURABLE_CLASSES
-from node.persistence.work import encode_key
-from node.persistence.work_handles import Handle, Jobs, Outbox
+from node.persistence.state_forms import DURABLE_CLASSES
+from node.persistence.work import schedules
+from node.persistence.work.handles import Handle, Jobs, Outbox
+from node.persistence.work.pending import encode_key
+from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
+from node.persistence.work.runs import Declared, collect_jobs
 from node.serialization.messages import READ_ONLY
 
 S = TypeVar("S")
@@ -201,19 +201,19 @@ class Reminders:
 
     def _schedule(self, key: str, schedule: schedules.Schedule, message: object) -> None:
         transaction = self._executor.writable("set a reminder")
-        schedule_reminder(self._executor.book, transaction, encode_key(key), schedule, message)
+        schedule_reminder(self._executor.work, transaction, encode_key(key), schedule, message)
 
     def _set(self, key: str, delay_s: float, interval_s: float | None, message: object) -> None:
         transaction = self._executor.writable("set a reminder")
         set_reminder(
-            self._executor.book, transaction, encode_key(key), delay_s, interval_s, message
+            self._executor.work, transaction, encode_key(key), delay_s, interval_s, message
         )
 
     def cancel(self, key: str) -> None:
         """Cancel a reminder, even if it is already due. An unknown key is ignored."""
         transaction = self._executor.writable("cancel a reminder")
-        cancel_reminder(self._executor.book, transaction, encode_key(key))
+        cancel_reminder(self._executor.work, transaction, encode_key(key))
 
     def is_active(self, key: str) -> bool:
         """Return whether the reminder under `key` will be delivered again."""
-        return self._executor.book.get(encode_key(key), self._executor.transaction) is not None
+        return self._executor.work.get(encode_key(key), self._executor.transaction) is not None

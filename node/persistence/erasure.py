@@ -6,7 +6,7 @@ from node.actors.events import Terminated
 from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Signal, message_of
 from node.actors.supervision import PASSIVATION
-from node.persistence.writer import StreamWriter
+from node.persistence.commits.writer import StreamWriter
 
 
 class UnwantedError(Exception):

@@ -16,11 +16,12 @@ from node.actors.supervision import describe
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Commit, Event, Kind, Loaded, Name, Span
-from node.persistence import records, retention
+from node.persistence import records
 from node.persistence.catalog import Catalog, Record
-from node.persistence.client import JournalClient
-from node.persistence.recovery import reader_for
-from node.persistence.states import CHANGED, DURABLE_CLASSES, known_form
+from node.persistence.commits.client import JournalClient
+from node.persistence.state import retention
+from node.persistence.state.recovery import reader_for
+from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, known_form
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 

@@ -36,27 +36,27 @@ from node.actors.supervision import StopCause, StopMode, StopReason, describe, f
 from node.errors import TenureError
 from node.journal.store import Journal, Name
 from node.persistence import erasure
-from node.persistence.errands import Errand
+from node.persistence.commits.stored_message import StoredMessage
+from node.persistence.commits.transaction import AWAIT_AFTER_PERSIST, Transaction
+from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError, RecoveryError
-from node.persistence.inbox import Inbox, keyed_content
 from node.persistence.queries import ASYNC_QUERY, QueryLane
-from node.persistence.receipts import Receipts
+from node.persistence.receipts.keys import Receipts
 from node.persistence.records import encode_event
-from node.persistence.recovery import StreamErasedError, is_accepted, not_accepted, recover
-from node.persistence.reminders import ReminderEntry
-from node.persistence.runs import Progress
-from node.persistence.snapshots import add_snapshot
-from node.persistence.state_copies import (
+from node.persistence.state.policies import (
     AWAIT_AFTER_CHANGE,
     CHANGED_ELSEWHERE,
     CHANGED_OUTSIDE_APPLY,
     DurableState,
     WatchedState,
 )
-from node.persistence.stored_work import load_work
-from node.persistence.transaction import AWAIT_AFTER_PERSIST, Transaction
-from node.persistence.work import WorkBook
-from node.persistence.writer import StreamWriter
+from node.persistence.state.recovery import StreamErasedError, is_accepted, not_accepted, recover
+from node.persistence.state.snapshots import add_snapshot
+from node.persistence.work.inbox import Inbox, keyed_content
+from node.persistence.work.pending import PendingWork
+from node.persistence.work.reminders import ReminderEntry
+from node.persistence.work.rows import load_work
+from node.persistence.work.runs import Progress
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS
@@ -91,7 +91,7 @@ class PersistentExecutor:
     _is_retained: bool = False  # the snapshot stands for deleted events
     _is_unreliable: bool = True  # the instance's state may differ from the journal's
     _state: object = None  # `actor.state` as `apply` left it, a `DurableState` or a `WatchedState`
-    _book: WorkBook | None = None
+    _work: PendingWork | None = None
     _receipts: Receipts | None = None  # of this instance, from its first keyed message
     _queries: QueryLane | None = None
 
@@ -102,7 +102,7 @@ class PersistentExecutor:
     @property
     def is_settled(self) -> bool:
         """See `Executor`."""
-        queues = self._book and self._book.queues
+        queues = self._work and self._work.queues
         return self.writer.is_settled and not (queues and queues.sending)
 
     @property
@@ -220,15 +220,15 @@ class PersistentExecutor:
                 transaction.error = error  # the waiting handler may hold the discarded object
 
     @property
-    def book(self) -> WorkBook:
+    def work(self) -> PendingWork:
         """The actor's reminders, jobs and outbox."""
-        if self._book is None:
-            self._book = WorkBook(self._persistence, self.name, self.writer)
-        return self._book
+        if self._work is None:
+            self._work = PendingWork(self._persistence, self.name, self.writer)
+        return self._work
 
     def wake(self) -> None:
         """React to the journal listing a due reminder, which another writer may have set."""
-        claim, is_known = self.writer.claim, self._book and self._book.has_due(within_s=1.0)
+        claim, is_known = self.writer.claim, self._work and self._work.has_due(within_s=1.0)
         if self.cell.state is _RUNNING and claim is not None and (claim.is_fenced or not is_known):
             self.writer.check_claim(_nothing)
 
@@ -260,7 +260,7 @@ class PersistentExecutor:
         async with self._persistence.recoveries:
             found = await recover(self._persistence.client, self.name, actor, self)
         if found.reminders:
-            load_work(self.book, found.reminders, found.loaded_at)
+            load_work(self.work, found.reminders, found.loaded_at)
         self.writer.open(found.head)
         self._is_unreliable, self._state = False, found.state or getattr(actor, "state", None)
         if found.state is None and self._persistence.is_simulated:
@@ -269,7 +269,7 @@ class PersistentExecutor:
         self.sequence_number, self._snapshot_seq = found.head.seq, found.snapshot_seq
         self._is_retained = found.is_retained
         self.cell.runtime.count("journal: recoveries")
-        if not found.reminders and self._persistence.waker.sources[self.name.type_name].start:
+        if not found.reminders and self._persistence.poller.sources[self.name.type_name].start:
             erasure.check_wanted(self.writer)  # other actors are not started by their messages
 
     def _stop_unrecoverable(self, error: TenureError) -> None:
@@ -353,7 +353,7 @@ class PersistentExecutor:
         mailbox: Iterable[object] = self.cell.mailbox or ()
         if not is_waiting and (type(message) is Post or kind is Progress):
             if kind is Delivery:
-                inbox = self.book.inbox = self.book.inbox or Inbox(client, writer, claim.head)
+                inbox = self.work.inbox = self.work.inbox or Inbox(client, writer, claim.head)
                 is_waiting = not inbox.prepare(message, mailbox)
             item = message = keyed_content(message) if type(message) is Post else item.message
             mailbox = chain([item], mailbox)
@@ -392,20 +392,20 @@ class PersistentExecutor:
 
     def run(self, item: object) -> Driven | None:
         """See `Executor`."""
-        cell, errand = self.cell, None
+        cell, stored = self.cell, None
         if type(item) is not Delivery:
-            errand = item if isinstance(item, Errand) else None
+            stored = item if isinstance(item, StoredMessage) else None
         elif type(item.message) is Post and item.asker is not None:
-            assert self.book.inbox is not None
-            if (errand := self.book.inbox.accept(item.message, item.asker)) is None:
+            assert self.work.inbox is not None
+            if (stored := self.work.inbox.accept(item.message, item.asker)) is None:
                 return None
-        if errand is not None and (item := errand.open()) is None:
+        if stored is not None and (item := stored.open()) is None:
             return None
         runtime, receipts, result = cell.runtime, self._receipts, None
         message, handler = cell.open(item)
         if handler is None:
-            if errand is not None:
-                errand.put_back(None, "the actor has no handler for it")
+            if stored is not None:
+                stored.put_back(None, "the actor has no handler for it")
             return None
         runtime.meters.handled += 1
         if type(self._state) is DurableState:
@@ -417,12 +417,12 @@ class PersistentExecutor:
         cell.reply_to = self.transaction = transaction
         thread = runtime.hold_output(transaction)
         try:
-            if errand is not None:
-                transaction.errand = errand
-                errand.begin(transaction)
+            if stored is not None:
+                transaction.stored = stored
+                stored.begin(transaction)
             if (
                 receipts
-                and (errand is None or transaction.asker is not None)
+                and (stored is None or transaction.asker is not None)
                 and not isinstance(item, Signal)
                 and not isinstance(handler, Repeat)
                 and receipts.replay(transaction, message, item)
@@ -525,10 +525,10 @@ class PersistentExecutor:
                     transaction.value = schema.accept(transaction.value)
         except (TenureError, RecursionError) as error:
             return error
-        if transaction.errand is not None:
-            transaction.errand.end(transaction, has_returned=True)
-        if transaction.reminded is not None:
-            self.book.commit(transaction)
+        if transaction.stored is not None:
+            transaction.stored.end(transaction, has_returned=True)
+        if transaction.work_changes is not None:
+            self.work.commit(transaction)
         if type(kept) is DurableState:
             if transaction.events:
                 kept.data = transaction.events[0][1]
@@ -556,18 +556,18 @@ class PersistentExecutor:
         transaction = self.transaction
         if transaction is None:
             return False
-        errand = transaction.errand
+        stored = transaction.stored
         if transaction.asker is None:
             transaction.put_back(describe(error))
-        transaction.errand = None
+        transaction.stored = None
         is_dirty = self._roll_back(transaction)
         if transaction.asker is not None:
             transaction.owes_reply = True  # a held reply or forward has been rolled back too
             transaction.fail(failure_for_asker(error))
             if self._receipts is not None and transaction.key is not None:
                 self._receipts.record(transaction, type(message))
-            if errand is not None:
-                errand.end(transaction, has_returned=False)
+            if stored is not None:
+                stored.end(transaction, has_returned=False)
             self.writer.submit(transaction)
         if transaction.asker is not None and isinstance(error, DomainError):
             self.cell.runtime.count("domain errors")
@@ -626,8 +626,8 @@ class PersistentExecutor:
 
         if self.transaction is not None:
             self._roll_back(self.transaction)
-        if self._book is not None:
-            self._book.clear()
+        if self._work is not None:
+            self._work.clear()
         if self._receipts is not None:
             self._receipts.cancel()
             self._receipts = None
@@ -638,7 +638,7 @@ class PersistentExecutor:
     def close(self) -> None:
         """See `Executor`."""
         self.writer.close()
-        self.cell, self._state, self._book = self.writer.cell, None, None
+        self.cell, self._state, self._work = self.writer.cell, None, None
         self._queries = None
         self._persistence.unregister(self.name)
 

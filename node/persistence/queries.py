@@ -12,10 +12,10 @@ from typing import Protocol
 from node.actors.cell import Cell
 from node.actors.mailbox import BATCH, Delivery
 from node.actors.parts import State
+from node.persistence.commits.transaction import Transaction
+from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError
-from node.persistence.state_copies import CHANGED_ELSEWHERE
-from node.persistence.transaction import Transaction
-from node.persistence.writer import StreamWriter
+from node.persistence.state.policies import CHANGED_ELSEWHERE
 from node.serialization.messages import READ_ONLY
 
 FULL_S = 0.01  # the pause while too many commits are unconfirmed

@@ -4,7 +4,7 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
 
 - An event is its packed fields. Its kind has the wire name and the shape with its defaults, so
   another version of the class is matched by field name.
-- The state of a `DurableActor` is an event too; see `node.persistence.states`.
+- The state of a `DurableActor` is an event too; see `node.persistence.state_forms`.
 - A reminder is `[packed fields, interval in seconds or nil]`, with a kind like an event. One of
   `at` or `cron` has a third item, `[Unix time, zone, cron expression or nil]`.
 - A snapshot is the packed state. Its shape is `[state_version, shape of the state]`.
@@ -24,7 +24,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.journal.store import Event, Kind
-from node.persistence.states import CHANGED, Changed, changed_reader
+from node.persistence.state_forms import CHANGED, Changed, changed_reader
 from node.serialization.domain_errors import DomainError, decode_error, encode_error
 from node.serialization.messages import message_class, wire_name
 from node.serialization.payloads import message_from

@@ -24,18 +24,18 @@ from node.persistence import admission
 from node.persistence.agreement import ID_MAX as IDENTITY_MAX
 from node.persistence.agreement import JournalAgreement, cluster_identity
 from node.persistence.catalog import Catalog
-from node.persistence.cleaning import clean_up
-from node.persistence.client import JournalClient
-from node.persistence.empty_streams import EmptyStreams
+from node.persistence.commits.cleaning import clean_up
+from node.persistence.commits.client import JournalClient
+from node.persistence.commits.empty_streams import EmptyStreams
 from node.persistence.event_samples import EventSamples
 from node.persistence.executor import PersistentExecutor
-from node.persistence.jobs import longest_drain_s
 from node.persistence.losses import Losses
-from node.persistence.states import DURABLE_CLASSES
-from node.persistence.stored_work import summarize
-from node.persistence.threads import JobThreads
-from node.persistence.waking import Source, Waker
-from node.persistence.work import WorkBook
+from node.persistence.state_forms import DURABLE_CLASSES
+from node.persistence.work.jobs import longest_drain_s
+from node.persistence.work.pending import PendingWork
+from node.persistence.work.poller import DuePoller, PolledType
+from node.persistence.work.rows import summarize
+from node.persistence.work.threads import JobThreads
 from node.settings.model import Settings, is_unicode
 
 logger = logging.getLogger(__name__)
@@ -87,7 +87,7 @@ class Persistence:
         self.cluster = cluster
         self.is_simulated = False  # checks that would slow down production are on
         self._own_uid = runtime.rng.getrandbits(64) or 1  # for a system that is not a member
-        self.working: dict[WorkBook, None] = {}  # those with jobs, an outbox or a failing reminder
+        self.working: dict[PendingWork, None] = {}  # with jobs, an outbox or a failing reminder
         self.numbers = itertools.count()  # of outbox messages
         self.threads = JobThreads()
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
@@ -95,7 +95,7 @@ class Persistence:
         self.excluded = ""  # why this member hosts no persistent type until it restarts
         self._runtime = runtime
         self._membership = membership
-        self.waker = Waker(self.client, cluster, self.executors, self.working)
+        self.poller = DuePoller(self.client, cluster, self.executors, self.working)
         self._agreement: JournalAgreement | None = None
         self._label = self._verified = ""
         self._settings = settings
@@ -173,7 +173,7 @@ class Persistence:
 
     def work(self) -> dict[str, Any]:
         """Return the `summarize` of the running actors' work, and the number of `stalled` rows."""
-        return summarize(self.working) | {"stalled": self.waker.stalled_count}
+        return summarize(self.working) | {"stalled": self.poller.stalled_count}
 
     def drain_s(self) -> float:
         """Return the longest `drain_s` of the running jobs, or 0 if there are none."""
@@ -204,7 +204,7 @@ class Persistence:
         executor = self.executors[name] = PersistentExecutor(lifecycle, self, name)
         if cell.cls in DURABLE_CLASSES:
             self._actors[type_name] = cell.cls
-        self.waker.sources.setdefault(type_name, Source()).actors += 1
+        self.poller.sources.setdefault(type_name, PolledType()).actors += 1
         self._run_background()
         return executor
 
@@ -215,15 +215,15 @@ class Persistence:
     def unregister(self, name: Name) -> None:
         """Forget an actor that has terminated."""
         del self.executors[name]
-        source = self.waker.sources[name.type_name]
+        source = self.poller.sources[name.type_name]
         source.actors -= 1
         if not source.actors and source.start is None:
-            del self.waker.sources[name.type_name]
+            del self.poller.sources[name.type_name]
 
     def _run_background(self) -> None:
         if not self._is_running:
             self._is_running = True
-            self.client.start(self.waker.run)
+            self.client.start(self.poller.run)
             self.client.start(functools.partial(clean_up, self.client))
 
     # Singletons and sharded types
@@ -267,10 +267,10 @@ class Persistence:
     ) -> Callable[[], None]:
         """Start the entities of the local `shards` whenever they have due work, and report
         those with running jobs. Returns what to call when a shard opens."""
-        source = self.waker.sources.setdefault(type_name, Source())
+        source = self.poller.sources.setdefault(type_name, PolledType())
         source.shard_count, source.shards, source.start = shard_count, shards, start
         source.report_busy = report_busy
-        return functools.partial(self.waker.rewind, type_name, at_once=True)
+        return functools.partial(self.poller.rewind, type_name, at_once=True)
 
     async def _agree(self) -> None:
         """Agree on the journal with the other members, and then follow whom the journal admits."""

@@ -167,7 +167,7 @@ class Projections:
         persistence = self._persistence
         hosted = (name for member in self._members() for name in hosted_types(member))
         known = {name.removeprefix(COORDINATOR_PREFIX) for name in hosted}
-        if source in known or source in persistence.waker.sources or persistence.actor_of(source):
+        if source in known or source in persistence.poller.sources or persistence.actor_of(source):
             return ""
         known = {name for name in known.union(self._regions.by_type) if not name.startswith(PREFIX)}
         guess = nearest(source, sorted(known - {source}))

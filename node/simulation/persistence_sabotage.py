@@ -12,10 +12,11 @@ from node.journal.memory import MemoryJournal
 from node.journal.postgresql import PostgresJournal
 from node.journal.sqlite import SqliteJournal
 from node.journal.store import Commit, Journal, Outcome
-from node.persistence import inbox, receipts
-from node.persistence.client import Claim, JournalClient
-from node.persistence.runs import Progress
-from node.persistence.transaction import Transaction
+from node.persistence.commits.client import Claim, JournalClient
+from node.persistence.commits.transaction import Transaction
+from node.persistence.receipts import keys as receipts
+from node.persistence.work import inbox
+from node.persistence.work.runs import Progress
 from node.remote.endpoint import Remote
 from node.remote.unsent import delivery_of
 

@@ -20,8 +20,8 @@ from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
 from node.persistence import records
 from node.persistence.actor import DurableActor, PersistentActor
-from node.persistence.outbox import Undeliverable
-from node.persistence.runs import JobEnded, Run, job
+from node.persistence.work.outbox import Undeliverable
+from node.persistence.work.runs import JobEnded, Run, job
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import Ask, message
 from node.simulation.persistence_transfer_checker import Stored, StoredStep

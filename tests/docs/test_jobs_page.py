@@ -3,7 +3,8 @@
 import pytest
 
 from node import Jobs, Outbox, Run
-from node.persistence import jobs, outbox, threads, work
+from node.persistence.work import jobs, outbox, threads
+from node.persistence.work import pending as work
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, section, type_check
 

@@ -7,10 +7,8 @@ import re
 import pytest
 
 from node import PersistentActor
-from node.persistence import (
-    snapshots,
-    state_copies,
-)
+from node.persistence.state import policies as state_copies
+from node.persistence.state import snapshots
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, section, type_check
 

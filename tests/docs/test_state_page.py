@@ -8,15 +8,13 @@ import pytest
 
 from node import Reminders, Settings
 from node.actors import outcomes
-from node.persistence import (
-    commits,
-    known_keys,
-    receipts,
-    reminders,
-    service,
-    transaction,
-)
+from node.persistence import service
 from node.persistence.actor import StoredActor
+from node.persistence.commits import queue as commits
+from node.persistence.commits import transaction
+from node.persistence.receipts import keys as receipts
+from node.persistence.receipts import known_keys
+from node.persistence.work import reminders
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, section, type_check
 

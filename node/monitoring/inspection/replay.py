@@ -13,9 +13,10 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from node.errors import TenureError
 from node.journal.store import Head, Journal, Loaded, Span
 from node.monitoring.inspection.target import Target
-from node.persistence import records, retention
-from node.persistence.recovery import reader_for
-from node.persistence.snapshots import snapshots_of
+from node.persistence import records
+from node.persistence.state import retention
+from node.persistence.state.recovery import reader_for
+from node.persistence.state.snapshots import snapshots_of
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime

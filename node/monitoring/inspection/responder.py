@@ -124,7 +124,7 @@ class Responder:
             if isinstance(cell.executor, PersistentExecutor) and cell.state is State.RUNNING:
                 # From memory, because the journal returns all rows of a long outbox at once.
                 found["work"] = running_work(
-                    cell.executor.book, self._rows_max, is_private=is_private
+                    cell.executor.work, self._rows_max, is_private=is_private
                 )
         return found
 

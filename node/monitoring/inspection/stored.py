@@ -10,7 +10,7 @@ from node.journal.errors import JournalDamagedError, JournalTrimmedError
 from node.journal.store import Head, Journal, Kind, Loaded, Span
 from node.monitoring.inspection.preview import preview
 from node.persistence import records
-from node.persistence.states import CHANGED
+from node.persistence.state_forms import CHANGED
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 

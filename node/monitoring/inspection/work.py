@@ -10,15 +10,15 @@ from node.journal.store import Head, Journal, Reminder
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, error_class, short
-from node.persistence.attempts import read_record, record_key
-from node.persistence.jobs import EndedEntry, JobEntry
-from node.persistence.outbox import OutboxEntry, RefusedEntry
-from node.persistence.reminders import ReminderEntry
-from node.persistence.stored_work import describe_row
-from node.persistence.work import prefix_of
+from node.persistence.work.attempts import read_record, record_key
+from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.outbox import OutboxEntry, RefusedEntry
+from node.persistence.work.pending import prefix_of
+from node.persistence.work.reminders import ReminderEntry
+from node.persistence.work.rows import describe_row
 
 if TYPE_CHECKING:
-    from node.persistence.work import WorkBook
+    from node.persistence.work.pending import PendingWork
 
 DECODED_BYTES_MAX = 1 << 20  # a list ends with the row that brings it to this size
 LISTS = {
@@ -28,7 +28,7 @@ LISTS = {
 }
 
 
-def running_work(book: WorkBook, rows_max: int, *, is_private: bool) -> Json:
+def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
     """Return the first rows of each list. Those that are failing come first."""
     found, now = {}, book.now()
     for name, prefixes in LISTS.items():

@@ -18,7 +18,7 @@ from node import (
 )
 from node.journal.memory import MemoryJournal
 from node.journal.store import Name
-from node.persistence import commits
+from node.persistence.commits import queue as commits
 from tests.node.persistence.accounts import (
     Account,
     Balance,

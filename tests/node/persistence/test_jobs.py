@@ -19,8 +19,8 @@ from node import (
 )
 from node.journal.memory import MemoryJournal
 from node.journal.store import Name, Span
-from node.persistence import jobs, threads
-from node.persistence.stored_work import describe_row
+from node.persistence.work import jobs, threads
+from node.persistence.work.rows import describe_row
 from tests.node.persistence.accounts import Run, start
 from tests.node.persistence.workers import (
     Blocking,

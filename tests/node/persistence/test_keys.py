@@ -8,7 +8,7 @@ import pytest
 
 from node import ActorFailedError, Ask, AuthorityLostError, MessageError, message, on
 from node.journal.store import Name
-from node.persistence.digests import digest_of
+from node.persistence.receipts.digests import digest_of
 from tests.node.persistence.accounts import (
     Account,
     Balance,

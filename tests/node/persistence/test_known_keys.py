@@ -9,10 +9,10 @@ from dataclasses import field
 import pytest
 
 from node import ActorFailedError, Ask, message
-from node.persistence import known_keys
-from node.persistence.digests import digest_of
-from node.persistence.fingerprints import fingerprint_of, hashes_of
-from node.persistence.known_keys import KeyFilter
+from node.persistence.receipts import known_keys
+from node.persistence.receipts.digests import digest_of
+from node.persistence.receipts.fingerprints import fingerprint_of, hashes_of
+from node.persistence.receipts.known_keys import KeyFilter
 from tests.node.persistence.accounts import Balance, Ledger, Pay, account, ask, restart, start
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from node.journal.errors import unavailable_error
 from node.journal.memory import MemoryJournal
-from node.persistence.batch_limit import BatchLimit
+from node.persistence.commits.batch_limit import BatchLimit
 from tests.node.persistence.accounts import (
     Balance,
     Deposit,

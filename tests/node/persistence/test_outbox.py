@@ -6,7 +6,7 @@ import pytest
 
 from node import Actor, ActorFailedError, MessageError, PersistError, Resume, on
 from node.journal.store import Name
-from node.persistence import inbox, outbox
+from node.persistence.work import inbox, outbox
 from tests.node.persistence.accounts import Run, start
 from tests.node.persistence.test_jobs import stored_work
 from tests.node.persistence.workers import (
@@ -200,7 +200,7 @@ def test_a_recipient_knows_each_sender_however_few_marks_it_keeps_or_reads_at_on
         return worker(world, Script(), "b"), [worker(world, Script(), f"s{n}") for n in range(9)]
 
     monkeypatch.setattr(inbox, "MARKS_MAX", kept)
-    monkeypatch.setattr("node.persistence.work.DELETE_AFTER_S", 100.0)
+    monkeypatch.setattr("node.persistence.work.pending.DELETE_AFTER_S", 100.0)
     b, senders = spawn()
     for sender in senders:
         send(world, sender, b, [sender.path])

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from node import ActorFailedError, DurableActor, Resume, message, on
-from node.persistence import schedules
+from node.persistence.work import schedules
 from node.testkit import World
 from tests.node.persistence.accounts import Run, ask
 

@@ -9,8 +9,8 @@ import pytest
 from node import ActorFailedError, DomainError, MessageError, PersistentActor
 from node.journal.store import Receipt
 from node.persistence import records
-from node.persistence.digests import digest_of
-from node.persistence.fingerprints import fingerprint_of, is_repeat
+from node.persistence.receipts.digests import digest_of
+from node.persistence.receipts.fingerprints import fingerprint_of, is_repeat
 from node.testkit import World
 from tests.node.persistence.accounts import Deposited
 from tests.node.remote.releases import releases

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from node import Settings
-from node.persistence.waking import Waker
+from node.persistence.work.poller import DuePoller
 from node.simulation import command as simulate
 from node.simulation.persistence import PersistentWorld
 from node.simulation.persistence_sabotage import SABOTAGES
@@ -67,7 +67,7 @@ def test_reminders_that_wake_no_entity_are_reported(monkeypatch):
     async def never_poll(_self):
         pass
 
-    monkeypatch.setattr(Waker, "run", never_poll)
+    monkeypatch.setattr(DuePoller, "run", never_poll)
     monkeypatch.setattr("node.simulation.persistence.DRAINED_WITHIN_S", 90.0)
     monkeypatch.setattr("node.simulation.persistence.PAYER_PAUSE_S", 1e6)  # they would stall too
     found = (play(seed)[1].verdict.anomalies for seed in range(20))

@@ -12,9 +12,9 @@ from node.actors.cell import Cell
 from node.actors.mailbox import Signal
 from node.errors import AuthorityLostError, MessageError
 from node.journal.store import Head
-from node.persistence.client import Claim, JournalClient
-from node.persistence.commits import Stream
-from node.persistence.transaction import Transaction
+from node.persistence.commits.client import Claim, JournalClient
+from node.persistence.commits.queue import Stream
+from node.persistence.commits.transaction import Transaction
 
 RECLAIM_S, RECLAIM_MAX_S = 0.05, 2.0  # the backoff between claims of a contested stream
 CONTESTED_S = 10.0  # fencing events closer than this count as one contest

@@ -6,7 +6,7 @@ import asyncio
 import contextlib
 
 from node.journal.store import Head
-from node.persistence.client import READS_MAX, JournalClient
+from node.persistence.commits.client import READS_MAX, JournalClient
 
 ATTEMPTS = 6  # enough to shrink a batch to one stream
 CLOSE_S = 1.0  # the longest delay of a member's shutdown

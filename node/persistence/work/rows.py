@@ -7,12 +7,12 @@ from typing import Any, cast
 
 from node.errors import MessageError
 from node.journal.store import Reminder
-from node.persistence import payloads
 from node.persistence.errors import RecoveryError
-from node.persistence.jobs import EndedEntry, JobEntry
-from node.persistence.outbox import OutboxEntry, RefusedEntry
-from node.persistence.reminders import ReminderEntry
-from node.persistence.work import Entry, MessageEntry, WorkBook, prefix_of
+from node.persistence.work import payloads
+from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.outbox import OutboxEntry, RefusedEntry
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, prefix_of
+from node.persistence.work.reminders import ReminderEntry
 
 KINDS = ("reminder", "job", "outbox")
 FAILING_LISTED_MAX = 20
@@ -25,23 +25,23 @@ _CLASSES: dict[bytes, tuple[Any, str]] = {
 }
 
 
-def _read(book: WorkBook, key: bytes, row: Reminder, due: float) -> Entry:
+def _read(work: PendingWork, key: bytes, row: Reminder, due: float) -> WorkItem:
     if prefix_of(key) not in _CLASSES:
         raise MessageError("its kind is unknown; a later release may have written it")
-    return cast(Entry, _CLASSES[prefix_of(key)][0].read(book, key, row, due))
+    return cast(WorkItem, _CLASSES[prefix_of(key)][0].read(work, key, row, due))
 
 
-def load_work(book: WorkBook, rows: Mapping[bytes, Reminder], loaded_at: float) -> None:
-    """Give a book the stored rows. Raises `RecoveryError` if one cannot be read."""
+def load_work(work: PendingWork, rows: Mapping[bytes, Reminder], loaded_at: float) -> None:
+    """Load the stored rows. Raises `RecoveryError` if one cannot be read."""
     entries = []
     for key, row in rows.items():
         try:
-            entries.append(_read(book, key, row, loaded_at + row.delay_s))
+            entries.append(_read(work, key, row, loaded_at + row.delay_s))
         except MessageError as error:
             what = f"reminder {key.decode(errors='replace')!r}"
             what = f"stored work {row.kind.name!r}" if prefix_of(key) else what
-            raise RecoveryError(book.name, None, f"its {what}: {error}") from None
-    book.load(entries)
+            raise RecoveryError(work.name, None, f"its {what}: {error}") from None
+    work.load(entries)
 
 
 def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
@@ -54,7 +54,7 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     found: dict[str, Any] = {"kind": kind, "key": key.decode(errors="replace"), "state": "pending"}
     found |= {"type": row.kind.name, "due_in_s": row.delay_s, "message": None, "error": ""}
     try:
-        entry = _read(cast(WorkBook, None), key, row, 0.0)
+        entry = _read(cast(PendingWork, None), key, row, 0.0)
         found["key"] = entry.label
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
@@ -67,30 +67,30 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     return found
 
 
-def summarize(books: Iterable[WorkBook]) -> dict[str, Any]:
+def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
     """Return the totals of a member's running actors by kind, and some of the failing rows.
 
     A reminder counts as pending only while it fails. `oldest_s` is the time since a row was due.
     """
     totals = {kind: {"pending": 0, "failing": 0, "oldest_s": 0.0} for kind in KINDS}
     failing: list[dict[str, Any]] = []
-    for book in books:
-        failed = [entry for key in book.failures if (entry := book.get(key, None))]
-        queues, now = {} if book.queues is None else book.queues.by_path, book.now()
+    for work in works:
+        failed = [entry for key in work.failures if (entry := work.get(key, None))]
+        queues, now = {} if work.queues is None else work.queues.by_path, work.now()
         for prefix, (_, kind) in _CLASSES.items():
-            rows = book.rows(prefix).values() if prefix else [e for e in failed if not e.PREFIX]
+            rows = work.rows(prefix).values() if prefix else [e for e in failed if not e.PREFIX]
             total = totals[kind]
             total["pending"] += len(rows)
             if prefix == OutboxEntry.PREFIX:
                 rows = [queue.entries[0] for queue in queues.values() if queue.entries]
             total["oldest_s"] = max([total["oldest_s"], *(now - each.due for each in rows)])
         for entry in failed:
-            kind, failure = _CLASSES[entry.PREFIX][1], book.failures[entry.key]
+            kind, failure = _CLASSES[entry.PREFIX][1], work.failures[entry.key]
             totals[kind]["failing"] += 1
             if len(failing) < FAILING_LISTED_MAX:
                 queue = queues.get(entry.label) if isinstance(entry, OutboxEntry) else None
                 failing.append(
-                    {"path": book.cell.path, "kind": kind, "key": entry.label}
+                    {"path": work.cell.path, "kind": kind, "key": entry.label}
                     | {"pending": len(queue.entries) if queue else 1}
                     | {"failures": failure.times, "error": failure.error}
                 )

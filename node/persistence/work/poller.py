@@ -19,13 +19,13 @@ from typing import TYPE_CHECKING
 
 from lease.backoff import doubled_s
 from node.journal.store import Due, Name
-from node.persistence.client import JournalClient
-from node.persistence.jobs import longest_drain_s
-from node.persistence.run_keys import JOB_PREFIX
+from node.persistence.commits.client import JournalClient
+from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.work.jobs import longest_drain_s
 
 if TYPE_CHECKING:
     from node.persistence.executor import PersistentExecutor
-    from node.persistence.work import WorkBook
+    from node.persistence.work.pending import PendingWork
 
 POLL_S = 1.0
 NEXT_PAGE_S = 0.1  # while a type has more due reminders than one page
@@ -37,7 +37,7 @@ WAKE_BACKOFF_S, WAKE_BACKOFF_MAX_S = 2.0, 60.0
 
 
 @dataclass(slots=True)
-class Source:
+class PolledType:
     """One type to poll. A sharded type also has its local `shards` and a way to `start` an id."""
 
     shards: Callable[[], list[int]] | None = None
@@ -54,7 +54,7 @@ class Source:
     still_due: dict[Due, tuple[int, float]] = field(default_factory=dict)
 
 
-class Waker:
+class DuePoller:
     """Polls `sources`, by type name, for running actors and for entities that could run."""
 
     def __init__(
@@ -62,9 +62,9 @@ class Waker:
         client: JournalClient,
         cluster: str,
         executors: Mapping[Name, PersistentExecutor],
-        working: Iterable[WorkBook],
+        working: Iterable[PendingWork],
     ) -> None:
-        self.sources: dict[str, Source] = {}
+        self.sources: dict[str, PolledType] = {}
         self._client = client
         self._cluster = cluster
         self._executors = executors
@@ -107,17 +107,17 @@ class Waker:
         if (now := self._client.runtime.clock()) < self._report_at:
             return
         self._report_at, busy = now + POLL_S / 2, dict[str, dict[str, float]]()
-        for book in self._working:
-            if any(job.has_record for job in book.rows(JOB_PREFIX).values()):
-                drains_s = busy.setdefault(book.name.type_name, {})
-                drains_s[book.name.entity_id.decode()] = float(longest_drain_s(book))
+        for work in self._working:
+            if any(job.has_record for job in work.rows(JOB_PREFIX).values()):
+                drains_s = busy.setdefault(work.name.type_name, {})
+                drains_s[work.name.entity_id.decode()] = float(longest_drain_s(work))
         for type_name, drains_s in busy.items():
             if (source := self.sources.get(type_name)) and source.report_busy is not None:
                 source.report_busy(drains_s)
 
-    def _next_sources(self) -> list[tuple[str, Source, list[int] | None]]:
-        sharded: list[tuple[str, Source, list[int] | None]] = []
-        others: list[tuple[str, Source, list[int] | None]] = []
+    def _next_sources(self) -> list[tuple[str, PolledType, list[int] | None]]:
+        sharded: list[tuple[str, PolledType, list[int] | None]] = []
+        others: list[tuple[str, PolledType, list[int] | None]] = []
         for type_name, source in self.sources.items():
             shards = [] if source.shards is None else source.shards()
             if shards:
@@ -128,7 +128,7 @@ class Waker:
         self._turn = start + OTHER_TYPES_PER_POLL
         return sharded + others[start : self._turn]
 
-    async def _poll(self, type_name: str, source: Source, shards: list[int] | None) -> bool:
+    async def _poll(self, type_name: str, source: PolledType, shards: list[int] | None) -> bool:
         """Handle one page of a type's due reminders, and return whether more should follow soon."""
         is_due = source.must_scan or self._client.runtime.clock() >= source.scan_at
         if is_due and source.scanned is None:

@@ -5,7 +5,7 @@ waits for all replies, and deletes the rows that were handled. Only the head of 
 armed, so backoff and postponement hold up that queue and no other.
 
 A row's number is its sender's epoch and a counter. Epochs ascend with every claim and erase, so
-numbers do too, without a stored counter. `node.persistence.inbox` is the recipient's side.
+numbers do too, without a stored counter. `node.persistence.work.inbox` is the recipient's side.
 """
 
 from __future__ import annotations
@@ -25,11 +25,12 @@ from node.actors.retrying import start_ask
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, AskTimeoutError, HostLostError, MessageError, TenureError
 from node.journal.store import Reminder
-from node.persistence import payloads, records
-from node.persistence.attempts import Counts
+from node.persistence import records
+from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.transaction import Transaction
-from node.persistence.work import Entry, MessageEntry, WorkBook
+from node.persistence.work import payloads
+from node.persistence.work.attempts import Counts
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.serialization.domain_errors import DomainError
 from node.serialization.schema import ANSWERS
 
@@ -54,7 +55,7 @@ class Undeliverable:
 
 
 @dataclass(slots=True, eq=False)
-class OutboxEntry(Entry):
+class OutboxEntry(WorkItem):
     """One message for the actor at `path`. Its data also has the directions to the recipient's
     type, which the sender's next host may not have started."""
 
@@ -66,14 +67,14 @@ class OutboxEntry(Entry):
     is_durable: bool = False
 
     @classmethod
-    def read(cls, book: WorkBook, key: bytes, row: Reminder, due: float) -> OutboxEntry:
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> OutboxEntry:
         """Build the entry of a stored row. Only the recipient has to know its message's class."""
         path, _, _ = payloads.split(row.data, str, list, bytes)
-        return cls(book, key, row.kind, row.data, due, path, is_durable=True)
+        return cls(work, key, row.kind, row.data, due, path, is_durable=True)
 
     @property
     def label(self) -> str:
-        """See `Entry`."""
+        """See `WorkItem`."""
         return self.path
 
     @property
@@ -88,7 +89,7 @@ class OutboxEntry(Entry):
 
     def recipient(self) -> ActorRef[Any]:
         """Return the recipient's ref. Raises `SettingsError` if this member cannot route to it."""
-        runtime: Any = self.book.cell.runtime
+        runtime: Any = self.work.cell.runtime
         if (router := runtime.router(self.path, 0)) and not router.ref_at(self.path):
             router.follow(self.path, payloads.split(self.data, str, list, bytes)[1])
         ref: ActorRef[Any] = runtime.ref_at(None, self.path)
@@ -97,21 +98,21 @@ class OutboxEntry(Entry):
     def added(self, transaction: Transaction | None) -> None:
         """Join a queue after a recovery. `send` has done that for a new row."""
         if transaction is None:
-            queue = _queues(self.book).append(self)
+            queue = _queues(self.work).append(self)
             if queue.is_busy:
                 self.counts = Counts()  # only a head can have a record
             else:
                 queue.is_busy = True
-                self.book.arm(self)
+                self.work.arm(self)
 
     def fire(self) -> None:
         """Begin a round after a recovery or a backoff."""
         if self.is_current:
-            _queues(self.book).by_path[self.path].start()
+            _queues(self.work).by_path[self.path].start()
 
     def halt(self) -> None:
-        """See `Entry`."""
-        self.book.end_attempt(self, self.counts or Counts())
+        """See `WorkItem`."""
+        self.work.end_attempt(self, self.counts or Counts())
 
 
 @dataclass(slots=True, eq=False)
@@ -124,43 +125,43 @@ class RefusedEntry(MessageEntry):
     path: str
 
     @classmethod
-    def read(cls, book: WorkBook, key: bytes, row: Reminder, due: float) -> RefusedEntry:
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> RefusedEntry:
         """Build the entry of a stored row. Raises `MessageError`."""
         return cls(
-            book, key, row.kind, row.data, due, payloads.split(row.data, str, bytes, bytes)[0]
+            work, key, row.kind, row.data, due, payloads.split(row.data, str, bytes, bytes)[0]
         )
 
     @property
     def label(self) -> str:
-        """See `Entry`."""
+        """See `WorkItem`."""
         return self.path
 
     def content(self) -> Undeliverable:
         """See `MessageEntry`."""
         _, answer, payload = payloads.split(self.data, str, bytes, bytes)
-        recipient = self.book.cell.runtime.ref_at(None, self.path)  # type: ignore[attr-defined]
+        recipient = self.work.cell.runtime.ref_at(None, self.path)  # type: ignore[attr-defined]
         error = payloads.decode_outcome(answer)[1] or DomainError()
         return Undeliverable(recipient, payloads.decode_message(self.kind, payload), error)
 
     def open(self) -> object:
-        """See `Errand`. The sender reads the message only now, and may no longer know its class."""
+        """Read the message only now. The sender may no longer know its class."""
         try:
             return MessageEntry.open(self)
         except MessageError as error:
             text = "an undeliverable message cannot be read and stays due"
-            self.book.cell.runtime.log(text, self.book.cell.path, error=str(error))
-            self.book.failed(self, describe(error))
+            self.work.cell.runtime.log(text, self.work.cell.path, error=str(error))
+            self.work.failed(self, describe(error))
             return None
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `Errand`. Without a handler it has become a dead letter."""
+        """See `StoredMessage`. Without a handler it has become a dead letter."""
         if transaction is not None:
             MessageEntry.put_back(self, transaction, why)
             return
-        cell, error = self.book.cell, describe(self.content().error)
+        cell, error = self.work.cell, describe(self.content().error)
         text = "an outbox message was refused, and its sender does not handle Undeliverable"
         cell.runtime.log(text, cell.path, recipient=self.path, type=self.kind.name, error=error)
-        self.book.write({self.key: None})
+        self.work.write({self.key: None})
 
 
 class OutboxQueue:
@@ -189,7 +190,7 @@ class OutboxQueue:
         self.is_busy = False  # a round, a backoff or the commit of a refusal is in progress
         self._queues = queues
         self._id = blake2b(
-            payloads.join(*queues.book.name, path), digest_size=QUEUE_ID_BYTES
+            payloads.join(*queues.work.name, path), digest_size=QUEUE_ID_BYTES
         ).digest()
         self._asks: list[LocalAsk] = []  # of the round in progress, for the first entries
         self._unanswered = 0
@@ -207,8 +208,8 @@ class OutboxQueue:
 
     def start(self) -> None:
         """Begin a round if there is something to send."""
-        book, entries = self._queues.book, self.entries
-        self.is_busy = book.queues is self._queues and bool(entries) and entries[0].is_durable
+        work, entries = self._queues.work, self.entries
+        self.is_busy = work.queues is self._queues and bool(entries) and entries[0].is_durable
         if not self.is_busy:
             return
         try:
@@ -259,8 +260,8 @@ class OutboxQueue:
 
     def _finish(self, replies: list[object]) -> None:
         """Delete the rows up to the first that was not handled, and go on."""
-        book = self._queues.book
-        runtime, self._window = book.cell.runtime, ROUND_MESSAGES if replies[0] is True else 1
+        work = self._queues.work
+        runtime, self._window = work.cell.runtime, ROUND_MESSAGES if replies[0] is True else 1
         for index, reply in enumerate(replies):
             entry = self.entries[0]
             if isinstance(reply, DomainError):
@@ -275,27 +276,27 @@ class OutboxQueue:
                 self._failed(entry, reply)
                 return
             self._queues.remove(entry)
-            book.delete_soon(entry)
+            work.delete_soon(entry)
             runtime.count("outbox: delivered")
             self._timeout_s = TIMEOUT_S
         self._go_on()
 
     def _refused(self, entry: OutboxEntry, error: DomainError) -> None:
         """Store the refusal before the next round, at which the recipient forgets it."""
-        book, key = self._queues.book, RefusedEntry.PREFIX + entry.number
+        work, key = self._queues.work, RefusedEntry.PREFIX + entry.number
         data = payloads.join(entry.path, payloads.encode_error(error), entry.payload)
-        notice = RefusedEntry(book, key, entry.kind, data, book.now(), entry.path)
+        notice = RefusedEntry(work, key, entry.kind, data, work.now(), entry.path)
         self._queues.remove(entry)
-        book.cell.runtime.count("outbox: refused")
-        book.write({entry.key: None, key: notice}, self._go_on)
+        work.cell.runtime.count("outbox: refused")
+        work.write({entry.key: None, key: notice}, self._go_on)
 
     def _go_on(self) -> None:
         self.start()
         self._queues.drop_if_idle(self)
 
     def _failed(self, head: OutboxEntry, error: Exception) -> None:
-        book, waited_s = self._queues.book, 0.0
-        cell, lost = book.cell, (head.counts or Counts()).lost
+        work, waited_s = self._queues.work, 0.0
+        cell, lost = work.cell, (head.counts or Counts()).lost
         cell.runtime.count("outbox: failed attempts")
         text = "an outbox message was not handled and will be sent again"
         cell.runtime.log(text, cell.path, recipient=head.path, error=describe(error))
@@ -304,18 +305,18 @@ class OutboxQueue:
         elif isinstance(error, HostLostError):  # two members were lost while they had it
             head.counts = Counts(0, lost + 2)
             if head.is_suspect:
-                book.postpone(head)
+                work.postpone(head)
                 return
-        book.failed(head, describe(error), waited_s=waited_s)
+        work.failed(head, describe(error), waited_s=waited_s)
 
 
 class OutboxQueues:
     """The outbox of one instance. `count` and `size` are the totals of its queues."""
 
-    __slots__ = ("book", "by_path", "count", "sending", "size")
+    __slots__ = ("by_path", "count", "sending", "size", "work")
 
-    def __init__(self, book: WorkBook) -> None:
-        self.book = book
+    def __init__(self, work: PendingWork) -> None:
+        self.work = work
         self.by_path: dict[str, OutboxQueue] = {}
         self.count = self.size = 0
         self.sending = 0  # the rounds in progress
@@ -341,47 +342,47 @@ class OutboxQueues:
 
     def withdraw(self, entry: OutboxEntry) -> None:
         """Undo `append` for a row that was not committed."""
-        if self.book.queues is self:
+        if self.work.queues is self:
             self.remove(entry)
             self.drop_if_idle(self.by_path[entry.path])
 
     def drop_if_idle(self, queue: OutboxQueue) -> None:
         """Free a queue that has nothing to do, and this object with the last one."""
-        if not queue.entries and not queue.is_busy and self.book.queues is self:
+        if not queue.entries and not queue.is_busy and self.work.queues is self:
             del self.by_path[queue.path]
             if not self.by_path:
-                self.book.queues = None
+                self.work.queues = None
 
     def close(self) -> None:
         """Stop sending. The next instance goes on."""
-        self.book.queues = None
+        self.work.queues = None
         for queue in self.by_path.values():
             queue.cancel()
         self.by_path = {}
 
 
-def _queues(book: WorkBook) -> OutboxQueues:
-    if book.queues is None:
-        book.queues = OutboxQueues(book)
-    return book.queues
+def _queues(work: PendingWork) -> OutboxQueues:
+    if work.queues is None:
+        work.queues = OutboxQueues(work)
+    return work.queues
 
 
 def send(
-    book: WorkBook, transaction: Transaction, recipient: ActorRef[Any], message: object
+    work: PendingWork, transaction: Transaction, recipient: ActorRef[Any], message: object
 ) -> None:
     """Add a message to the transaction."""
-    persistence, claim = book.persistence, book.writer.claim
+    persistence, claim = work.persistence, work.writer.claim
     assert claim is not None
     persistence.client.journal.require("an outbox")
-    path = _stable_path(book, recipient)
+    path = _stable_path(work, recipient)
     kind, payload = records.encode_message(message)
-    router: Any = book.cell.runtime.router(path, 0)
+    router: Any = work.cell.runtime.router(path, 0)
     data = payloads.join(path, [] if router is None else router.directions_to(path), payload)
-    _check_limits(book, path, len(data))
+    _check_limits(work, path, len(data))
     key = OutboxEntry.PREFIX + _NUMBER.pack(claim.head.epoch, next(persistence.numbers))
-    entry = OutboxEntry(book, key, kind, data, book.now(), path)
-    book.stage(transaction, key, entry)
-    queues = _queues(book)
+    entry = OutboxEntry(work, key, kind, data, work.now(), path)
+    work.stage(transaction, key, entry)
+    queues = _queues(work)
     queue = queues.append(entry)
     if recipient.is_local and not recipient.uid:  # it is routed, and so outlives any instance
         queue.ref = recipient
@@ -390,27 +391,27 @@ def send(
     )
 
 
-def pending(book: WorkBook, recipient: ActorRef[Any] | None) -> int:
+def pending(work: PendingWork, recipient: ActorRef[Any] | None) -> int:
     """Return the number of messages that wait for one recipient, or for any."""
-    queues = book.queues
+    queues = work.queues
     if queues is None or recipient is None:
         return 0 if queues is None else queues.count
-    queue = queues.by_path.get(_stable_path(book, recipient))
+    queue = queues.by_path.get(_stable_path(work, recipient))
     return 0 if queue is None else len(queue.entries)
 
 
-def _stable_path(book: WorkBook, recipient: ActorRef[Any]) -> str:
+def _stable_path(work: PendingWork, recipient: ActorRef[Any]) -> str:
     """Return the path under which any later instance of the sender finds the recipient."""
     if not isinstance(recipient, ActorRef):
         raise TypeError(
             f"invalid recipient {recipient!r:.80}: expected the ref of an entity or a singleton, "
             f"as in outbox.send(accounts['42'], message)"
         )
-    runtime: Any = book.cell.runtime
+    runtime: Any = work.cell.runtime
     router, path = runtime.router(recipient.path, 0), recipient.path
     if router is not None and router.stream_at(path) is not None:
         return path
-    if router is not None or runtime.router(book.cell.path, 0) or not recipient.is_local:
+    if router is not None or runtime.router(work.cell.path, 0) or not recipient.is_local:
         raise PersistError(
             f"an outbox cannot send to {recipient.address}, which the sender's next instance "
             f"might not find; make the recipient an entity or a singleton"
@@ -423,8 +424,8 @@ def _stable_path(book: WorkBook, recipient: ActorRef[Any]) -> str:
     return path
 
 
-def _check_limits(book: WorkBook, path: str, size: int) -> None:
-    queues = book.queues
+def _check_limits(work: PendingWork, path: str, size: int) -> None:
+    queues = work.queues
     if queues is None:
         return
     queue = queues.by_path.get(path)

@@ -1,5 +1,5 @@
-"""Snapshots of an actor's state. They are only a cache, unless `node.persistence.retention` has
-let the journal delete the events."""
+"""Snapshots of an actor's state. They are only a cache, unless `retention.py` has let
+the journal delete the events."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Any
 
 from node.errors import MessageError
 from node.journal.store import Snapshot
-from node.persistence import records, retention
-from node.persistence.states import check_restorable, state_annotation
-from node.persistence.transaction import Transaction
+from node.persistence import records
+from node.persistence.commits.transaction import Transaction
+from node.persistence.state import retention
+from node.persistence.state_forms import check_restorable, state_annotation
 from node.serialization.numpy_scalars import is_equal
 from node.serialization.schema import ValueSchema, value_schema
 

@@ -16,7 +16,7 @@ from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.errors import MailboxFullError, MessageError, TenureError
 from node.journal.store import Event, Hold, Receipt, Reminder, Snapshot
-from node.persistence.commits import Extras
+from node.persistence.commits.queue import Extras
 from node.persistence.errors import PersistError
 from node.serialization.instances import set_field, shallow_copy
 from node.serialization.models import is_model
@@ -27,8 +27,8 @@ if TYPE_CHECKING:
     from node.actors.host import Host
     from node.actors.ref import ActorRef
     from node.actors.tracer import EndSpan
-    from node.persistence.errands import Errand
-    from node.persistence.work import Entry
+    from node.persistence.commits.stored_message import StoredMessage
+    from node.persistence.work.pending import WorkItem
 
 COMMIT_BYTES_MAX = 1 << 20
 AWAIT_AFTER_PERSIST = (
@@ -46,11 +46,11 @@ class Transaction(Call):
     """
 
     runtime: Host[Cell] = field(init=False)
-    # What it writes, as a `node.persistence.commits.Change`.
+    # What it writes, as a `node.persistence.commits.queue.Change`.
     events: list[Event] = field(default_factory=list)
     receipts: dict[bytes, Receipt] | None = None
     unused_key: bytes | None = None
-    reminders: dict[bytes, Reminder | None] | None = None
+    work_rows: dict[bytes, Reminder | None] | None = None
     snapshot: Snapshot | None = None
     extras: Extras | None = None
     size: int = 0
@@ -66,8 +66,8 @@ class Transaction(Call):
     end_span: EndSpan | None = None  # of its commit, if the ask is traced
     coroutine: Any = None  # of an async handler
     key: tuple[bytes, bytes, bytes | None] | None = None  # with digest and fingerprint
-    errand: Errand | None = None  # the stored work that the message comes from
-    reminded: dict[bytes, Entry | None] | None = None  # `reminders`, before encoding
+    stored: StoredMessage | None = None  # the stored work that the message comes from
+    work_changes: dict[bytes, WorkItem | None] | None = None  # `work_rows`, before encoding
 
     def __post_init__(self) -> None:
         self.runtime = self.cell.runtime
@@ -96,11 +96,11 @@ class Transaction(Call):
             self.extras.holds[key] = hold
 
     def put_back(self, why: str) -> None:
-        """Tell the errand, if any, that its message was not handled. It is then not answered."""
-        errand, self.errand = self.errand, None
-        if errand is not None:
+        """Tell the stored message, if any, that it was not handled. It is then not answered."""
+        stored, self.stored = self.stored, None
+        if stored is not None:
             self.asker = self.key = None
-            errand.put_back(self, why)
+            stored.put_back(self, why)
 
     # As a call
 
@@ -152,7 +152,7 @@ class Transaction(Call):
     @property
     def can_repeat(self) -> bool:
         """See `Call`. Stored work repeats its message by itself."""
-        return self.errand is None
+        return self.stored is None
 
     def drop(self, why: Why) -> None:
         """See `Call`. Stored work stays due."""
@@ -162,7 +162,7 @@ class Transaction(Call):
     def stash(self) -> None:
         """Stash the message without using up its key. Stored work backs off instead."""
         self.asker = self.key = None
-        if self.errand is None:
+        if self.stored is None:
             Call.stash(self)
         self.put_back("its handler stashed it")
 
@@ -236,7 +236,7 @@ class Transaction(Call):
         """Discard the changes and the held messages."""
         actions, self.actions = self.actions, None
         self.events, self.size = [], 0
-        self.receipts = self.reminders = self.reminded = self.snapshot = self.extras = None
+        self.receipts = self.work_rows = self.work_changes = self.snapshot = self.extras = None
         for _, undo, _ in actions or ():
             if undo is not None:
                 self.runtime.isolate(undo)

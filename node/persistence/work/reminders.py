@@ -7,11 +7,11 @@ from datetime import datetime
 
 from node.journal.store import DELAY_MAX_S, Reminder
 from node.persistence import records
+from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.schedules import Schedule, stored_schedule
-from node.persistence.transaction import Transaction
-from node.persistence.work import KEY_MAX as KEY_MAX
-from node.persistence.work import Entry, MessageEntry, WorkBook
+from node.persistence.work.pending import KEY_MAX as KEY_MAX
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
+from node.persistence.work.schedules import Schedule, stored_schedule
 
 REMINDERS_MAX = 1000
 INTERVAL_MIN_S = 0.001
@@ -28,47 +28,47 @@ class ReminderEntry(MessageEntry):
     schedule: Schedule | None = None
 
     @classmethod
-    def read(cls, book: WorkBook, key: bytes, row: Reminder, due: float) -> ReminderEntry:
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> ReminderEntry:
         """Build the entry of a stored row. Raises `MessageError`."""
         _, interval_s = records.decode_reminder(row.kind, row.data)
-        return cls(book, key, row.kind, row.data, due, interval_s, stored_schedule(row.data))
+        return cls(work, key, row.kind, row.data, due, interval_s, stored_schedule(row.data))
 
     @property
     def label(self) -> str:
-        """See `Entry`."""
+        """See `WorkItem`."""
         return self.key.decode(errors="replace")
 
     def content(self) -> object:
         """See `MessageEntry`."""
         return records.decode_reminder(self.kind, self.data)[0]
 
-    def following(self) -> Entry | None:
+    def following(self) -> WorkItem | None:
         """Return the next run. Runs that were missed become one."""
         if self.schedule is not None:
-            run = self.schedule.following(self.book.cell.runtime.wall_clock())
-            return None if run is None else _scheduled(self.book, self.key, run, self.content())
+            run = self.schedule.following(self.work.cell.runtime.wall_clock())
+            return None if run is None else _scheduled(self.work, self.key, run, self.content())
         if (interval_s := self.interval_s) is None:
             return None
-        now = self.book.now()
+        now = self.work.now()
         due = self.due + interval_s if self.due + interval_s > now else now + interval_s
-        return ReminderEntry(self.book, self.key, self.kind, self.data, due, interval_s)
+        return ReminderEntry(self.work, self.key, self.kind, self.data, due, interval_s)
 
     def removed(self, transaction: Transaction) -> None:
         """Clear its record, which would count against the next reminder under this key."""
         if self.has_record or self.counts is None or self.counts.lost:
             self.counts = None
-            self.book.record(transaction, self, is_running=False)
+            self.work.record(transaction, self, is_running=False)
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `Errand`."""
+        """See `StoredMessage`."""
         if transaction is None:
             text = "a reminder has no handler and stays due; add one, or cancel the reminder"
-            self.book.cell.runtime.log(text, self.book.cell.path, key=self.label)
+            self.work.cell.runtime.log(text, self.work.cell.path, key=self.label)
         MessageEntry.put_back(self, transaction, why)
 
 
 def set_reminder(
-    book: WorkBook,
+    work: PendingWork,
     transaction: Transaction,
     key: bytes,
     delay_s: float,
@@ -84,38 +84,38 @@ def set_reminder(
         )
     interval_s = None if interval_s is None else float(interval_s)
     kind, data = records.encode_reminder(message, interval_s)
-    old = book.get(key, transaction)
+    old = work.get(key, transaction)
     if not isinstance(old, ReminderEntry):
-        _check_count(book, transaction)
+        _check_count(work, transaction)
     elif old.interval_s == interval_s is not None and old.content() == message:
         return
-    due = book.now() + delay_s
-    book.stage(transaction, key, ReminderEntry(book, key, kind, data, due, interval_s))
+    due = work.now() + delay_s
+    work.stage(transaction, key, ReminderEntry(work, key, kind, data, due, interval_s))
 
 
 def schedule_reminder(
-    book: WorkBook, transaction: Transaction, key: bytes, schedule: Schedule, message: object
+    work: PendingWork, transaction: Transaction, key: bytes, schedule: Schedule, message: object
 ) -> None:
     """Add a reminder of `at` or `cron` to the transaction."""
-    entry, old = _scheduled(book, key, schedule, message), book.get(key, transaction)
+    entry, old = _scheduled(work, key, schedule, message), work.get(key, transaction)
     if not isinstance(old, ReminderEntry):
-        _check_count(book, transaction)
+        _check_count(work, transaction)
     elif schedule.repeats_like(old.schedule) and old.content() == message:
         return
-    book.stage(transaction, key, entry)
+    work.stage(transaction, key, entry)
 
 
-def _scheduled(book: WorkBook, key: bytes, schedule: Schedule, message: object) -> ReminderEntry:
-    delay_s = schedule.at - book.cell.runtime.wall_clock()
+def _scheduled(work: PendingWork, key: bytes, schedule: Schedule, message: object) -> ReminderEntry:
+    delay_s = schedule.at - work.cell.runtime.wall_clock()
     if delay_s > DELAY_MAX_S:
         raise ValueError(f"invalid when={schedule.due_at}: it is more than 3,000 years from now")
     kind, data = records.encode_reminder(message, None, list(schedule))
-    return ReminderEntry(book, key, kind, data, book.now() + max(0.0, delay_s), None, schedule)
+    return ReminderEntry(work, key, kind, data, work.now() + max(0.0, delay_s), None, schedule)
 
 
 def due_at(transaction: Transaction | None) -> datetime:
     """Return the scheduled time of the reminder that `transaction` delivers."""
-    entry = None if transaction is None else transaction.errand
+    entry = None if transaction is None else transaction.stored
     if not isinstance(entry, ReminderEntry) or entry.schedule is None:
         raise PersistError(
             "reminders.due_at is only known in the handler of a reminder that was set with at() or "
@@ -124,16 +124,16 @@ def due_at(transaction: Transaction | None) -> datetime:
     return entry.schedule.due_at
 
 
-def cancel_reminder(book: WorkBook, transaction: Transaction, key: bytes) -> None:
+def cancel_reminder(work: PendingWork, transaction: Transaction, key: bytes) -> None:
     """Add the deletion of a reminder to the transaction."""
-    if book.get(key, transaction) is not None:
-        book.stage(transaction, key, None)
+    if work.get(key, transaction) is not None:
+        work.stage(transaction, key, None)
 
 
-def _check_count(book: WorkBook, transaction: Transaction) -> None:
-    if len(book.rows(b"")) + len(transaction.reminded or ()) < REMINDERS_MAX:
+def _check_count(work: PendingWork, transaction: Transaction) -> None:
+    if len(work.rows(b"")) + len(transaction.work_changes or ()) < REMINDERS_MAX:
         return
-    if len(book.after(b"", transaction)) >= REMINDERS_MAX:
+    if len(work.after(b"", transaction)) >= REMINDERS_MAX:
         raise PersistError(
             f"this actor has {REMINDERS_MAX} reminders, which is the limit; keep the schedule "
             f"in its state with one reminder for the next item, or use more entities"

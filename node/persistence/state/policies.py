@@ -12,7 +12,7 @@ from typing import Any
 from node.errors import MessageError
 from node.journal.store import Event
 from node.persistence.errors import PersistError
-from node.persistence.states import (
+from node.persistence.state_forms import (
     DURABLE_CLASSES,
     DefaultDictError,
     StateForm,

@@ -12,14 +12,14 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeVar, overload
 from node.actors.ask import LocalAsk
 from node.actors.mailbox import Signal
 from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
-from node.persistence.errands import Errand
+from node.persistence.commits.stored_message import StoredMessage
+from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.transaction import Transaction
 from node.serialization.messages import Ask
 from node.serialization.schema import ANSWERS, CHECKS
 
 if TYPE_CHECKING:
-    from node.persistence.jobs import JobEntry
+    from node.persistence.work.jobs import JobEntry
 
 A = TypeVar("A")
 M = TypeVar("M")
@@ -154,7 +154,7 @@ class Run:
         return self._commit(message)
 
     async def _commit(self, message: object) -> Any:
-        cell = self._entry.book.cell
+        cell = self._entry.work.cell
         cell.runtime.check_thread()
         if self.is_cancelled:
             await asyncio.sleep(0)  # a job that retries must not block the loop
@@ -174,7 +174,7 @@ class Run:
         return progress.asker.value
 
 
-class Progress(Errand):
+class Progress(StoredMessage):
     """The message of a `Run.commit`."""
 
     __slots__ = ("_run", "asker", "message")
@@ -182,7 +182,7 @@ class Progress(Errand):
     def __init__(self, run: Run, message: object) -> None:
         self._run = run
         self.message = message
-        loop = run._entry.book.cell.runtime.loop
+        loop = run._entry.work.cell.runtime.loop
         self.asker = LocalAsk(loop.create_future(), ANSWERS[type(message)])
 
     def open(self) -> object:
@@ -193,7 +193,7 @@ class Progress(Errand):
         return self.message
 
     def begin(self, transaction: Transaction) -> None:
-        """See `Errand`."""
+        """See `StoredMessage`."""
         transaction.asker = self.asker
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:

@@ -12,13 +12,14 @@ from node.actors.supervision import describe
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError, JournalUnsupportedError
 from node.journal.store import Head, Kind, Loaded, Name, Reminder, Snapshot, Span
-from node.persistence import records, retention
-from node.persistence.client import JournalClient
+from node.persistence import records
+from node.persistence.commits.client import JournalClient
+from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
-from node.persistence.snapshots import snapshots_of
-from node.persistence.state_copies import DurableState
-from node.persistence.states import CHANGED, DURABLE_CLASSES
-from node.persistence.transaction import Transaction
+from node.persistence.state import retention
+from node.persistence.state.policies import DurableState
+from node.persistence.state.snapshots import snapshots_of
+from node.persistence.state_forms import CHANGED, DURABLE_CLASSES
 from node.serialization.definitions import nearest_base
 
 if TYPE_CHECKING:

@@ -14,11 +14,11 @@ from hashlib import blake2b
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from node.journal.store import Hold, Receipt
-from node.persistence.transaction import Transaction
+from node.persistence.commits.transaction import Transaction
 
 if TYPE_CHECKING:
+    from node.persistence.commits.writer import StreamWriter
     from node.persistence.service import Persistence
-    from node.persistence.writer import StreamWriter
 
 _RECORD = struct.Struct(">QIIQ")  # the uid of the working member or 0, and the `Counts`
 

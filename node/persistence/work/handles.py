@@ -6,8 +6,8 @@ from collections.abc import Callable
 from typing import Any, Generic, TypeVar
 
 from node.actors.ref import ActorRef
-from node.persistence import jobs, outbox
 from node.persistence.executor import PersistentExecutor
+from node.persistence.work import jobs, outbox
 
 M = TypeVar("M")
 T = TypeVar("T")
@@ -32,17 +32,17 @@ class Jobs:
         `PersistError` if it has another request, or the actor has 1,000 jobs.
         """
         transaction = self._executor.writable("start a job")
-        jobs.start_job(self._executor.book, transaction, key, request)
+        jobs.start_job(self._executor.work, transaction, key, request)
 
     def cancel(self, key: str) -> bool:
         """End the job under `key` as "cancelled", and return whether there was one."""
         transaction = self._executor.writable("cancel a job")
-        return jobs.cancel_job(self._executor.book, transaction, key)
+        return jobs.cancel_job(self._executor.work, transaction, key)
 
     def is_active(self, key: str) -> bool:
         """Return whether a job has been started under `key`, and the actor has neither cancelled it
         nor received its `JobEnded`."""
-        return jobs.is_active(self._executor.book, self._executor.transaction, key)
+        return jobs.is_active(self._executor.work, self._executor.transaction, key)
 
 
 class Outbox:
@@ -68,11 +68,11 @@ class Outbox:
                 the outbox is full.
         """
         transaction = self._executor.writable("send through the outbox")
-        outbox.send(self._executor.book, transaction, recipient, message)
+        outbox.send(self._executor.work, transaction, recipient, message)
 
     def pending(self, recipient: ActorRef[Any] | None = None) -> int:
         """Return how many messages are not known to be handled, by `recipient` or by any."""
-        return outbox.pending(self._executor.book, recipient)
+        return outbox.pending(self._executor.work, recipient)
 
 
 class Handle(Generic[T]):

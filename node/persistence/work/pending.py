@@ -1,8 +1,8 @@
 """Work that a commit stores and a host must finish: reminders, jobs and outbox entries.
 
 All are rows of the journal's reminders table. A running actor has a copy of its rows in a
-`WorkBook`, which applies the changes of its commits, starts each row when it is due, repeats it
-after a failure, and postpones it if it ends its hosts. A subclass of `Entry` says what a row does.
+`PendingWork`, which applies the changes of its commits, starts each row when it is due, repeats it
+after a failure, and postpones it if it ends its hosts. A `WorkItem` says what a row does.
 """
 
 from __future__ import annotations
@@ -18,15 +18,15 @@ from typing import TYPE_CHECKING, ClassVar, NamedTuple
 from lease.backoff import doubled_s
 from node.actors.cell import Cell
 from node.journal.store import DELAY_MAX_S, Kind, Name, Reminder
-from node.persistence.attempts import Attempts, Counts
-from node.persistence.errands import Errand
-from node.persistence.transaction import Transaction
+from node.persistence.commits.stored_message import StoredMessage
+from node.persistence.commits.transaction import Transaction
+from node.persistence.work.attempts import Attempts, Counts
 
 if TYPE_CHECKING:
-    from node.persistence.inbox import Inbox
-    from node.persistence.outbox import OutboxQueues
+    from node.persistence.commits.writer import StreamWriter
     from node.persistence.service import Persistence
-    from node.persistence.writer import StreamWriter
+    from node.persistence.work.inbox import Inbox
+    from node.persistence.work.outbox import OutboxQueues
 
 KEY_MAX = 256
 BACKOFF_S, BACKOFF_MAX_S = 1.0, 60.0
@@ -34,7 +34,7 @@ POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
 DELETE_AFTER_S = 0.25  # unless a commit that changes other rows comes sooner
 WATCH_S = 10.0
 _TIMER_MAX_S = 86_400.0  # a longer wait is made of several timers
-_NO_ROWS: Mapping[bytes, Entry] = {}
+_NO_ROWS: Mapping[bytes, WorkItem] = {}
 
 
 def encode_key(key: str, what: str = "reminder") -> bytes:
@@ -52,14 +52,14 @@ def prefix_of(key: bytes) -> bytes:
 
 
 @dataclass(slots=True, eq=False)
-class Entry(Errand):
+class WorkItem(StoredMessage):
     """One row. It is also the mailbox item that delivers it. `due` is in loop time."""
 
     PREFIX: ClassVar[bytes]
     WHAT: ClassVar[str]
     HOSTS_LOST_MAX: ClassVar[int] = 2  # it is postponed once it has lost this many in a row
 
-    book: WorkBook
+    work: PendingWork
     key: bytes
     kind: Kind
     data: bytes
@@ -76,7 +76,7 @@ class Entry(Errand):
     @property
     def is_current(self) -> bool:
         """Whether it has not been replaced or deleted, and its instance has not ended."""
-        return self.book.rows(self.PREFIX).get(self.key) is self
+        return self.work.rows(self.PREFIX).get(self.key) is self
 
     @property
     def is_suspect(self) -> bool:
@@ -84,19 +84,19 @@ class Entry(Errand):
         return self.counts is not None and self.counts.lost >= self.HOSTS_LOST_MAX
 
     def added(self, transaction: Transaction | None) -> None:
-        """React to entering the book, by a transaction or else by a recovery."""
-        self.book.arm(self)
+        """React to entering the pending work, by a transaction or else by a recovery."""
+        self.work.arm(self)
 
     def removed(self, transaction: Transaction) -> None:
         """React to being replaced or deleted."""
 
     def fire(self) -> None:
         """Start an attempt, whose record is durable."""
-        self.book.cell.push(self)
+        self.work.cell.push(self)
 
     def halt(self) -> None:
         """End the attempt in progress, which this member has survived."""
-        self.book.end_attempt(self, Counts())
+        self.work.end_attempt(self, Counts())
 
 
 class Failure(NamedTuple):
@@ -107,7 +107,7 @@ class Failure(NamedTuple):
     error: str
 
 
-class WorkBook:
+class PendingWork:
     """An actor's rows. It outlives the instances, so that a failing row keeps its backoff."""
 
     __slots__ = (
@@ -131,7 +131,7 @@ class WorkBook:
         self.inbox: Inbox | None = None  # from the instance's first post
         self._attempts = Attempts(persistence, writer)
         self._deleted: list[bytes] | None = None  # the keys that wait for a commit to delete them
-        self._rows: dict[bytes, dict[bytes, Entry]] = {}  # by prefix and key; none is empty
+        self._rows: dict[bytes, dict[bytes, WorkItem]] = {}  # by prefix and key; none is empty
 
     @property
     def cell(self) -> Cell:
@@ -142,19 +142,19 @@ class WorkBook:
         """Return the loop's time."""
         return self.cell.runtime.loop.time()
 
-    def rows(self, prefix: bytes) -> Mapping[bytes, Entry]:
+    def rows(self, prefix: bytes) -> Mapping[bytes, WorkItem]:
         """Return the rows of one kind by key, oldest first."""
         return self._rows.get(prefix, _NO_ROWS)
 
-    def get(self, key: bytes, transaction: Transaction | None) -> Entry | None:
+    def get(self, key: bytes, transaction: Transaction | None) -> WorkItem | None:
         """Return the row under `key`, as it will be after the transaction."""
-        if transaction is not None and transaction.reminded and key in transaction.reminded:
-            return transaction.reminded[key]
+        if transaction is not None and transaction.work_changes and key in transaction.work_changes:
+            return transaction.work_changes[key]
         return self.rows(prefix_of(key)).get(key)
 
-    def after(self, prefix: bytes, transaction: Transaction | None) -> list[Entry]:
+    def after(self, prefix: bytes, transaction: Transaction | None) -> list[WorkItem]:
         """Return the rows of one kind, as they will be after the transaction."""
-        rows = {**self.rows(prefix), **((transaction and transaction.reminded) or {})}
+        rows = {**self.rows(prefix), **((transaction and transaction.work_changes) or {})}
         return [each for each in rows.values() if each is not None and prefix == each.PREFIX]
 
     def has_due(self, within_s: float) -> bool:
@@ -164,7 +164,7 @@ class WorkBook:
 
     # Instances
 
-    def load(self, entries: list[Entry]) -> None:
+    def load(self, entries: list[WorkItem]) -> None:
         """Take over the rows that a recovery has read."""
         for entry in entries:
             entry.counts = None
@@ -176,7 +176,7 @@ class WorkBook:
         self._list()
 
     def clear(self) -> None:
-        """Forget the rows of an instance that ends, and leave those that are due to the waker."""
+        """Forget the rows of an instance that ends, and leave those that are due to the poller."""
         if self.queues is not None:
             self.queues.close()
         if self.inbox is not None:
@@ -190,7 +190,7 @@ class WorkBook:
             for entry in rows.values():
                 _disarm(entry)
         if self.has_due(0.0):
-            self.persistence.waker.rewind(self.name.type_name)
+            self.persistence.poller.rewind(self.name.type_name)
         self._rows = {}
         self._list()
 
@@ -203,15 +203,15 @@ class WorkBook:
 
     # Changes
 
-    def stage(self, transaction: Transaction, key: bytes, entry: Entry | None) -> None:
+    def stage(self, transaction: Transaction, key: bytes, entry: WorkItem | None) -> None:
         """Add a row or a deletion to a handler's transaction. Raises `PersistError`."""
         transaction.reserve(len(key) + (0 if entry is None else len(entry.data)))
-        if transaction.reminded is None:
-            transaction.reminded = {}
-        transaction.reminded[key] = entry
+        if transaction.work_changes is None:
+            transaction.work_changes = {}
+        transaction.work_changes[key] = entry
 
     def write(
-        self, changes: dict[bytes, Entry | None], then: Callable[[], None] | None = None
+        self, changes: dict[bytes, WorkItem | None], then: Callable[[], None] | None = None
     ) -> None:
         """Commit changes that belong to no message, and call back once they are durable."""
         transaction = self._own_transaction(changes)
@@ -219,14 +219,14 @@ class WorkBook:
             transaction.emit(then)
         self.writer.submit(transaction)
 
-    def _own_transaction(self, changes: dict[bytes, Entry | None]) -> Transaction:
+    def _own_transaction(self, changes: dict[bytes, WorkItem | None]) -> Transaction:
         transaction = Transaction(self.cell)
-        transaction.reminded = changes
+        transaction.work_changes = changes
         transaction.size = sum(len(each.data if each else key) for key, each in changes.items())
         self.commit(transaction)
         return transaction
 
-    def delete_soon(self, entry: Entry) -> None:
+    def delete_soon(self, entry: WorkItem) -> None:
         """Forget a row whose repetition is harmless, and let a later commit delete it."""
         rows = self._rows[entry.PREFIX]
         del rows[entry.key]
@@ -254,12 +254,12 @@ class WorkBook:
         now = self.now()
         # The entity's shard is the remainder of this hash, whatever the number of shards.
         shard = zlib.crc32(self.name.entity_id)
-        stored = transaction.reminders = dict[bytes, Reminder | None]()
+        stored = transaction.work_rows = dict[bytes, Reminder | None]()
         if self._deleted:
             stored.update(dict.fromkeys(self._deleted))
             transaction.size += len(self._deleted)
             self._deleted.clear()
-        for key, entry in (transaction.reminded or {}).items():
+        for key, entry in (transaction.work_changes or {}).items():
             prefix = prefix_of(key)
             rows = self._rows.setdefault(prefix, {})
             old, stored[key] = rows.pop(key, None), None
@@ -279,7 +279,7 @@ class WorkBook:
 
     # Attempts
 
-    def arm(self, entry: Entry) -> None:
+    def arm(self, entry: WorkItem) -> None:
         """Make an attempt when the row is due and its backoff is over."""
         _disarm(entry)
         failure, loop = self.failures.get(entry.key), self.cell.runtime.loop
@@ -290,7 +290,7 @@ class WorkBook:
         else:
             entry.timer = loop.call_later(delay_s, self._attempt, entry)
 
-    def _attempt(self, entry: Entry) -> None:
+    def _attempt(self, entry: WorkItem) -> None:
         if entry.counts is None:
             self._attempts.look_up(entry.key, functools.partial(self._looked_up, entry))
         else:
@@ -298,7 +298,7 @@ class WorkBook:
             self.begin_attempt(entry, transaction)
             self.writer.submit(transaction)
 
-    def _looked_up(self, entry: Entry, counts: Counts, is_new: bool) -> None:
+    def _looked_up(self, entry: WorkItem, counts: Counts, is_new: bool) -> None:
         if entry.is_current:
             entry.counts = counts
             if is_new and entry.is_suspect:
@@ -306,17 +306,17 @@ class WorkBook:
             else:
                 self._attempt(entry)
 
-    def begin_attempt(self, entry: Entry, transaction: Transaction) -> None:
+    def begin_attempt(self, entry: WorkItem, transaction: Transaction) -> None:
         """Fire a row once the transaction, with the record of this attempt, is durable."""
         self.record(transaction, entry, is_running=True)
         transaction.emit(entry.fire)
 
-    def record(self, transaction: Transaction, entry: Entry, *, is_running: bool) -> None:
+    def record(self, transaction: Transaction, entry: WorkItem, *, is_running: bool) -> None:
         """Store a row's counts, and whether this member is making an attempt."""
         entry.has_record = is_running
         self._attempts.write(transaction, entry.key, entry.counts or Counts(), is_running)
 
-    def watch(self, entry: Entry) -> None:
+    def watch(self, entry: WorkItem) -> None:
         """Notice an erasure by another process during an attempt, which may never commit."""
 
         def again() -> None:
@@ -326,14 +326,14 @@ class WorkBook:
         loop = self.cell.runtime.loop
         timer = entry.timer = loop.call_later(WATCH_S, self._attempts.confirm, entry.key, again)
 
-    def end_attempt(self, entry: Entry, counts: Counts) -> None:
+    def end_attempt(self, entry: WorkItem, counts: Counts) -> None:
         """Record that an attempt has ended and the row stays."""
         if entry.has_record:
             entry.counts, transaction = counts, Transaction(self.cell)
             self.record(transaction, entry, is_running=False)
             self.writer.submit(transaction)
 
-    def failed(self, entry: Entry, error: str, *, waited_s: float = 0.0) -> None:
+    def failed(self, entry: WorkItem, error: str, *, waited_s: float = 0.0) -> None:
         """Try a row again after a backoff, of which `waited_s` have passed."""
         failure = self.failures.get(entry.key)
         times = 0 if failure is None else failure.times
@@ -344,7 +344,7 @@ class WorkBook:
             entry.halt()
             self.arm(entry)
 
-    def postpone(self, entry: Entry) -> None:
+    def postpone(self, entry: WorkItem) -> None:
         """Move a row's due time in the journal, so that the wait survives this instance."""
         assert entry.counts is not None
         lost, runtime = entry.counts.lost, self.cell.runtime
@@ -368,33 +368,33 @@ class WorkBook:
         )
 
 
-def _disarm(entry: Entry) -> None:
+def _disarm(entry: WorkItem) -> None:
     if entry.timer is not None:
         entry.timer.cancel()
 
 
 @dataclass(slots=True, eq=False)
-class MessageEntry(Entry):
+class MessageEntry(WorkItem):
     """A row whose message is delivered to the actor until one delivery commits."""
 
     def content(self) -> object:
         """Return its message. Raises `MessageError`."""
         raise NotImplementedError
 
-    def following(self) -> Entry | None:
+    def following(self) -> WorkItem | None:
         """Return the row that replaces this one once it has been delivered."""
         return None
 
     def open(self) -> object:
-        """See `Errand`."""
+        """See `StoredMessage`."""
         return self.content() if self.is_current else None
 
     def begin(self, transaction: Transaction) -> None:
-        """See `Errand`."""
-        self.book.stage(transaction, self.key, self.following())
+        """See `StoredMessage`."""
+        self.work.stage(transaction, self.key, self.following())
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `Errand`."""
-        if transaction is not None and transaction.reminded is not None:
-            transaction.reminded.pop(self.key, None)
-        self.book.failed(self, why)
+        """See `StoredMessage`."""
+        if transaction is not None and transaction.work_changes is not None:
+            transaction.work_changes.pop(self.key, None)
+        self.work.failed(self, why)

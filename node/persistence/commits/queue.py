@@ -53,17 +53,17 @@ class Change(Protocol):
     events: list[Event]
     receipts: dict[bytes, Receipt] | None
     unused_key: bytes | None  # the one of `receipts` that must be new
-    reminders: dict[bytes, Reminder | None] | None
+    work_rows: dict[bytes, Reminder | None] | None
     snapshot: Snapshot | None
     extras: Extras | None
     size: int
 
 
 C = TypeVar("C", bound=Change)
-Owner = TypeVar("Owner")
+Writer = TypeVar("Writer")
 
 
-class Stream(Generic[C, Owner]):
+class Stream(Generic[C, Writer]):
     """One claim of a stream, and its unconfirmed changes: those `sent` and those still
     `waiting`."""
 
@@ -79,7 +79,7 @@ class Stream(Generic[C, Owner]):
         "waiting",
     )
 
-    def __init__(self, head: Head, owner: Owner) -> None:
+    def __init__(self, head: Head, owner: Writer) -> None:
         self.head = head
         self.owner = owner
         self.version, self.seq = head.version, head.seq  # as confirmed
@@ -106,7 +106,7 @@ class Stream(Generic[C, Owner]):
         return count >= STREAM_CHANGES_MAX or self.size >= STREAM_BYTES_MAX
 
 
-class CommitQueue(Generic[C, Owner]):
+class CommitQueue(Generic[C, Writer]):
     """The unconfirmed changes of all streams of one member.
 
     `size` is their number of bytes, and the length is the number of streams ready for a batch.
@@ -114,7 +114,7 @@ class CommitQueue(Generic[C, Owner]):
 
     def __init__(self) -> None:
         self.size = 0
-        self._ready: dict[Stream[C, Owner], None] = {}  # oldest first
+        self._ready: dict[Stream[C, Writer], None] = {}  # oldest first
 
     def __len__(self) -> int:
         return len(self._ready)
@@ -124,7 +124,7 @@ class CommitQueue(Generic[C, Owner]):
         """Whether all actors must wait before they handle another message."""
         return self.size >= PENDING_BYTES_MAX
 
-    def add(self, stream: Stream[C, Owner], change: C) -> None:
+    def add(self, stream: Stream[C, Writer], change: C) -> None:
         """Queue a change of a stream that is not fenced."""
         stream.waiting.append(change)
         stream.size += change.size
@@ -134,12 +134,12 @@ class CommitQueue(Generic[C, Owner]):
 
     def take(
         self, limit: int = BATCH_BYTES_MAX
-    ) -> tuple[list[tuple[Stream[C, Owner], Commit]], int]:
+    ) -> tuple[list[tuple[Stream[C, Writer], Commit]], int]:
         """Return the next batch and its size. Each stream's outcome must be passed to `resolve`.
 
         It exceeds `limit` only if it is one change, or one commit that was sent before.
         """
-        batch: list[tuple[Stream[C, Owner], Commit]] = []
+        batch: list[tuple[Stream[C, Writer], Commit]] = []
         size = 0
         for stream in self._ready:
             if stream.commit is None:
@@ -162,7 +162,7 @@ class CommitQueue(Generic[C, Owner]):
             del self._ready[stream]
         return batch, size
 
-    def reopen(self, stream: Stream[C, Owner], head: Head) -> bool:
+    def reopen(self, stream: Stream[C, Writer], head: Head) -> bool:
         """Take back a commit with an unknown outcome, given a claim made after it was last sent.
 
         That claim has fenced the commit. If it shows that the stream is unchanged, the changes
@@ -175,7 +175,7 @@ class CommitQueue(Generic[C, Owner]):
         stream.sent, stream.waiting, stream.commit = [], stream.sent + stream.waiting, None
         return True
 
-    def resolve(self, stream: Stream[C, Owner], outcome: Outcome | None) -> Sequence[C]:
+    def resolve(self, stream: Stream[C, Writer], outcome: Outcome | None) -> Sequence[C]:
         """Record an outcome, None if it is unknown, and return the changes that it finished.
 
         They are durable unless the stream is fenced now.
@@ -198,7 +198,7 @@ class CommitQueue(Generic[C, Owner]):
             self._ready[stream] = None
         return done
 
-    def drop(self, stream: Stream[C, Owner]) -> list[C]:
+    def drop(self, stream: Stream[C, Writer]) -> list[C]:
         """Give up a claim, and return its unconfirmed changes. They may still be written."""
         dropped = stream.sent + stream.waiting
         self._ready.pop(stream, None)
@@ -208,7 +208,7 @@ class CommitQueue(Generic[C, Owner]):
         return dropped
 
 
-def _keep_first(stream: Stream[C, Owner], limit: int) -> int:
+def _keep_first(stream: Stream[C, Writer], limit: int) -> int:
     """Let the changes in `sent` beyond `limit` wait, except the first. Returns the others' size."""
     size = count = 0
     for change in stream.sent:
@@ -220,7 +220,7 @@ def _keep_first(stream: Stream[C, Owner], limit: int) -> int:
     return size
 
 
-def _merged(stream: Stream[C, Owner], *, writes: bool) -> Commit:
+def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
     head = stream.head
     commit = Commit(head.id, head.epoch, confirmed=stream.version)
     if not writes:
@@ -237,8 +237,8 @@ def _merged(stream: Stream[C, Owner], *, writes: bool) -> Commit:
             receipts |= change.receipts
             if change.unused_key is not None:
                 unused.append(change.unused_key)
-        if change.reminders:
-            reminders |= change.reminders
+        if change.work_rows:
+            reminders |= change.work_rows
         if change.snapshot:
             commit.snapshot = change.snapshot
         if change.extras and len(stream.sent) == 1:

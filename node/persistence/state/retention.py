@@ -15,7 +15,7 @@ from node.errors import MessageError
 from node.journal.store import Event, Kind, Snapshot
 from node.persistence import records
 from node.persistence.errors import PersistError
-from node.persistence.states import StateForm, form_of, state_annotation
+from node.persistence.state_forms import StateForm, form_of, state_annotation
 
 RETAINED = b"retained"
 SNAPSHOT = "tenure.snapshot"  # the name of its kind among the samples of a type

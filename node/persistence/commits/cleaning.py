@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 
-from node.persistence.client import JournalClient
+from node.persistence.commits.client import JournalClient
 
 CLEAN_EVERY_S = 60.0
 ROWS_MAX = 10_000  # per request

@@ -15,9 +15,9 @@ from node.actors.runtime import Runtime
 from node.actors.supervision import describe
 from node.journal.errors import JournalError, JournalFormatError, JournalReplacedError
 from node.journal.store import PAGE_EVENTS, Commit, Head, Journal, Name, Outcome, Range, Span
-from node.persistence.batch_limit import BatchLimit
-from node.persistence.commits import BATCH_BYTES_MAX, CommitQueue, Stream
-from node.persistence.transaction import Transaction
+from node.persistence.commits.batch_limit import BatchLimit
+from node.persistence.commits.queue import BATCH_BYTES_MAX, CommitQueue, Stream
+from node.persistence.commits.transaction import Transaction
 
 RETRY_S, RETRY_MAX_S = 0.05, 1.0
 BUSY_S, BUSY_MAX_S = 0.002, 0.1
@@ -320,7 +320,7 @@ class JournalClient:
 
 
 @dataclass(slots=True)
-class _Request(Generic[Item, Result]):
+class _BatchedRequest(Generic[Item, Result]):
     """Items that one caller waits for, and the results of the first ones."""
 
     items: Sequence[Item]
@@ -345,7 +345,7 @@ class _Batcher(Generic[Item, Result]):
         self._call = call
         self._page = page
         self._rows = BatchLimit(READS_MAX * page)
-        self._pending: deque[_Request[Item, Result]] = deque()
+        self._pending: deque[_BatchedRequest[Item, Result]] = deque()
         self._is_running = False
 
     async def submit(self, item: Item) -> Result:
@@ -355,7 +355,7 @@ class _Batcher(Generic[Item, Result]):
     def submit_all(self, items: Sequence[Item]) -> asyncio.Future[list[Result]]:
         """Request several items. Cancelling the future withdraws them."""
         future: asyncio.Future[list[Result]] = self._client.runtime.loop.create_future()
-        self._pending.append(_Request(items, future))
+        self._pending.append(_BatchedRequest(items, future))
         if not self._is_running:
             self._is_running = True
             self._client.start(self._run)
@@ -379,7 +379,9 @@ class _Batcher(Generic[Item, Result]):
         finally:
             self._is_running = False
 
-    async def _send(self, batch: list[tuple[_Request[Item, Result], Sequence[Item]]]) -> bool:
+    async def _send(
+        self, batch: list[tuple[_BatchedRequest[Item, Result], Sequence[Item]]]
+    ) -> bool:
         items, rows = [item for _, part in batch for item in part], self._rows.size
         if rows < self._page:
             items = [_shortened(item, rows) for item in items]
@@ -400,7 +402,7 @@ class _Batcher(Generic[Item, Result]):
                 request.future.set_result(request.results)
         return True
 
-    def _take(self) -> list[tuple[_Request[Item, Result], Sequence[Item]]]:
+    def _take(self) -> list[tuple[_BatchedRequest[Item, Result], Sequence[Item]]]:
         batch, left = [], max(1, self._rows.size // self._page)
         while self._pending and left:
             request = self._pending.popleft()

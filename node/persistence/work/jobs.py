@@ -22,13 +22,14 @@ from node.actors.retrying import JOB_REQUEST, job_request
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
 from node.journal.store import Reminder
-from node.persistence import payloads, records
-from node.persistence.attempts import Counts
+from node.persistence import records
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import PersistError
-from node.persistence.run_keys import JOB_PREFIX, RUN_ID_BYTES, run_key
-from node.persistence.runs import Declared, JobEnded, JobOutcome, Run
-from node.persistence.transaction import COMMIT_BYTES_MAX, Transaction
-from node.persistence.work import Entry, MessageEntry, WorkBook, encode_key
+from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES, run_key
+from node.persistence.work import payloads
+from node.persistence.work.attempts import Counts
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, encode_key
+from node.persistence.work.runs import Declared, JobEnded, JobOutcome, Run
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
@@ -38,7 +39,7 @@ _COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jo
 
 
 @dataclass(slots=True, eq=False)
-class JobEntry(Entry):
+class JobEntry(WorkItem):
     """A job that has not ended. Its row's key is random, and `name` is the user's key."""
 
     PREFIX = JOB_PREFIX
@@ -50,15 +51,15 @@ class JobEntry(Entry):
     pipe: Pipe | None = None
 
     @classmethod
-    def read(cls, book: WorkBook, key: bytes, row: Reminder, due: float) -> JobEntry:
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
         """Build the entry of a stored row. Raises `MessageError`."""
         name, payload = payloads.split(row.data, bytes, bytes)
         payloads.decode_message(row.kind, payload)
-        return cls(book, key, row.kind, row.data, due, name)
+        return cls(work, key, row.kind, row.data, due, name)
 
     @property
     def label(self) -> str:
-        """See `Entry`."""
+        """See `WorkItem`."""
         return self.name.decode(errors="replace")
 
     @property
@@ -74,7 +75,7 @@ class JobEntry(Entry):
     @property
     def declared(self) -> Declared | None:
         """Its `@job`, unless this version of the actor has none."""
-        return _declared(self.book.cell.cls, message_class(self.kind.name) or object)
+        return _declared(self.work.cell.cls, message_class(self.kind.name) or object)
 
     @property
     def drain_s(self) -> float:
@@ -90,15 +91,15 @@ class JobEntry(Entry):
 
     @property
     def is_suspect(self) -> bool:
-        """See `Entry`. A job without attempts left fails instead."""
+        """See `WorkItem`. A job without attempts left fails instead."""
         return (self.counts or Counts()).lost >= self.HOSTS_LOST_MAX and not self._is_spent
 
     def added(self, transaction: Transaction | None) -> None:
-        """See `Entry`."""
+        """See `WorkItem`."""
         if transaction is None:
-            self.book.arm(self)
+            self.work.arm(self)
         else:
-            self.book.begin_attempt(self, transaction)
+            self.work.begin_attempt(self, transaction)
 
     def removed(self, transaction: Transaction) -> None:
         """Drop the attempt's messages from now on, and cancel it after the commit."""
@@ -108,20 +109,20 @@ class JobEntry(Entry):
 
     def fire(self) -> None:
         """Start an attempt now, or else after `pre_start`."""
-        if self.book.cell.state is State.RUNNING and not self._is_spent:
+        if self.work.cell.state is State.RUNNING and not self._is_spent:
             self.open()
         else:
-            self.book.cell.push(self)
+            self.work.cell.push(self)
 
     def open(self) -> None:
         """Start an attempt, unless the job has none left."""
-        cell = self.book.cell
+        cell = self.work.cell
         if not self.is_current or cell.closed:
             return
         if (declared := self.declared) is None:
             text = "a stored job has no @job method and stays due; add one, or cancel the job"
             cell.runtime.log(text, cell.path, key=self.label, type=self.kind.name)
-            self.book.failed(self, "it has no @job method")
+            self.work.failed(self, "it has no @job method")
         elif self._is_spent:
             why = "the member that ran the last attempt of this job was lost"
             cell.runtime.log(f"a job has failed: {why}", cell.path, level=logging.ERROR)
@@ -130,7 +131,7 @@ class JobEntry(Entry):
             cell.variables.copy().run(self._start, declared, self.request)
 
     def _start(self, declared: Declared, request: object) -> None:
-        cell, claim, run_id = self.book.cell, self.book.writer.claim, self.key[len(JOB_PREFIX) :]
+        cell, claim, run_id = self.work.cell, self.work.writer.claim, self.key[len(JOB_PREFIX) :]
         assert claim is not None
         key, attempt = run_key(claim.head.id, run_id), 1 + (self.counts or Counts()).used
         run = self.run = Run(self, key, attempt, is_blocking=declared.is_blocking)
@@ -141,10 +142,10 @@ class JobEntry(Entry):
         self.pipe = Pipe(cell, coroutine, ended, ended)
         cell.ensure_dependents().pipes[self.pipe] = None
         cell.runtime.count("jobs: attempts")
-        self.book.watch(self)
+        self.work.watch(self)
 
     async def _attempt(self, method: Any, request: object, run: Run) -> None:
-        call, persistence = functools.partial(method, request, run), self.book.persistence
+        call, persistence = functools.partial(method, request, run), self.work.persistence
         needs_thread = run._is_blocking and not persistence.is_simulated
         try:
             result = await persistence.threads.run(call) if needs_thread else call()
@@ -152,7 +153,7 @@ class JobEntry(Entry):
         except (asyncio.CancelledError, KeyboardInterrupt):
             raise
         except BaseException as error:
-            cell, pipe = self.book.cell, self.pipe
+            cell, pipe = self.work.cell, self.pipe
             if run is not self.run or pipe is None:
                 return
             if pipe.driven is None:  # it ignored its cancellation, and its pipe reports no end
@@ -171,12 +172,12 @@ class JobEntry(Entry):
             run._outcome = None, interruption
         if run._outcome is None:  # it has lost its authority, which uses no attempt
             self.run = self.pipe = None
-            self.book.arm(self)
+            self.work.arm(self)
         else:
             self._conclude(*run._outcome)
 
     def _conclude(self, result: object, error: BaseException | None) -> None:
-        cell, self.run, self.pipe = self.book.cell, None, None
+        cell, self.run, self.pipe = self.work.cell, None, None
         if error is None:
             try:
                 self._end("done", _encode_result(result))
@@ -193,28 +194,28 @@ class JobEntry(Entry):
         if is_final:
             self._end("failed", payloads.encode_error(failure_for_asker(error)))
         else:
-            self.book.failed(self, describe(error))
+            self.work.failed(self, describe(error))
 
     def _end(self, outcome: JobOutcome, answer: bytes) -> None:
         notice = self.notice(outcome, answer)
-        self.book.write({self.key: None, notice.key: notice})
+        self.work.write({self.key: None, notice.key: notice})
 
     def notice(self, outcome: JobOutcome, answer: bytes) -> EndedEntry:
         """Return the row that replaces this one when the job ends."""
         key = EndedEntry.PREFIX + self.key[len(JOB_PREFIX) :]
         data = payloads.join(self.name, outcome, answer, self.payload)
-        return EndedEntry(self.book, key, self.kind, data, self.book.now(), self.name, outcome)
+        return EndedEntry(self.work, key, self.kind, data, self.work.now(), self.name, outcome)
 
     def progressed(self, transaction: Transaction) -> None:
         """Reset the count of attempts, in the transaction of a `Run.commit`."""
         if self.counts != Counts():
             self.counts = Counts()
-            self.book.failures.pop(self.key, None)
-            self.book.record(transaction, self, is_running=True)
+            self.work.failures.pop(self.key, None)
+            self.work.record(transaction, self, is_running=True)
 
     def halt(self) -> None:
         """End the attempt. It counts only if it has an outcome, or has made the instance fail."""
-        run, cell = self.run, self.book.cell
+        run, cell = self.run, self.work.cell
         reason = cell.lifecycle.stop_reason
         has_failed = reason is None or reason.cause is StopCause.FAILED
         if run is not None and run._outcome is not None:
@@ -223,7 +224,7 @@ class JobEntry(Entry):
             self._conclude(None, PersistError(f"a handler of run.commit failed: {run._blame!r}"))
         else:
             self.run = self.pipe = None
-            self.book.end_attempt(self, self.counts or Counts())
+            self.work.end_attempt(self, self.counts or Counts())
 
 
 @dataclass(slots=True, eq=False)
@@ -237,18 +238,18 @@ class EndedEntry(MessageEntry):
     outcome: JobOutcome
 
     @classmethod
-    def read(cls, book: WorkBook, key: bytes, row: Reminder, due: float) -> EndedEntry:
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> EndedEntry:
         """Build the entry of a stored row. Raises `MessageError`."""
         name, outcome, *_ = payloads.split(row.data, bytes, str, bytes, bytes)
         if outcome not in get_args(JobOutcome):
             raise MessageError(f"unknown outcome {outcome!r}")
-        entry = cls(book, key, row.kind, row.data, due, name, outcome)
+        entry = cls(work, key, row.kind, row.data, due, name, outcome)
         entry.content()
         return entry
 
     @property
     def label(self) -> str:
-        """See `Entry`."""
+        """See `WorkItem`."""
         return self.name.decode(errors="replace")
 
     def content(self) -> JobEnded:
@@ -261,9 +262,9 @@ class EndedEntry(MessageEntry):
     def added(self, transaction: Transaction | None) -> None:
         """Go ahead of the waiting messages, so that none of them sees the job as inactive before
         the actor knows of its end. If this ends the member, the job's own record counts that."""
-        cell = self.book.cell
+        cell = self.work.cell
         if transaction is None:
-            self.book.arm(self)
+            self.work.arm(self)
             return
         cell.runtime.count(_COUNTERS[self.outcome])
         if cell.state in (State.RUNNING, State.STARTING):
@@ -273,22 +274,22 @@ class EndedEntry(MessageEntry):
             cell.wake()
 
     def open(self) -> object:
-        """See `Errand`. An actor need not handle `JobEnded`."""
-        if self.is_current and self.book.cell.handler_for(JobEnded) is None:
-            self.book.write({self.key: None})
+        """See `StoredMessage`. An actor need not handle `JobEnded`."""
+        if self.is_current and self.work.cell.handler_for(JobEnded) is None:
+            self.work.write({self.key: None})
         return MessageEntry.open(self)
 
 
-def start_job(book: WorkBook, transaction: Transaction, key: str, request: object) -> None:
+def start_job(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
     """Add a job to the transaction."""
-    name, cell = encode_key(key, "job"), book.cell
+    name, cell = encode_key(key, "job"), work.cell
     kind, payload = records.encode_message(request)
     if _declared(cell.cls, type(request)) is None:
         raise PersistError(
             f"{cell.cls.__qualname__} has no job for {type(request).__name__}; decorate a method "
             f"with @job({type(request).__name__})"
         )
-    jobs = cast("list[JobEntry]", book.after(JOB_PREFIX, transaction))
+    jobs = cast("list[JobEntry]", work.after(JOB_PREFIX, transaction))
     if old := next((each for each in jobs if each.name == name), None):
         if old.request == payloads.decode_message(kind, payload):
             return
@@ -296,41 +297,41 @@ def start_job(book: WorkBook, transaction: Transaction, key: str, request: objec
             f"the job {key!r} is active with another request; check jobs.is_active, cancel it "
             f"first, or use another key"
         )
-    if len(jobs) + len(book.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
+    if len(jobs) + len(work.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
         raise PersistError(
             f"this actor has {JOBS_MAX} jobs, which is the limit; keep the waiting work in its "
             f"state and start the next job on JobEnded, or use more entities"
         )
     row_key = JOB_PREFIX + cell.runtime.rng.randbytes(RUN_ID_BYTES)
     data = payloads.join(name, payload)
-    book.stage(transaction, row_key, JobEntry(book, row_key, kind, data, book.now(), name))
+    work.stage(transaction, row_key, JobEntry(work, row_key, kind, data, work.now(), name))
 
 
-def cancel_job(book: WorkBook, transaction: Transaction, key: str) -> bool:
+def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     """Add the end of a job to the transaction, and return whether there was one."""
     name = encode_key(key, "job")
-    for entry in cast("list[JobEntry]", book.after(JOB_PREFIX, transaction)):
+    for entry in cast("list[JobEntry]", work.after(JOB_PREFIX, transaction)):
         if entry.name == name:
             notice = entry.notice("cancelled", payloads.encode_result(None))
-            book.stage(transaction, entry.key, None)
-            assert transaction.reminded is not None
+            work.stage(transaction, entry.key, None)
+            assert transaction.work_changes is not None
             # Not counted towards the limit, so that a job with a large request can be cancelled.
-            transaction.reminded[notice.key] = notice
+            transaction.work_changes[notice.key] = notice
             return True
     return False
 
 
-def is_active(book: WorkBook, transaction: Transaction | None, key: str) -> bool:
+def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> bool:
     """Return whether a job has not ended, or an earlier `JobEnded` of it is yet to be handled."""
-    name, ended = encode_key(key, "job"), book.rows(EndedEntry.PREFIX)
-    rows = book.after(JOB_PREFIX, transaction)
-    rows += [each for each in ended.values() if book.get(each.key, transaction)]
+    name, ended = encode_key(key, "job"), work.rows(EndedEntry.PREFIX)
+    rows = work.after(JOB_PREFIX, transaction)
+    rows += [each for each in ended.values() if work.get(each.key, transaction)]
     return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
 
 
-def longest_drain_s(book: WorkBook) -> float:
+def longest_drain_s(work: PendingWork) -> float:
     """Return how long a leave should wait for the actor's running jobs."""
-    jobs = cast("Iterable[JobEntry]", book.rows(JOB_PREFIX).values())
+    jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
     return max((each.drain_s for each in jobs if each.has_record), default=0.0)
 
 

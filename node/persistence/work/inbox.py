@@ -22,11 +22,11 @@ from node.actors.supervision import describe
 from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalError
 from node.journal.store import Head, Range
-from node.persistence import payloads
-from node.persistence.client import JournalClient
-from node.persistence.errands import Errand
-from node.persistence.transaction import Transaction
-from node.persistence.writer import StreamWriter
+from node.persistence.commits.client import JournalClient
+from node.persistence.commits.stored_message import StoredMessage
+from node.persistence.commits.transaction import Transaction
+from node.persistence.commits.writer import StreamWriter
+from node.persistence.work import payloads
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, message_class
 
@@ -94,7 +94,7 @@ class Inbox:
         self._writer.resume()
 
     def accept(self, post: Post, asker: Asker) -> Arrival | None:
-        """Return the errand of a new post. Answer any other, and return None."""
+        """Return the `Arrival` of a new post. Answer any other, and return None."""
         mark = self.marks.get(post.queue, b"")
         try:
             self._client.journal.require("an outbox")
@@ -165,7 +165,7 @@ class _Acknowledging(LocalAsk):
         self.sender.fail(error)
 
 
-class Arrival(Errand):
+class Arrival(StoredMessage):
     """A post that is to be handled."""
 
     __slots__ = ("_asker", "_inbox", "_post", "message")
@@ -177,11 +177,11 @@ class Arrival(Errand):
         self.message = message
 
     def open(self) -> object:
-        """See `Errand`."""
+        """See `StoredMessage`."""
         return self.message
 
     def begin(self, transaction: Transaction) -> None:
-        """See `Errand`."""
+        """See `StoredMessage`."""
         transaction.asker = _Acknowledging(self._asker)
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 from node.actors.mailbox import Signal
 
 if TYPE_CHECKING:
-    from node.persistence.transaction import Transaction
+    from node.persistence.commits.transaction import Transaction
 
 
-class Errand(Signal):
+class StoredMessage(Signal):
     """A mailbox item that is never handed over: its source sends it again to the next instance."""
 
     __slots__ = ()

@@ -20,12 +20,12 @@ from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
 from node.persistence import records
-from node.persistence.client import Claim, JournalClient
+from node.persistence.commits.client import Claim, JournalClient
+from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import IdempotencyKeyError
-from node.persistence.fingerprints import hashes_of, is_repeat
-from node.persistence.known_keys import REFUSAL, KnownKeys
-from node.persistence.run_keys import hold_of
-from node.persistence.transaction import Transaction
+from node.persistence.receipts.fingerprints import hashes_of, is_repeat
+from node.persistence.receipts.known_keys import REFUSAL, KnownKeys
+from node.persistence.receipts.run_keys import hold_of
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED
 

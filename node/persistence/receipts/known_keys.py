@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from zlib import crc32
 
 from node.journal.store import RECEIPT_TTL_S, Head
-from node.persistence.client import JournalClient
+from node.persistence.commits.client import JournalClient
 
 KEYS_MAX = 1 << 20  # of 4 bytes each
 LOADED_MAX = 1 << 18  # keys in one request to the journal

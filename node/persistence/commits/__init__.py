@@ -1,0 +1,1 @@
+"""Transactions, and the group commit that makes them durable."""

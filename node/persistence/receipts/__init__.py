@@ -1,0 +1,1 @@
+"""Idempotency keys and the stored outcomes of keyed messages."""

@@ -1,0 +1,1 @@
+"""The two kinds of state: how each is recovered, checked and stored."""

@@ -1,0 +1,1 @@
+"""Stored work: reminders, schedules, jobs and the outbox."""
