@@ -13,7 +13,7 @@ from node import (
     message,
     on,
 )
-from tests.node.persistence.accounts import Run, ask
+from tests.node.persistence.accounts import Run, RunAsync, ask
 
 
 class NoError(DomainError, name="tests.workers.no"):
@@ -83,6 +83,10 @@ class Working:
     @on(Run)
     def run(self, command):
         return command.work(self)
+
+    @on(RunAsync)
+    async def run_async(self, command):
+        return await command.work(self)
 
     @on(Do)
     def do(self, command):
