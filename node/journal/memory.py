@@ -1,45 +1,41 @@
-"""A journal in memory, with injectable faults, for tests and the simulator.
+"""The SQLite journal on a database in memory, with injectable faults, for tests and the simulator.
 
-It uses no threads and is deterministic if it is given a clock and an identity. It stores the same
-checksummed rows as the other journals, so injected damage is detected by the same code.
+It uses no threads and is deterministic if it is given a clock and an identity.
 """
 
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import copy
 import secrets
+import sqlite3
+import threading
 import time
-from collections.abc import AsyncIterator, Callable, Sequence
+import weakref
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import TypeVar
 
 from node.journal import rows
+from node.journal import sqlite_statements as sql
 from node.journal.errors import (
-    JournalDamagedError,
     JournalFullError,
     JournalReplacedError,
     JournalUnavailableError,
+    corrupt_error,
     read_only_error,
     unavailable_error,
 )
-from node.journal.memory_tables import Stream, Tables
-from node.journal.store import (
-    PAGE_EVENTS,
-    RECEIPT_TTL_S,
-    Commit,
-    Due,
-    Head,
-    Journal,
-    Loaded,
-    Name,
-    Outcome,
-    Page,
-    Range,
-    Receipt,
-    Span,
-)
+from node.journal.sqlite_database import Database, create_tables, upgrade_tables
+from node.journal.sqlite_operations import SqliteOperations
+from node.journal.store import Commit, Head, Name, Outcome
+
+T = TypeVar("T")
+
+_COUNTERS = "SELECT epoch, version, seq FROM tenure_journal_streams WHERE id = ?"
+_NEWEST = "SELECT coalesce(max(position), 0) FROM tenure_journal_events"
+_HIGHEST_EPOCH = """SELECT coalesce(max(epoch), 0) FROM (
+    SELECT epoch FROM tenure_journal_streams UNION ALL SELECT epoch FROM tenure_journal_claims)"""
+_LAST_CLAIMS = "SELECT epoch FROM tenure_journal_claims ORDER BY rowid DESC LIMIT ?"
 
 
 @dataclass(slots=True)
@@ -67,23 +63,71 @@ class Faults:
     and epoch checks always pass."""
 
 
-@dataclass(slots=True)
-class _Data:
-    """The state that all connections share."""
+class MemoryDatabase(Database):
+    """The data that all connections share, or a backup of it. First use creates the tables."""
 
-    identity: str
-    tables: Tables = field(default_factory=Tables)
-    is_replaced: bool = False
+    def __init__(self, clock: Callable[[], float], identity: str) -> None:
+        super().__init__()
+        self.identity = identity
+        self.is_replaced = False
+        self._clock = clock
+        self._epoch_floor = 1
+        self._lock = threading.Lock()  # connections may belong to the loops of several threads
+
+    def now_us(self) -> int:
+        """Return the given clock."""
+        return round(self._clock() * 1e6)
+
+    def least_epoch(self) -> int:
+        """Stand in for a real clock, which has advanced when a lost or discarded stream returns."""
+        return max(self.now_us(), self._epoch_floor)
+
+    def pass_epoch(self, epoch: int) -> None:
+        """Make all later claims exceed `epoch`."""
+        self._epoch_floor = max(self._epoch_floor, epoch + 1)
+
+    def transact(self, work: Callable[[], T]) -> T:
+        """Run `work` in one transaction, without yielding."""
+        try:
+            with self._lock, self._open():
+                self.execute("BEGIN")
+                (self.newest,) = self.execute(_NEWEST).fetchone()
+                return work()
+        except sqlite3.IntegrityError as error:
+            raise corrupt_error("memory:", str(error)) from error
+
+    def copy(self) -> MemoryDatabase:
+        """Return a database with the same rows."""
+        other = MemoryDatabase(self._clock, self.identity)
+        with self._lock:
+            self._open().backup(other._open())
+        return other
+
+    def go_back_to(self, backup: MemoryDatabase) -> None:
+        """Take the rows of `backup`, and never use the lost positions and epochs again."""
+        self.pass_epoch(self.transact(lambda: self.execute(_HIGHEST_EPOCH).fetchone()[0]))
+        lost = self.newest
+        with self._lock:
+            backup._open().backup(self._open())
+        self.transact(lambda: self._skip_positions(to=lost + 1))
+
+    def _open(self) -> sqlite3.Connection:
+        if self._connection is None:
+            connection = sqlite3.connect(":memory:", isolation_level=None, check_same_thread=False)
+            weakref.finalize(self, connection.close).atexit = False
+            connection.execute("PRAGMA temp_store = MEMORY")
+            create_tables(connection, self.identity)
+            upgrade_tables(connection)
+            self._connection = connection
+        return self._connection
 
 
-class MemoryJournal(Journal):
+class MemoryJournal(SqliteOperations):
     """A connection to a journal in this process. `clock` is the store's clock, in seconds.
 
     `connect` opens further connections to the same data, each with its own `faults`. Every call
     yields to the event loop at least once, as a real store does. `calls` counts them.
     """
-
-    revision = 2
 
     def __init__(
         self,
@@ -94,239 +138,60 @@ class MemoryJournal(Journal):
     ) -> None:
         self.faults = Faults()
         self.calls = 0
-        self._clock = clock
         self._read_only = read_only
-        self._data = _Data(identity or secrets.token_hex(16))
         self._closed = False
+        self._memory = MemoryDatabase(clock, identity or secrets.token_hex(16))
+        super().__init__(self._memory)
 
     def connect(self, *, read_only: bool = False) -> MemoryJournal:
         """Open another connection to this journal, without faults. This one may be closed."""
-        other = MemoryJournal(self._clock, identity=self._data.identity, read_only=read_only)
-        other._data = self._data
+        other = MemoryJournal(identity=self._memory.identity, read_only=read_only)
+        other._db = other._memory = self._memory
         return other
 
-    def backup(self) -> Tables:
-        """Return a copy of the stored data, for `restore`."""
-        return copy.deepcopy(self._tables)
+    def backup(self) -> MemoryDatabase:
+        """Return an opaque copy of the stored data, for `restore`."""
+        return self._memory.copy()
 
-    def restore(self, backup: Tables) -> None:
+    def restore(self, backup: MemoryDatabase) -> None:
         """Lose everything since `backup`, as a failover to an asynchronous standby does."""
-        lost, self._data.tables = self._tables, copy.deepcopy(backup)
-        self._tables.follow(lost)
+        self._memory.go_back_to(backup)
 
     def damage_event(self, name: Name, seq: int) -> None:
         """Corrupt a stored event. Like the other `damage_` methods, raises LookupError if the row
         does not exist."""
-        _corrupt({row[0]: row for row in self._tables.by_name[name].events}[seq])
+        self._damage("events", name, "seq = ?", seq)
 
     def damage_snapshot(self, name: Name) -> None:
         """Corrupt a stream's snapshot."""
-        _corrupt(self._tables.by_name[name].snapshot or [])
+        self._damage("snapshots", name, "true")
 
     def damage_receipt(self, name: Name, key: bytes) -> None:
         """Corrupt a stored receipt."""
-        _corrupt(self._tables.by_name[name].receipts[key])
+        self._damage("receipts", name, "key = ?", key)
 
     def damage_reminder(self, name: Name, key: bytes) -> None:
         """Corrupt a stored reminder."""
-        _corrupt(self._tables.by_name[name].reminders[key])
+        self._damage("reminders", name, "key = ?", key)
 
     def damage_value(self, name: Name, key: bytes) -> None:
         """Corrupt a stored value."""
-        _corrupt(self._tables.by_name[name].values[key])
+        self._damage("values", name, "key = ?", key)
 
     def delete(self) -> None:
         """Make every connection raise `JournalReplacedError` from now on."""
-        self._data.is_replaced = True
+        self._memory.is_replaced = True
 
     @property
     def location(self) -> str:
-        """See `Journal`."""
+        """The same for all journals in memory."""
         return "memory:"
 
-    async def identity(self) -> str:
-        """See `Journal`."""
-        async with self._call("identity"):
-            return self._data.identity
-
-    async def claim(self, names: Sequence[Name]) -> list[Head | None]:
-        """See `Journal`."""
-        for name in names:
-            rows.check_name(name)
-        async with self._call("claim", writes=True):
-            free = [name for name in names if name not in self.faults.busy]
-            heads = {name: self._tables.claim(name, self._now_us()) for name in free}
-            return rows.claimed(names, heads)
-
-    async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
-        """See `Journal`."""
-        rows.check_spans(spans)
-        async with self._call("load"):
-            return [self._tables.load(span, self._now_us()) for span in spans]
-
-    async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
-        """See `Journal`."""
-        rows.Batch(commits)  # validates the whole batch before any of it is stored
-        async with self._call("append", writes=any(c.version is not None for c in commits)):
-            return [self._append(commit) for commit in commits]
-
-    async def receipts(
-        self, keys: Sequence[tuple[Head, bytes]]
-    ) -> list[Receipt | JournalDamagedError | None]:
-        """See `Journal`."""
-        rows.check_keys(keys)
-        async with self._call("receipts"):
-            found = [self._stream(head).receipts.get(key) for head, key in keys]
-            return [
-                rows.receipt(head, key, row and row[1:])
-                for (head, key), row in zip(keys, found, strict=True)
-            ]
-
-    async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
-        """See `Journal`."""
-        age_us = rows.microseconds("age", age_s)
-        rows.check_number("limit", limit, 1)
-        async with self._call("expire_receipts", writes=True):
-            return self._tables.expire(self._now_us() - age_us, limit)
-
-    async def due(
-        self,
-        cluster: str,
-        type_name: str,
-        shards: Sequence[int] | None = None,
-        *,
-        shard_count: int | None = None,
-        after: Due | None = None,
-        limit: int = 1000,
-    ) -> list[Due]:
-        """See `Journal`."""
-        rows.check_query(cluster, type_name, limit)
-        rows.check_shards(shards, shard_count)
-        async with self._call("due"):
-            now = self._now_us()
-            found = {
-                Due(at_us, stream.head.id, stream.head.name)
-                for stream in self._tables.with_reminders.values()
-                if stream.head.name[:2] == (cluster, type_name)
-                for at_us, shard, *_ in stream.reminders.values()
-                if at_us <= now
-                and (shards is None or (shard % shard_count if shard_count else shard) in shards)
-            }
-            return sorted(due for due in found if after is None or due > after)[:limit]
-
-    async def read(
-        self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
-    ) -> Page:
-        """See `Journal`."""
-        return await self._read(cluster, type_name, after, limit, is_whole=True)
-
-    async def read_remaining(
-        self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
-    ) -> Page:
-        """See `Journal`."""
-        return await self._read(cluster, type_name, after, limit, is_whole=False)
-
-    async def backlog(self, cluster: str, type_name: str, after: int, limit: int = 100_000) -> int:
-        """See `Journal`."""
-        rows.check_query(cluster, type_name, limit)
-        rows.check_number("position", after, 0)
-        async with self._call("backlog"):
-            log = self._tables.log(cluster, type_name)
-            return min(len(log.events) - log.index_after(after), limit)
-
-    async def erase(self, head: Head) -> Outcome:
-        """See `Journal`."""
-        async with self._call("erase", writes=True):
-            stream = self._tables.by_id.get(head.id)
-            if stream is None or head.epoch not in (stream.head.epoch, stream.erased_by):
-                return Outcome.FENCED
-            if stream.head.name in self.faults.busy:
-                return Outcome.BUSY
-            if stream.erased_by != head.epoch:
-                self._tables.erase(stream, self._now_us())
-            return Outcome.DONE
-
-    async def head(self, name: Name) -> Head | None:
-        """See `Journal`."""
-        rows.check_name(name)
-        async with self._call("head"):
-            stream = self._tables.by_name.get(name)
-            return None if stream is None else stream.head
-
-    async def streams(
-        self,
-        cluster: str | None = None,
-        type_name: str | None = None,
-        *,
-        after: Name | None = None,
-        limit: int = 1000,
-    ) -> list[Head]:
-        """See `Journal`."""
-        rows.check_query(cluster, type_name, limit, after)
-        async with self._call("streams"):
-            return sorted(
-                stream.head
-                for name, stream in self._tables.by_name.items()
-                if cluster in (None, name.cluster)
-                and type_name in (None, name.type_name)
-                and (after is None or name > after)
-            )[:limit]
-
-    async def values(
-        self, ranges: Sequence[Range]
-    ) -> list[list[tuple[bytes, bytes]] | JournalDamagedError]:
-        """See `Journal`."""
-        rows.check_ranges(ranges)
-        async with self._call("values"):
-            return [
-                rows.values(head, rows.within_page(self._stream(head).values_in(start, end, limit)))
-                for head, start, end, limit in ranges
-            ]
-
-    async def receipt_keys(self, heads: Sequence[Head], limit: int) -> list[list[bytes] | None]:
-        """See `Journal`."""
-        rows.check_number("limit", limit, 0)
-        async with self._call("receipt_keys"):
-            found = [self._stream(head).receipts for head in heads]
-            return [sorted(keys) if len(keys) <= limit else None for keys in found]
-
-    async def set_reader(
-        self, cluster: str, type_name: str, reader: str, position: int | None
-    ) -> None:
-        """See `Journal`."""
-        rows.check_reader(cluster, type_name, reader, position)
-        async with self._call("set_reader", writes=True):
-            readers = self._tables.log(cluster, type_name).readers
-            if position is None:
-                readers.pop(reader, None)
-            else:
-                readers[reader] = position
-
-    async def readers(self, cluster: str, type_name: str) -> dict[str, int]:
-        """See `Journal`."""
-        rows.check_query(cluster, type_name, 1)
-        async with self._call("readers"):
-            return dict(self._tables.log(cluster, type_name).readers)
-
-    async def discard(self, heads: Sequence[Head]) -> None:
-        """See `Journal`."""
-        async with self._call("discard", writes=True):
-            for head in heads:
-                self._tables.discard(head, self._now_us())
-
-    async def compact(self, limit: int = 10_000) -> int:
-        """See `Journal`."""
-        rows.check_number("limit", limit, 1)
-        async with self._call("compact", writes=True):
-            return self._tables.compact(limit, self._now_us())
-
     async def close(self) -> None:
-        """See `Journal`."""
+        """Close this connection. The data stays for the others."""
         self._closed = True
 
-    @contextlib.asynccontextmanager
-    async def _call(self, method: str, *, writes: bool = False) -> AsyncIterator[None]:
-        """Apply the faults around the body, which runs without yielding."""
+    async def _run(self, method: str, work: Callable[[], T], *, writes: bool = False) -> T:
         if writes and self._read_only:
             raise read_only_error(self.location)
         self.calls += 1
@@ -337,11 +202,11 @@ class MemoryJournal(Journal):
         if can_lose and faults.lost_requests > 0:
             faults.lost_requests -= 1
             raise _unavailable("the request was lost (injected fault)")
-        if self._data.is_replaced:
+        if self._memory.is_replaced:
             raise JournalReplacedError("the journal memory: was deleted (injected fault)")
         if writes and faults.full:
             raise JournalFullError("the journal memory: has no space left (injected fault)")
-        yield
+        result = self._memory.transact(work)
         is_lost = can_lose and faults.lost_replies > 0
         faults.lost_replies -= is_lost
         if faults.reply_delay_s:
@@ -349,6 +214,7 @@ class MemoryJournal(Journal):
             self._check_reachable()
         if is_lost:
             raise _unavailable("the reply was lost (injected fault)")
+        return result
 
     def _check_reachable(self) -> None:
         if self._closed:
@@ -356,51 +222,63 @@ class MemoryJournal(Journal):
         if self.faults.unavailable:
             raise _unavailable("it cannot be reached (injected fault)")
 
-    def _now_us(self) -> int:
-        return round(self._clock() * 1e6)
+    def _damage(self, table: str, name: Name, condition: str, *arguments: object) -> None:
+        update = f"""UPDATE tenure_journal_{table} SET checksum = checksum + 1 WHERE {condition}
+            AND stream = (SELECT id FROM tenure_journal_streams WHERE type = ? AND entity_id = ?)"""
+        arguments += (rows.type_id(*name[:2]), name.entity_id)
+        if not self._memory.transact(lambda: self._db.execute(update, *arguments).rowcount):
+            raise KeyError(f"the stream {name} has no such row among its {table}")
 
-    @property
-    def _tables(self) -> Tables:
-        return self._data.tables
+    # The methods below run inside a transaction, so they see the faults as of after the delay.
 
-    def _stream(self, head: Head) -> Stream:
-        return self._tables.by_id.get(head.id) or Stream(head)
+    def _claim(self, names: Sequence[Name]) -> dict[Name, Head]:
+        return super()._claim([name for name in names if name not in self.faults.busy])
 
-    async def _read(
-        self, cluster: str, type_name: str, after: int, limit: int, *, is_whole: bool
-    ) -> Page:
-        rows.check_query(cluster, type_name, limit)
-        rows.check_number("position", after, 0)
-        async with self._call("read"):
-            return self._tables.read(cluster, type_name, after, limit, is_whole=is_whole)
+    def _append(self, commits: Sequence[Commit], batch: rows.Batch) -> dict[int, Outcome]:
+        if not (self.faults.busy or self.faults.no_fencing):
+            return super()._append(commits, batch)
+        if self.faults.no_fencing:
+            commits = [self._unfenced(commit) for commit in commits]
+        locked = self._locked()
+        busy = {
+            commit.stream: Outcome.BUSY
+            for commit in commits
+            if commit.version is not None and locked.get(commit.stream) == commit.epoch
+        }
+        free = [commit for commit in commits if commit.stream not in busy]
+        return busy | super()._append(free, rows.Batch(free))
 
-    def _append(self, commit: Commit) -> Outcome:
-        tables, is_fencing = self._tables, not self.faults.no_fencing
-        stream = tables.by_id.get(commit.stream)
-        if stream is None or (is_fencing and stream.head.epoch != commit.epoch):
-            return tables.refusal(commit, self._now_us())
-        head = stream.head
-        if commit.version is None:
-            is_behind = is_fencing and head.version < (commit.confirmed or 0)
-            return Outcome.WENT_BACK if is_behind else Outcome.DONE
-        if head.name in self.faults.busy:
+    def _erase(self, head: Head) -> Outcome | None:
+        epochs = self._db.execute(sql.EPOCHS, head.id).fetchone() or ()
+        if head.epoch in epochs and head.id in self._locked():
             return Outcome.BUSY
-        at = (head.version, head.seq)
-        is_next = at == (commit.version + 1, commit.seq + len(commit.events))
-        if is_next and head.epoch == commit.epoch:
-            return Outcome.DONE
-        is_used = any(key in stream.receipts for key in commit.unused_keys)
-        if is_used or at != (commit.version, commit.seq):
-            if is_fencing:
-                return tables.refusal(commit, self._now_us())
-            commit = replace(commit, version=head.version, seq=head.seq, snapshot=None)
-        tables.store(stream, rows.Batch([commit]), self._now_us())
-        return Outcome.DONE
+        return super()._erase(head)
+
+    def _discard(self, epochs: Sequence[tuple[int, int]]) -> None:
+        super()._discard(epochs)
+        for (epoch,) in self._db.execute(_LAST_CLAIMS, len(epochs)).fetchall():
+            self._memory.pass_epoch(epoch)
+
+    def _locked(self) -> dict[int, int]:
+        """Return the epochs of the busy streams, by id."""
+        keys = [(rows.type_id(*name[:2]), name.entity_id) for name in self.faults.busy]
+        return {row[0]: row[1] for key in keys for row in self._db.execute(sql.HEAD, *key)}
+
+    def _unfenced(self, commit: Commit) -> Commit:
+        """Return a commit that matches its stream, whichever epoch `commit` has."""
+        counters = self._db.execute(_COUNTERS, commit.stream).fetchone()
+        if counters is None:
+            return commit
+        epoch, version, seq = counters
+        if commit.version is None:
+            return replace(commit, epoch=epoch, confirmed=None)
+        if counters == (commit.epoch, commit.version + 1, commit.seq + len(commit.events)):
+            return commit  # a repeat
+        snapshot = commit.snapshot if (version, seq) == (commit.version, commit.seq) else None
+        return replace(
+            commit, epoch=epoch, version=version, seq=seq, snapshot=snapshot, unused_keys=()
+        )
 
 
 def _unavailable(reason: str) -> JournalUnavailableError:
     return unavailable_error("memory:", reason)
-
-
-def _corrupt(row: list[Any]) -> None:
-    row[-1] += b"?"

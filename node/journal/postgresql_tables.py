@@ -13,7 +13,7 @@ A procedure whose name ends in 2 is for revision 2, and its namesake is for memb
 from __future__ import annotations
 
 from lease.postgresql_schema import Procedure, Schema
-from node.journal import postgresql_additions, postgresql_deleting, postgresql_reading
+from node.journal import postgresql_deleting, postgresql_reading, postgresql_upgrade
 from node.journal.postgresql_procedures import REPLY_BYTES, T, is_not_erasing, procedure
 from node.journal.postgresql_rows import sql_list, sql_or_nil, sql_row, sql_rows, sql_table
 from node.journal.rows import HELD_US
@@ -414,11 +414,11 @@ _APPEND_VARIABLES = (
 SCHEMA = Schema(
     component="journal",
     version=FORMAT,
-    tables=_TABLES + postgresql_additions.TABLES,
+    tables=_TABLES + postgresql_upgrade.TABLES,
     procedures={
         "identity": Procedure("unused boolean", _IDENTITY),
         "claim": procedure(_CLAIM, tables="types names"),
-        "open": postgresql_additions.OPEN,
+        "open": postgresql_upgrade.OPEN,
         "append": procedure(_APPEND, tables=_APPENDED, declare=_APPEND_VARIABLES),
         "append2": procedure(
             _APPEND + _APPEND_ADDITIONS,

@@ -20,8 +20,8 @@ from typing import Any, TypeVar
 
 from lease.sqlite_file import SqliteFile, inode_of, write_ahead
 from node.journal import errors
-from node.journal import sqlite_additions as added
-from node.journal import sqlite_tables as sql
+from node.journal import sqlite_statements as sql
+from node.journal import sqlite_tables as tables
 from node.journal.rows import Row
 from node.journal.store import FORMAT
 
@@ -34,55 +34,26 @@ _log = logging.getLogger(__name__)
 
 
 class Database:
-    """One connection, opened on first use and never reopened. Use it on `executor`'s thread only.
+    """What a journal's operations use in a transaction. Raises ValueError if SQLite is too old."""
 
-    A reopened path could be a new, empty database, in which every actor would start from nothing.
-    """
-
-    def __init__(
-        self, path: Path, location: str, executor: Executor, *, timeout_s: float, read_only: bool
-    ) -> None:
+    def __init__(self) -> None:
+        if sqlite3.sqlite_version_info < VERSION_MIN:
+            raise ValueError(
+                "the journal needs SQLite 3.35 or later, and Python uses "
+                f"{sqlite3.sqlite_version}: upgrade SQLite or use PostgreSQL"
+            )
         self.identity = ""
         self.newest = 0
         """The highest position that this connection knows of."""
-        self._may_have_gone_back = True
-        self._has_blanks = False  # empty tables stand in for those that a file of 0.2 lacks
-        self._path = path
-        self._location = location
-        self._timeout_s = timeout_s
-        self._read_only = read_only
-        self._file = SqliteFile(path, self._prepare, timeout_s=timeout_s, executor=executor)
         self._connection: sqlite3.Connection | None = None
-        self._read_only_inode: tuple[int, int] | None = None
-        self._replaced: str | None = None
 
-    def transact(self, work: Callable[[], T], writes: bool) -> T:
-        """Run `work` in one transaction. Raises only journal errors for storage failures."""
-        try:
-            connection = self._connection or self._open()
-            self._check_files()
-            if self._has_blanks and connection.execute(added.EXISTS).fetchall():
-                connection.execute("DETACH blank")
-                self._has_blanks = False
-            with self._file.writing() if writes else contextlib.nullcontext():
-                try:
-                    connection.execute("BEGIN IMMEDIATE" if writes else "BEGIN")
-                    if self._read_identity(connection) != self.identity:
-                        self._replaced = "it has another journal id"
-                        self._check_files()
-                    if writes and self._may_have_gone_back:
-                        self._skip_lost_positions()
-                    result = work()
-                    connection.execute("COMMIT")
-                    self._may_have_gone_back &= not writes
-                finally:
-                    if connection.in_transaction:
-                        connection.rollback()
-            if writes:
-                self._check_files()
-        except (sqlite3.Error, OSError) as error:
-            raise self._translate(error) from error
-        return result
+    def now_us(self) -> int:
+        """Return the store's clock."""
+        return time.time_ns() // 1000
+
+    def least_epoch(self) -> int:
+        """Return a number above the epochs of all streams that were lost or discarded."""
+        return self.now_us()
 
     def execute(self, statement: str, *parameters: object) -> sqlite3.Cursor:
         """Run one statement of the current transaction."""
@@ -104,17 +75,67 @@ class Database:
             found += self._connection.execute(with_values(statement, count, width), parameters)
         return found
 
+    def _skip_positions(self, *, to: int) -> None:
+        """Record a gap, so that no position of a lost history is used again."""
+        following = max(self.newest + 1, to)
+        self.execute(sql.ADD_GAP, following, self.newest)
+        self.execute(sql.JUMP, following)
+        self.newest = following
+
+
+class FileDatabase(Database):
+    """One connection, opened on first use and never reopened. Use it on `executor`'s thread only.
+
+    A reopened path could be a new, empty database, in which every actor would start from nothing.
+    """
+
+    def __init__(
+        self, path: Path, location: str, executor: Executor, *, timeout_s: float, read_only: bool
+    ) -> None:
+        super().__init__()
+        self._may_have_gone_back = True
+        self._has_blanks = False  # empty tables stand in for those that a file of 0.2 lacks
+        self._path = path
+        self._location = location
+        self._timeout_s = timeout_s
+        self._read_only = read_only
+        self._file = SqliteFile(path, self._prepare, timeout_s=timeout_s, executor=executor)
+        self._read_only_inode: tuple[int, int] | None = None
+        self._replaced: str | None = None
+
+    def transact(self, work: Callable[[], T], writes: bool) -> T:
+        """Run `work` in one transaction. Raises only journal errors for storage failures."""
+        try:
+            connection = self._connection or self._open()
+            self._check_files()
+            if self._has_blanks and connection.execute(tables.IS_UPGRADED).fetchall():
+                connection.execute("DETACH blank")
+                self._has_blanks = False
+            with self._file.writing() if writes else contextlib.nullcontext():
+                try:
+                    connection.execute("BEGIN IMMEDIATE" if writes else "BEGIN")
+                    if self._read_identity(connection) != self.identity:
+                        self._replaced = "it has another journal id"
+                        self._check_files()
+                    if writes and self._may_have_gone_back:
+                        self._skip_positions(to=self.now_us())
+                    result = work()
+                    connection.execute("COMMIT")
+                    self._may_have_gone_back &= not writes
+                finally:
+                    if connection.in_transaction:
+                        connection.rollback()
+            if writes:
+                self._check_files()
+        except (sqlite3.Error, OSError) as error:
+            raise self._translate(error) from error
+        return result
+
     def close(self) -> None:
         """Close the connection, if there is one."""
         if self._read_only and self._connection is not None:
             self._connection.close()
         self._file.close()
-
-    def _skip_lost_positions(self) -> None:
-        following = max(self.newest + 1, now_us())
-        self.execute(added.ADD_GAP, following, self.newest)
-        self.execute(added.JUMP, following)
-        self.newest = following
 
     def _open(self) -> sqlite3.Connection:
         self._connection = self._open_read_only() if self._read_only else self._file.connection()
@@ -134,9 +155,9 @@ class Database:
         uri = f"file:{urllib.parse.quote(os.fsencode(self._path))}?mode=rw"
         connection = sqlite3.connect(uri, self._timeout_s, isolation_level=None, uri=True)
         try:
-            if not connection.execute(added.EXISTS).fetchall():
+            if not connection.execute(tables.IS_UPGRADED).fetchall():
                 connection.execute("ATTACH ':memory:' AS blank")
-                connection.executescript(added.TABLES.format(database="blank"))
+                connection.executescript(tables.ADDED_TABLES.format(database="blank"))
                 self._has_blanks = True
             connection.execute("PRAGMA query_only = ON")
             self._prepare(connection)
@@ -156,27 +177,24 @@ class Database:
         connection.execute("PRAGMA temp_store = MEMORY")
         connection.execute("PRAGMA cache_size = -16384")  # KiB
         if self._read_only:
-            if not connection.execute(sql.EXISTS).fetchall():
+            if not connection.execute(tables.EXISTS).fetchall():
                 raise errors.not_found_error(self._location)
-        elif not connection.execute(added.EXISTS).fetchall():
+        elif not connection.execute(tables.IS_UPGRADED).fetchall():
             self._create_tables(connection)
         self.identity = self._read_identity(connection)
 
     def _create_tables(self, connection: sqlite3.Connection) -> None:
         connection.execute("BEGIN IMMEDIATE")
-        if not connection.execute(sql.EXISTS).fetchall():
-            for statement in sql.TABLES.split(";"):
-                connection.execute(statement)
-            connection.execute(sql.ADD_META, (FORMAT, secrets.token_hex(16)))
+        if not connection.execute(tables.EXISTS).fetchall():
+            create_tables(connection, secrets.token_hex(16))
             self._may_have_gone_back = False
         self._read_identity(connection)  # refuses another format
-        if not connection.execute(added.EXISTS).fetchall():
-            for statement in (*added.TABLES.format(database="main").split(";"), *added.TRIGGERS):
-                connection.execute(statement)
+        if not connection.execute(tables.IS_UPGRADED).fetchall():
+            upgrade_tables(connection)
         connection.execute("COMMIT")
 
     def _read_identity(self, connection: sqlite3.Connection) -> str:
-        found = connection.execute(sql.META).fetchall()
+        found = connection.execute(tables.META).fetchall()
         if not found:
             raise errors.corrupt_error(self._location, "tenure_journal_meta is empty")
         ((stored_format, identity, newest),) = found
@@ -218,9 +236,17 @@ class Database:
         return errors.unavailable_error(self._location, reason)
 
 
-def now_us() -> int:
-    """Return the store's clock."""
-    return time.time_ns() // 1000
+def create_tables(connection: sqlite3.Connection, identity: str) -> None:
+    """Create the tables of release 0.2, for a journal with this id."""
+    for statement in tables.TABLES.split(";"):
+        connection.execute(statement)
+    connection.execute(tables.ADD_META, (FORMAT, identity))
+
+
+def upgrade_tables(connection: sqlite3.Connection) -> None:
+    """Add the tables and triggers that release 0.2 lacks."""
+    for statement in (*tables.ADDED_TABLES.format(database="main").split(";"), *tables.TRIGGERS):
+        connection.execute(statement)
 
 
 @functools.cache

@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from node.journal.conformance_2 import JournalContract2
+from node.journal.conformance_full import FullJournalContract
 from node.journal.urls import journal_from_url
 from tests.node.journal.test_conformance import DAMAGE
 from tests.support.servers.postgresql import find_programs
@@ -12,7 +12,7 @@ from tests.support.servers.postgresql import find_programs
 pytestmark = pytest.mark.postgresql
 
 
-class TestDirect(JournalContract2):
+class TestDirect(FullJournalContract):
     @pytest.fixture(autouse=True)
     def _database(self, url, sql):
         self.url, self.sql = url, sql

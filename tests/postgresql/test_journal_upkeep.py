@@ -20,7 +20,7 @@ from node.journal.conformance import (
     replay,
     write,
 )
-from node.journal.conformance_2 import TYPE, compact, values
+from node.journal.conformance_full import TYPE, compact, values
 from node.journal.postgresql import PostgresJournal
 from node.journal.postgresql_tables import SCHEMA
 from node.journal.store import Span

@@ -20,7 +20,7 @@ from node.journal.conformance import (
     replay,
     write,
 )
-from node.journal.conformance_2 import compact
+from node.journal.conformance_full import compact
 from node.journal.errors import JournalFullError
 from node.journal.store import Snapshot
 from tests.docs.pages import block

@@ -3,7 +3,7 @@
 import contextlib
 import sqlite3
 
-from node.journal.conformance_2 import JournalContract2
+from node.journal.conformance_full import FullJournalContract
 from node.journal.memory import MemoryJournal
 from node.journal.sqlite import SqliteJournal
 
@@ -16,7 +16,7 @@ DAMAGE = {
 }
 
 
-class TestMemoryJournal(JournalContract2):
+class TestMemoryJournal(FullJournalContract):
     shared = None
 
     async def connect(self, *, read_only=False):
@@ -35,7 +35,7 @@ class TestMemoryJournal(JournalContract2):
         return restore
 
 
-class TestSqliteJournal(JournalContract2):
+class TestSqliteJournal(FullJournalContract):
     rounds = 5
 
     async def connect(self, *, read_only=False):

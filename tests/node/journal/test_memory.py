@@ -99,3 +99,51 @@ async def test_reminders_and_receipts_follow_the_given_clock():
     assert await journal.expire_receipts() == 0
     now[0] += 1
     assert await journal.expire_receipts() == 1
+
+
+@pytest.mark.parametrize("fault", ["busy", "no_fencing"])
+async def test_fault_that_begins_during_the_delay_applies_to_the_call(fault):
+    journal = MemoryJournal()
+    (old,), (new,) = await journal.claim([NAME]), await journal.claim([NAME])
+    append = asyncio.create_task(journal.append([commit(new if fault == "busy" else old)]))
+    await asyncio.sleep(0)
+    setattr(journal.faults, fault, {NAME} if fault == "busy" else True)
+    assert await append == [Outcome.BUSY if fault == "busy" else Outcome.DONE]
+
+
+async def test_stale_writer_of_a_busy_stream_is_fenced():
+    journal = MemoryJournal()
+    (old,), _ = await journal.claim([NAME]), await journal.claim([NAME])
+    journal.faults.busy.add(NAME)
+    assert await journal.append([commit(old)]) == [Outcome.FENCED]
+    assert await journal.erase(old) is Outcome.FENCED
+
+
+@pytest.mark.parametrize("loss", ["discard", "restore"])
+async def test_reused_stream_id_fences_its_former_writer_while_the_clock_is_stopped(loss):
+    journal = MemoryJournal(lambda: 0.0)
+    empty = journal.backup()
+    (old,) = await journal.claim([NAME])
+    if loss == "discard":
+        await journal.discard([old])
+    else:
+        journal.restore(empty)
+    (new,) = await journal.claim([NAME._replace(entity_id=b"other")])
+    assert new.id == old.id
+    assert await journal.append([commit(old)]) == [Outcome.FENCED]
+
+
+async def test_one_backup_can_be_restored_twice_and_into_another_journal():
+    journal, other = MemoryJournal(), MemoryJournal(identity="other")
+    await journal.append([commit(*await journal.claim([NAME]), b"kept")])
+    backup = journal.backup()
+    for each in (journal, journal, other):
+        await each.append([commit(*await each.claim([NAME]), b"lost")])
+        each.restore(backup)
+        assert await stored(each) == [b"kept"]
+    assert await other.identity() == "other"
+
+
+def test_damaging_a_missing_row_raises():
+    with pytest.raises(LookupError, match="no such row"):
+        MemoryJournal().damage_snapshot(NAME)

@@ -11,7 +11,7 @@ import time
 
 import pytest
 
-from node.journal import errors, sqlite_additions, sqlite_tables
+from node.journal import errors, sqlite_statements, sqlite_tables
 from node.journal.conformance import (
     DONE,
     FENCED,
@@ -213,40 +213,21 @@ async def test_commits_proceed_beside_a_busy_event_loop(connect):
 
 @pytest.mark.parametrize("count", [1, 256])
 def test_no_statement_scans_a_growing_table(count):
-    statements = [*sqlite_tables.ERASE_ROWS]
+    statements = [*sqlite_statements.ERASE_ROWS, *sqlite_statements.SETTLE_MARKS]
+    statements += [sqlite_tables.META, sqlite_tables.KEEP_POSITION]
     statements += [
         text
-        for name, text in vars(sqlite_tables).items()
-        if name.isupper() and isinstance(text, str) and name not in ("TABLES", "TYPES", "EXISTS")
+        for name, text in vars(sqlite_statements).items()
+        if re.fullmatch("[A-Z][A-Z_]+", name) and isinstance(text, str) and name != "TYPES"
     ]
     widths = {"ADD_TYPES": 3, "CLAIM": 3, "ADD_KINDS": 3, "ADD_EVENTS": 5, "SET_SNAPSHOTS": 5}
-    widths = {getattr(sqlite_tables, name): width for name, width in widths.items()}
+    widths |= {"SET_VALUES": 4}
+    widths = {getattr(sqlite_statements, name): width for name, width in widths.items()}
     with contextlib.closing(sqlite3.connect(":memory:")) as db:
         db.executescript(sqlite_tables.TABLES)
+        db.executescript(sqlite_tables.ADDED_TABLES.format(database="main"))
         for statement in statements:
             text = with_values(statement, count, widths.get(statement, 7))
-            parameters = [1] * (
-                len(re.findall(r"\?(?!\d)", text)) + len({*re.findall(r"\?\d", text)})
-            )
-            for *_, step in db.execute(f"EXPLAIN QUERY PLAN {text}", parameters):
-                assert not re.match(r"SCAN (tenure_\w+|[ers])\b|.*TEMP B-TREE FOR ORDER", step), (
-                    text
-                )
-
-
-@pytest.mark.parametrize("count", [1, 256])
-def test_no_added_statement_scans_a_growing_table(count):
-    statements, skipped = [*sqlite_additions.SETTLE_MARKS], ("TABLES", "EXISTS")
-    statements += [
-        text
-        for name, text in vars(sqlite_additions).items()
-        if re.fullmatch("[A-Z][A-Z_]+", name) and isinstance(text, str) and name not in skipped
-    ]
-    with contextlib.closing(sqlite3.connect(":memory:")) as db:
-        db.executescript(sqlite_tables.TABLES)
-        db.executescript(sqlite_additions.TABLES.format(database="main"))
-        for statement in statements:
-            text = with_values(statement, count, 4)
             numbers = len(re.findall(r"\?(?!\d)", text)) + len({*re.findall(r"\?\d", text)})
             for *_, step in db.execute(f"EXPLAIN QUERY PLAN {text}", [1] * numbers):
                 scan = r"SCAN (tenure_\w+|[cefhmrs])\b(?!.*_pending)|.*TEMP B-TREE FOR .*ORDER"

@@ -9,9 +9,10 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from node.journal import errors, sqlite
+from node.journal import errors, sqlite_operations
 from node.journal.conformance import DONE, NAME, claim, read_all, replay, write
-from node.journal.conformance_2 import TYPE, compact, values
+from node.journal.conformance_full import TYPE, compact, values
+from node.journal.sqlite import SqliteJournal
 from node.journal.store import Span
 from tests import compat
 from tests.node.journal.support import sizes_under_retention
@@ -28,7 +29,7 @@ async def connect(tmp_path):
     opened = []
 
     def connect_one(**options):
-        opened.append(sqlite.SqliteJournal(tmp_path / "journal.db", **options))
+        opened.append(SqliteJournal(tmp_path / "journal.db", **options))
         return opened[-1]
 
     yield connect_one
@@ -51,7 +52,7 @@ async def test_size_is_flat_under_retention(connect, database, supersedes):
 
 
 async def test_interrupted_erasure_shows_nothing_and_is_completed(connect, database, monkeypatch):
-    monkeypatch.setattr(sqlite, "ERASE_EVENTS", 10)
+    monkeypatch.setattr(sqlite_operations, "ERASE_EVENTS", 10)
     journal = connect()
     head = await write(journal, await claim(journal), *[b"x"] * 35, values={b"k": b""})
     database.execute(

@@ -1,0 +1,410 @@
+"""The operations of a journal in SQLite, whether its database is a file or in memory.
+
+Each call is one transaction. SQLite has one writer at a time, so no stream is ever locked, and an
+event's rowid is its position.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from abc import abstractmethod
+from collections.abc import Callable, Iterable, Sequence
+from typing import TypeVar
+
+from node.journal import errors, rows
+from node.journal import sqlite_statements as sql
+from node.journal.errors import JournalDamagedError
+from node.journal.refusals import refusal
+from node.journal.sqlite_database import Database
+from node.journal.store import (
+    PAGE_EVENTS,
+    RECEIPT_TTL_S,
+    Commit,
+    Due,
+    Head,
+    Journal,
+    Kind,
+    Loaded,
+    Name,
+    Outcome,
+    Page,
+    Range,
+    Receipt,
+    Reminder,
+    Span,
+)
+
+T = TypeVar("T")
+
+ERASE_EVENTS = 10_000
+"""The number of events that one transaction of an erasure deletes."""
+
+
+class SqliteOperations(Journal):
+    """The contract in SQL. A subclass decides where and when each transaction runs."""
+
+    revision = 2
+
+    def __init__(self, database: Database) -> None:
+        self._db = database
+        self._kinds: dict[int, Kind] = {}
+
+    async def identity(self) -> str:
+        """See `Journal`."""
+        return await self._run("identity", lambda: self._db.identity)
+
+    async def claim(self, names: Sequence[Name]) -> list[Head | None]:
+        """See `Journal`."""
+        for name in names:
+            rows.check_name(name)
+        heads = await self._run("claim", lambda: self._claim(names), writes=True)
+        return rows.claimed(names, heads)
+
+    async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
+        """See `Journal`."""
+        rows.check_spans(spans)
+        return await self._run("load", lambda: [self._load(span) for span in spans])
+
+    async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
+        """See `Journal`."""
+        batch = rows.Batch(commits)
+        outcomes = await self._run(
+            "append", lambda: self._append(commits, batch), writes=bool(batch.heads)
+        )
+        if not outcomes:
+            return [Outcome.DONE] * len(commits)
+        return [outcomes.get(each.stream, Outcome.DONE) for each in commits]
+
+    async def receipts(
+        self, keys: Sequence[tuple[Head, bytes]]
+    ) -> list[Receipt | JournalDamagedError | None]:
+        """See `Journal`."""
+        rows.check_keys(keys)
+        wanted = [(head.id, key) for head, key in keys]
+        stored = await self._run("receipts", lambda: self._db.for_rows(sql.RECEIPTS, wanted))
+        found = {row[:2]: row[2:] for row in stored}
+        return [rows.receipt(head, key, found.get((head.id, key))) for head, key in keys]
+
+    async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
+        """See `Journal`."""
+        age_us = rows.microseconds("age", age_s)
+        rows.check_number("limit", limit, 1)
+
+        def work() -> int:
+            before = self._db.now_us() - age_us
+            count = self._db.execute(sql.EXPIRE, before, limit).rowcount
+            held = self._db.execute(sql.EXPIRE_HELD, before, limit - count).rowcount
+            self._db.execute(sql.END_HOLDS, before, limit - count)
+            return count + held
+
+        return await self._run("expire_receipts", work, writes=True)
+
+    async def due(
+        self,
+        cluster: str,
+        type_name: str,
+        shards: Sequence[int] | None = None,
+        *,
+        shard_count: int | None = None,
+        after: Due | None = None,
+        limit: int = 1000,
+    ) -> list[Due]:
+        """See `Journal`."""
+        rows.check_query(cluster, type_name, limit)
+        rows.check_shards(shards, shard_count)
+        type_id = rows.type_id(cluster, type_name)
+        start = (-rows.INT_MAX, 0) if after is None else after[:2]
+        selection = (None if shards is None else json.dumps(list(shards)), shard_count, limit)
+        found = await self._run(
+            "due",
+            lambda: self._db.execute(
+                sql.DUE, type_id, self._db.now_us(), *start, *selection
+            ).fetchall(),
+        )
+        return [Due(at, stream, Name(cluster, type_name, entity)) for at, stream, entity in found]
+
+    async def read(
+        self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
+    ) -> Page:
+        """See `Journal`."""
+        return await self._read(cluster, type_name, after, limit, is_whole=True)
+
+    async def read_remaining(
+        self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
+    ) -> Page:
+        """See `Journal`."""
+        return await self._read(cluster, type_name, after, limit, is_whole=False)
+
+    async def backlog(self, cluster: str, type_name: str, after: int, limit: int = 100_000) -> int:
+        """See `Journal`."""
+        rows.check_query(cluster, type_name, limit)
+        rows.check_number("position", after, 0)
+        arguments = (rows.type_id(cluster, type_name), after, limit)
+        (count,) = await self._run(
+            "backlog", lambda: self._db.execute(sql.BACKLOG, *arguments).fetchone()
+        )
+        return int(count)
+
+    async def erase(self, head: Head) -> Outcome:
+        """See `Journal`."""
+        outcome = None
+        while outcome is None:
+            outcome = await self._run("erase", lambda: self._erase(head), writes=True)
+        return outcome
+
+    async def head(self, name: Name) -> Head | None:
+        """See `Journal`."""
+        rows.check_name(name)
+        key = (rows.type_id(*name[:2]), name.entity_id)
+        row = await self._run("head", lambda: self._db.execute(sql.HEAD, *key).fetchone())
+        return None if row is None else Head(name, *row)
+
+    async def streams(
+        self,
+        cluster: str | None = None,
+        type_name: str | None = None,
+        *,
+        after: Name | None = None,
+        limit: int = 1000,
+    ) -> list[Head]:
+        """See `Journal`."""
+        rows.check_query(cluster, type_name, limit, after)
+        first = rows.first_after(after)
+
+        def work() -> list[Head]:
+            heads: list[Head] = []
+            for its_cluster, its_type, type_id in self._db.execute(sql.TYPES).fetchall():
+                its_names = (its_cluster, its_type)
+                is_wanted = cluster in (None, its_cluster) and type_name in (None, its_type)
+                if is_wanted and its_names >= first[:2]:
+                    start = first.entity_id if its_names == first[:2] else b""
+                    found = self._db.execute(sql.STREAMS, type_id, start, limit - len(heads))
+                    heads += [Head(Name(*its_names, row[0]), *row[1:]) for row in found]
+            return heads
+
+        return await self._run("streams", work)
+
+    async def values(
+        self, ranges: Sequence[Range]
+    ) -> list[list[tuple[bytes, bytes]] | JournalDamagedError]:
+        """See `Journal`."""
+        rows.check_ranges(ranges)
+        return await self._run(
+            "values",
+            lambda: [
+                rows.values(head, self._page(sql.VALUES, head.id, *selection))
+                for head, *selection in ranges
+            ],
+        )
+
+    async def receipt_keys(self, heads: Sequence[Head], limit: int) -> list[list[bytes] | None]:
+        """See `Journal`."""
+        rows.check_number("limit", limit, 0)
+        wanted, most = [(head.id,) for head in heads], min(limit + 1, rows.INT_MAX)
+        stored = dict(
+            await self._run(
+                "receipt_keys", lambda: self._db.for_rows(sql.RECEIPT_KEYS, wanted, most)
+            )
+        )
+        found: list[list[str]] = [
+            [] if stored.get(h.id) is None else stored[h.id].split(",") for h in heads
+        ]
+        return [[*map(bytes.fromhex, keys)] if len(keys) <= limit else None for keys in found]
+
+    async def first_reminders(
+        self, head: Head, ranges: Sequence[tuple[bytes, bytes]], limit: int
+    ) -> list[tuple[int, dict[bytes, Reminder]]]:
+        """See `Journal`."""
+        rows.check_ranges([Range(head, *bounds, limit) for bounds in ranges])
+
+        def work(start: bytes, end: bytes) -> tuple[int, dict[bytes, Reminder]]:
+            (count,) = self._db.execute(sql.COUNT_REMINDERS, head.id, start, end).fetchone()
+            found = self._page(sql.FIRST_REMINDERS, self._db.now_us(), head.id, start, end, limit)
+            self._learn_kinds({row[3] for row in found})
+            return count, rows.reminders(head, found, self._kinds)
+
+        return await self._run("first_reminders", lambda: [work(*bounds) for bounds in ranges])
+
+    async def set_reader(
+        self, cluster: str, type_name: str, reader: str, position: int | None
+    ) -> None:
+        """See `Journal`."""
+        rows.check_reader(cluster, type_name, reader, position)
+        key = (rows.type_id(cluster, type_name), reader)
+
+        def work() -> None:
+            if position is None:
+                self._db.execute(sql.FORGET_READER, *key)
+            else:
+                self._db.execute(sql.SET_READER, *key, position)
+
+        await self._run("set_reader", work, writes=True)
+
+    async def readers(self, cluster: str, type_name: str) -> dict[str, int]:
+        """See `Journal`."""
+        rows.check_query(cluster, type_name, 1)
+        type_id = rows.type_id(cluster, type_name)
+        return await self._run("readers", lambda: dict(self._db.execute(sql.READERS, type_id)))
+
+    async def discard(self, heads: Sequence[Head]) -> None:
+        """See `Journal`."""
+        wanted = [(head.id, head.epoch) for head in heads]
+        await self._run("discard", lambda: self._discard(wanted), writes=True)
+
+    async def compact(self, limit: int = 10_000) -> int:
+        """See `Journal`."""
+        rows.check_number("limit", limit, 1)
+
+        def work() -> int:
+            db = self._db
+            count = db.execute(sql.PURGE, limit).rowcount
+            floors = db.execute(sql.FLOORS, limit - count).fetchall()
+            db.execute(sql.TRIM, limit - count)
+            for type_id, floor, examined in floors:
+                db.execute(sql.SET_FLOOR, type_id, floor)
+                count += examined
+            for statement in sql.SETTLE_MARKS:
+                db.execute(statement)
+            return count + db.execute(sql.PRUNE_CLAIMS, self._db.now_us(), limit).rowcount
+
+        return await self._run("compact", work, writes=True)
+
+    async def _read(
+        self, cluster: str, type_name: str, after: int, limit: int, *, is_whole: bool
+    ) -> Page:
+        rows.check_query(cluster, type_name, limit)
+        rows.check_number("position", after, 0)
+        type_id = rows.type_id(cluster, type_name)
+
+        def work() -> Page:
+            db = self._db
+            valid, floor = db.execute(sql.BOUNDS, type_id, after).fetchone()
+            if valid is not None or after > db.newest:
+                raise errors.went_back_error(
+                    type_name, after, db.newest if valid is None else valid
+                )
+            if is_whole and after < (floor or 0):
+                raise errors.trimmed_error(type_name, after, floor)
+            found = self._page(sql.READ, type_id, after, limit)
+            self._learn_kinds({row[4] for row in found})
+            end = rows.end_of_page(found, limit)
+            erasures = db.execute(sql.ERASURES, type_id, after, end).fetchall()
+            is_last = end == rows.INT_MAX
+            return rows.page(cluster, type_name, after, found, self._kinds, erasures, is_last)
+
+        return await self._run("read", work)
+
+    @abstractmethod
+    async def _run(self, method: str, work: Callable[[], T], *, writes: bool = False) -> T:
+        """Run `work` in one transaction, for the method of `Journal` that is named `method`."""
+
+    # The methods below run inside a transaction.
+
+    def _claim(self, names: Sequence[Name]) -> dict[Name, Head]:
+        by_key = {(rows.type_id(*name[:2]), name.entity_id): name for name in names}
+        types = {(key[0], *name[:2]) for key, name in by_key.items()}
+        self._db.for_rows(sql.ADD_TYPES, sorted(types))
+        epoch = self._db.least_epoch()
+        found = self._db.for_rows(sql.CLAIM, [(*key, epoch) for key in by_key])
+        return {(name := by_key[row[:2]]): Head(name, *row[2:]) for row in found}
+
+    def _erase(self, head: Head) -> Outcome | None:
+        """Do one step of an erasure. Returns None if events remain."""
+        db = self._db
+        epoch, erased_by = db.execute(sql.EPOCHS, head.id).fetchone() or (None, None)
+        if epoch == head.epoch:
+            db.execute(sql.ERASE_HEAD, db.least_epoch(), head.id)  # it also runs a trigger
+            for statement in sql.ERASE_ROWS:
+                db.execute(statement, head.id)
+        elif erased_by != head.epoch:
+            return Outcome.FENCED
+        count = db.execute(sql.PURGE_STREAM, head.id, ERASE_EVENTS).rowcount
+        return None if count == ERASE_EVENTS else Outcome.DONE
+
+    def _discard(self, epochs: Sequence[tuple[int, int]]) -> None:
+        self._db.for_rows(sql.DISCARD, epochs)
+
+    def _append(self, commits: Sequence[Commit], batch: rows.Batch) -> dict[int, Outcome]:
+        """Store the commits, whose rows are `batch`. Returns the outcomes that are not DONE."""
+        fenced = self._store(batch)
+        if not fenced:
+            return {}
+        refused = {each.stream: each for each in commits if each.stream in fenced}
+        epochs = [(stream, each.epoch) for stream, each in refused.items()]
+        return {
+            stream: refusal(refused[stream], epoch, version, self._db.now_us())
+            for stream, epoch, version in self._db.for_rows(sql.ENDINGS, epochs)
+        }
+
+    def _store(self, batch: rows.Batch) -> set[int]:
+        """Store the batch and return the fenced streams."""
+        db = self._db
+        fenced = {stream for (stream,) in db.for_rows(sql.FAILED_CHECKS, batch.checks)}
+        heads = batch.heads
+        if batch.unused and (used := set(db.for_rows(sql.USED_KEYS, batch.unused))):
+            # With an impossible seq, such a commit can only match as a repeat.
+            heads = [(*row[:3], -1, row[4]) if row[:1] in used else row for row in heads]
+        if len(heads) == 1 and db.execute(sql.ADVANCE_ONE, *heads[0]).rowcount:
+            heads = []
+        is_repeat = dict(db.for_rows(sql.MISMATCHES, heads))
+        fenced.update(stream for stream in is_repeat if not is_repeat[stream])
+        if len(is_repeat) == len(batch.heads):
+            return fenced
+        now = (self._db.now_us(),)
+        db.for_rows(sql.ADD_KINDS, batch.kind_rows())
+        changes: list[tuple[str, Sequence[rows.Row], tuple[int, ...]]] = [
+            (sql.ADVANCE, heads, ()),
+            (sql.ADD_EVENTS, batch.events, ()),
+            (sql.SET_RECEIPTS, batch.receipts, now),
+            (sql.CANCEL_REMINDERS, batch.cancelled, ()),
+            (sql.SET_REMINDERS, batch.reminders, now),
+            (sql.SET_SNAPSHOTS, batch.snapshots, ()),
+        ]
+        if (more := batch.additions) is not None:
+            changes += [
+                (sql.SET_HOLDS, more.holds, now),
+                (sql.HOLD_RECEIPTS, more.holds, ()),
+                (sql.CLEAR_VALUES, more.cleared, ()),
+                (sql.SET_VALUES, more.values, ()),
+                (sql.SET_MARKS, more.marks, ()),
+                (sql.SUPERSEDE, more.marks, ()),
+            ]
+        for statement, values, first in changes:
+            fresh = [row for row in values if row[0] not in is_repeat] if is_repeat else values
+            if fresh:
+                db.for_rows(statement, fresh, *first)
+        if not is_repeat:
+            db.newest += len(batch.events)
+        return fenced
+
+    def _load(self, span: Span) -> Loaded | JournalDamagedError | None:
+        db, head = self._db, span.head
+        stream = db.execute(sql.STREAM, head.id).fetchone()
+        epoch, seq, erased, beyond, superseded, released = stream or (0, 0, 0, None, 0, 0)
+        if beyond is not None:
+            return rows.beyond_head(head.name, beyond)
+        if rows.is_outdated(head, epoch, seq, erased):
+            return None
+        snapshot = None
+        if span.shape is not None:
+            snapshot = db.execute(sql.SNAPSHOT, head.id, span.shape, released).fetchone()
+        start = rows.start_after_marks(span, snapshot, superseded, released)
+        if not isinstance(start, Loaded):
+            return start
+        last = min(start.seq + span.limit, head.seq)
+        events = self._page(sql.EVENTS, head.id, start.seq, last) if last > start.seq else []
+        reminders = []
+        if span.reminders:
+            reminders = db.execute(sql.REMINDERS, self._db.now_us(), head.id).fetchall()
+        self._learn_kinds({row[1] for row in events}.union(row[3] for row in reminders))
+        return rows.loaded(head, start, events, reminders, self._kinds)
+
+    def _page(self, statement: str, *parameters: object) -> list[rows.Row]:
+        with contextlib.closing(self._db.execute(statement, *parameters)) as cursor:
+            return rows.within_page(cursor)
+
+    def _learn_kinds(self, ids: Iterable[int]) -> None:
+        for kind_id in ids:
+            if kind_id not in self._kinds:
+                self._kinds |= rows.intact_kinds(self._db.execute(sql.KIND, kind_id))
