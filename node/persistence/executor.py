@@ -7,13 +7,14 @@ after its commits have finished. A fenced instance is replaced at its next messa
 
 from __future__ import annotations
 
+import asyncio
 import functools
 import inspect
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
 from types import CoroutineType
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from node.actors.call import CHILDREN
 from node.actors.cell import Cell
@@ -36,24 +37,29 @@ from node.actors.supervision import StopCause, StopMode, StopReason, describe, f
 from node.errors import TenureError
 from node.journal.store import Journal, Name
 from node.persistence import erasure
-from node.persistence.commits.stored_message import StoredMessage
-from node.persistence.commits.transaction import AWAIT_AFTER_PERSIST, Transaction
+from node.persistence.commits.empty_streams import EmptyStreams
+from node.persistence.commits.transaction import (
+    AWAIT_AFTER_PERSIST,
+    IN_A_QUERY,
+    StoredMessage,
+    Transaction,
+)
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.queries import ASYNC_QUERY, QueryLane
 from node.persistence.receipts.keys import Receipts
 from node.persistence.records import encode_event
+from node.persistence.state.event_sourced import EventSourced
 from node.persistence.state.policies import (
     AWAIT_AFTER_CHANGE,
     CHANGED_ELSEWHERE,
-    CHANGED_OUTSIDE_APPLY,
-    DurableState,
-    WatchedState,
+    UNRECOVERED,
+    StatePolicy,
 )
 from node.persistence.state.recovery import StreamErasedError, is_accepted, not_accepted, recover
-from node.persistence.state.snapshots import add_snapshot
 from node.persistence.work.inbox import Inbox, keyed_content
-from node.persistence.work.pending import PendingWork
+from node.persistence.work.pending import PendingWork, WorkHost
+from node.persistence.work.poller import DuePoller
 from node.persistence.work.reminders import ReminderEntry
 from node.persistence.work.rows import load_work
 from node.persistence.work.runs import Progress
@@ -61,17 +67,18 @@ from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS
 
-if TYPE_CHECKING:
-    from node.persistence.actor import PersistentActor
-    from node.persistence.service import Persistence
-
 _URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
 _RUNNING = State.RUNNING
-_STATE_REPLACED = (
-    "self.state was assigned outside apply(), which a recovery would not repeat; set it in the "
-    "constructor, and change it by persisting an event"
-)
-_IN_A_QUERY = "its message has read_only=True; do that in the handler of a command"
+
+
+class ExecutorHost(WorkHost, Protocol):
+    """What an executor needs of its member. `Persistence` implements and documents it."""
+
+    empty_streams: EmptyStreams
+    poller: DuePoller
+    recoveries: asyncio.Semaphore
+
+    def unregister(self, name: Name) -> None: ...
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -79,7 +86,7 @@ class PersistentExecutor:
     """Owns the stream `name`. `node.actors.parts.Executor` documents what the cell calls."""
 
     _lifecycle: Lifecycle
-    _persistence: Persistence
+    _persistence: ExecutorHost
     name: Name
     cell: Cell = field(init=False)  # a weak proxy once it has stopped
     writer: StreamWriter = field(init=False)
@@ -87,10 +94,8 @@ class PersistentExecutor:
     # is also the cell's `reply_to`.
     transaction: Transaction | None = None
     sequence_number: int = 0  # of the last applied event, which may not be durable yet
-    _snapshot_seq: int = 0
-    _is_retained: bool = False  # the snapshot stands for deleted events
     _is_unreliable: bool = True  # the instance's state may differ from the journal's
-    _state: object = None  # `actor.state` as `apply` left it, a `DurableState` or a `WatchedState`
+    _state: StatePolicy = UNRECOVERED
     _work: PendingWork | None = None
     _receipts: Receipts | None = None  # of this instance, from its first keyed message
     _queries: QueryLane | None = None
@@ -140,7 +145,7 @@ class PersistentExecutor:
                 f"not in apply, another hook or another task"
             )
         if transaction.is_query:
-            raise PersistError(f"{self.cell.path}: a query cannot {what}, because {_IN_A_QUERY}")
+            raise PersistError(f"{self.cell.path}: a query cannot {what}, because {IN_A_QUERY}")
         transaction.check_not_applying(what)
         return transaction
 
@@ -148,11 +153,9 @@ class PersistentExecutor:
         """Return why a handler must not wait any more; empty if it may."""
         if transaction.events:
             return AWAIT_AFTER_PERSIST
-        state = self._state
-        is_changed = type(state) is DurableState and state.is_changed(self.cell.actor)
-        return AWAIT_AFTER_CHANGE if is_changed else ""
+        return AWAIT_AFTER_CHANGE if self._state.is_changed(self.cell.actor) else ""
 
-    def persist(self, actor: PersistentActor[Any], events: Sequence[object]) -> None:
+    def persist(self, actor: EventSourced, events: Sequence[object]) -> None:
         """Add events to the transaction and apply them."""
         transaction = self.transaction
         if (
@@ -163,10 +166,11 @@ class PersistentExecutor:
             or transaction.is_query
         ):
             transaction = self.writable("persist events")
-        watched = self._state if type(self._state) is WatchedState else None
-        if watched is not None and (why := self._why_wrong(actor)):
-            transaction.error = PersistError(why)
-            raise transaction.error
+        try:
+            self._state.check(actor)
+        except PersistError as error:
+            transaction.error = error  # even if the handler catches it
+            raise
         cls: type = self.cell.cls
         encoded, copies, size = [], [], 0
         for event in events:
@@ -193,26 +197,12 @@ class PersistentExecutor:
             raise
         finally:
             transaction.is_applying = False
-            if watched is None:
-                self._state = getattr(actor, "state", None)
-            else:
-                watched.note(actor)
-
-    def _why_wrong(self, actor: object) -> str:
-        """Return how the state of a `PersistentActor` has changed outside `apply`, if it has."""
-        kept = self._state
-        if getattr(actor, "state", None) is not (
-            kept.state if type(kept) is WatchedState else kept
-        ):
-            return _STATE_REPLACED
-        return (
-            CHANGED_OUTSIDE_APPLY if type(kept) is WatchedState and kept.is_changed(actor) else ""
-        )
+            self._state.applied(actor)
 
     def _undo_stray_change(self) -> None:
         """Undo and report a change of a `DurableActor`'s state that no handler has made."""
-        state, transaction = self._state, self.transaction
-        if type(state) is DurableState and state.restore(self.cell.actor):
+        if self._state.restore(self.cell.actor):
+            transaction = self.transaction
             error = PersistError(CHANGED_ELSEWHERE)
             if transaction is None:
                 self.cell.runtime.actor_failed(self.cell, error, "task", "resume")
@@ -253,21 +243,26 @@ class PersistentExecutor:
             else:
                 lifecycle.fail(error, None)
 
-        self.sequence_number, self._is_unreliable, self._state = 0, True, None
+        self.sequence_number = 0
+        self._is_unreliable = True
+        self._state = UNRECOVERED
         lifecycle.run(functools.partial(self._replay, cell.actor), recovered)
 
     async def _replay(self, actor: Any) -> None:
         async with self._persistence.recoveries:
-            found = await recover(self._persistence.client, self.name, actor, self)
+            found = await recover(
+                self._persistence.client,
+                self.name,
+                actor,
+                self,
+                is_simulated=self._persistence.is_simulated,
+            )
         if found.reminders:
             load_work(self.work, found.reminders, found.loaded_at)
         self.writer.open(found.head)
-        self._is_unreliable, self._state = False, found.state or getattr(actor, "state", None)
-        if found.state is None and self._persistence.is_simulated:
-            self._state = WatchedState()
-            self._state.note(actor)
-        self.sequence_number, self._snapshot_seq = found.head.seq, found.snapshot_seq
-        self._is_retained = found.is_retained
+        self._is_unreliable = False
+        self._state = found.state
+        self.sequence_number = found.head.seq
         self.cell.runtime.count("journal: recoveries")
         if not found.reminders and self._persistence.poller.sources[self.name.type_name].start:
             erasure.check_wanted(self.writer)  # other actors are not started by their messages
@@ -408,8 +403,7 @@ class PersistentExecutor:
                 stored.put_back(None, "the actor has no handler for it")
             return None
         runtime.meters.handled += 1
-        if type(self._state) is DurableState:
-            self._undo_stray_change()
+        self._undo_stray_change()
         asker = item.asker if type(item) is Delivery else None
         transaction = Transaction(cell, item, asker, owes_reply=True)
         transaction.is_query = type(message) in READ_ONLY
@@ -478,8 +472,7 @@ class PersistentExecutor:
             if transaction.coroutine.cr_frame is None:
                 return
             if why := self.why_cannot_await(transaction):
-                if type(self._state) is DurableState:
-                    self._state.reset(cell.actor)  # before any other task can read it
+                self._state.restore(cell.actor)  # before any other task can read it
                 if transaction.error is None:
                     transaction.error = PersistError(why)
                     self._lifecycle.runner.cancel_now()
@@ -509,12 +502,9 @@ class PersistentExecutor:
         """Submit the transaction of a handler that returned, or return why it has failed."""
         if transaction.error is not None:
             return transaction.error
-        actor, kept = self.cell.actor, self._state
+        actor, state = self.cell.actor, self._state
         try:
-            if type(kept) is DurableState:
-                self._add_change(transaction, kept)
-            elif getattr(actor, "state", None) is not kept and (why := self._why_wrong(actor)):
-                return PersistError(why)
+            state.change(actor, transaction, self.sequence_number)
             if transaction.asker is not None or transaction.key is not None:
                 transaction.answer(result)
             if self._receipts is not None and transaction.key is not None:
@@ -529,27 +519,11 @@ class PersistentExecutor:
             transaction.stored.end(transaction, has_returned=True)
         if transaction.work_changes is not None:
             self.work.commit(transaction)
-        if type(kept) is DurableState:
-            if transaction.events:
-                kept.data = transaction.events[0][1]
-                self.sequence_number += 1
-        elif (every := actor.snapshot_every) and self.sequence_number - self._snapshot_seq >= every:
-            self._snapshot_seq = self.sequence_number
-            self._is_retained = add_snapshot(
-                transaction, actor, self.sequence_number, is_retained=self._is_retained
-            )
+        self.sequence_number = state.committed(actor, transaction, self.sequence_number)
         self.cell.reply_to = self.transaction = None
         if transaction.size or transaction.has_reply or transaction.actions:
             self.writer.submit(transaction)
         return None
-
-    def _add_change(self, transaction: Transaction, kept: DurableState) -> None:
-        """Add the state of a `DurableActor` to the transaction, if it has changed."""
-        if (event := kept.change(self.cell.actor)) is not None:
-            if transaction.is_query:
-                raise PersistError(f"a query cannot change self.state, because {_IN_A_QUERY}")
-            transaction.extend(len(event[1])).superseded = self.sequence_number
-            transaction.events.append(event)
 
     def fail(self, error: BaseException, message: object, during: str) -> bool:
         """Roll back, and send the failure behind the earlier commits. See `Executor`."""
@@ -594,11 +568,7 @@ class PersistentExecutor:
 
     def _roll_back(self, transaction: Transaction) -> bool:
         """Discard a transaction, and return whether it has left the state changed."""
-        actor, is_dirty = self.cell.actor, False
-        if type(self._state) is DurableState:
-            self._state.restore(actor)
-        else:
-            is_dirty = bool(transaction.events or self._why_wrong(actor))
+        is_dirty = not self._state.roll_back(self.cell.actor, transaction)
         self.cell.reply_to = self.transaction = None
         self._is_unreliable |= is_dirty
         transaction.put_back("its handler was interrupted")
@@ -638,7 +608,9 @@ class PersistentExecutor:
     def close(self) -> None:
         """See `Executor`."""
         self.writer.close()
-        self.cell, self._state, self._work = self.writer.cell, None, None
+        self.cell = self.writer.cell
+        self._state = UNRECOVERED
+        self._work = None
         self._queries = None
         self._persistence.unregister(self.name)
 

@@ -10,7 +10,7 @@ import contextlib
 import functools
 import itertools
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, Protocol
 
@@ -88,7 +88,7 @@ class Persistence:
         self.is_simulated = False  # checks that would slow down production are on
         self._own_uid = runtime.rng.getrandbits(64) or 1  # for a system that is not a member
         self.working: dict[PendingWork, None] = {}  # with jobs, an outbox or a failing reminder
-        self.numbers = itertools.count()  # of outbox messages
+        self.numbers: Iterator[int] = itertools.count()  # of outbox messages
         self.threads = JobThreads()
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
         self.recoveries = asyncio.Semaphore(RECOVERIES_MAX)
@@ -219,6 +219,10 @@ class Persistence:
         source.actors -= 1
         if not source.actors and source.start is None:
             del self.poller.sources[name.type_name]
+
+    def rewind(self, type_name: str) -> None:
+        """Have the next poll read all due work of a type, because an actor has left some."""
+        self.poller.rewind(type_name)
 
     def _run_background(self) -> None:
         if not self._is_running:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from node.actors.call import CHILDREN, Action, Call
 from node.actors.cell import Cell
 from node.actors.events import Why
-from node.actors.mailbox import Delivery
+from node.actors.mailbox import Delivery, Signal
 from node.errors import MailboxFullError, MessageError, TenureError
 from node.journal.store import Event, Hold, Receipt, Reminder, Snapshot
 from node.persistence.commits.queue import Extras
@@ -27,15 +27,38 @@ if TYPE_CHECKING:
     from node.actors.host import Host
     from node.actors.ref import ActorRef
     from node.actors.tracer import EndSpan
-    from node.persistence.commits.stored_message import StoredMessage
-    from node.persistence.work.pending import WorkItem
 
 COMMIT_BYTES_MAX = 1 << 20
 AWAIT_AFTER_PERSIST = (
     "a handler awaited after persist(), so nothing of this message was written; await first and "
     "persist last, and leave what must follow the commit to outbox.send or jobs.start"
 )
+IN_A_QUERY = "its message has read_only=True; do that in the handler of a command"
 _IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes})
+
+
+class StoredMessage(Signal):
+    """A mailbox item that is never handed over: its source sends it again to the next instance.
+
+    A reminder, a job's progress and a message from an outbox all run in an ordinary transaction.
+    The executor tells them through these methods how it ends.
+    """
+
+    __slots__ = ()
+
+    def open(self) -> object:
+        """Return the message for the handler, or None if there is nothing to handle."""
+        raise NotImplementedError
+
+    def begin(self, transaction: Transaction) -> None:
+        """Prepare the handler's transaction. With an asker, the handler's failure is its reply."""
+
+    def end(self, transaction: Transaction, *, has_returned: bool) -> None:
+        """Complete a transaction that is about to be submitted."""
+
+    def put_back(self, transaction: Transaction | None, why: str) -> None:
+        """Note that the message was not handled. Without a transaction, it has no handler."""
+        raise NotImplementedError
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -67,7 +90,7 @@ class Transaction(Call):
     coroutine: Any = None  # of an async handler
     key: tuple[bytes, bytes, bytes | None] | None = None  # with digest and fingerprint
     stored: StoredMessage | None = None  # the stored work that the message comes from
-    work_changes: dict[bytes, WorkItem | None] | None = None  # `work_rows`, before encoding
+    work_changes: dict[bytes, Any] | None = None  # the `WorkItem`s of `work_rows`
 
     def __post_init__(self) -> None:
         self.runtime = self.cell.runtime

@@ -1,7 +1,8 @@
-"""Notice changes of `self.state` by comparing it with a serialized copy.
+"""How an instance's `self.state` is checked, stored and rolled back: one policy per kind of actor.
 
-A `DurableActor` commits such a change. For a `PersistentActor` it is a mistake, which only a
-simulation looks for, because the comparison costs time in proportion to the state.
+A `DurableActor` commits any difference between its state and a serialized copy. For a
+`PersistentActor` a change outside `apply` is a mistake. Only a simulation compares a copy to find
+it, because that costs time in proportion to the state.
 """
 
 from __future__ import annotations
@@ -11,7 +12,9 @@ from typing import Any
 
 from node.errors import MessageError
 from node.journal.store import Event
+from node.persistence.commits.transaction import IN_A_QUERY, Transaction
 from node.persistence.errors import PersistError
+from node.persistence.state.snapshots import add_snapshot
 from node.persistence.state_forms import (
     DURABLE_CLASSES,
     DefaultDictError,
@@ -34,10 +37,52 @@ CHANGED_OUTSIDE_APPLY = (
     "self.state was changed outside apply(), which a recovery would not repeat; change it by "
     "persisting an event, or derive the class from DurableActor"
 )
+STATE_REPLACED = (
+    "self.state was assigned outside apply(), which a recovery would not repeat; set it in the "
+    "constructor, and change it by persisting an event"
+)
+
+
+class StatePolicy:
+    """What the executor does with a state. This base is for an instance that has not recovered."""
+
+    __slots__ = ()
+
+    def is_changed(self, actor: Any) -> bool:
+        """Return whether the state has a change that `change` would store."""
+        return False
+
+    def check(self, actor: Any) -> None:
+        """Raise `PersistError` if `apply` must not run on this state."""
+
+    def applied(self, actor: Any) -> None:
+        """Take the state as correct, because `apply` has just made it."""
+
+    def change(self, actor: Any, transaction: Transaction, seq: int) -> None:
+        """Add the state after event `seq` to a transaction whose handler has returned.
+
+        Raises `PersistError`. The transaction may still fail afterwards.
+        """
+
+    def committed(self, actor: Any, transaction: Transaction, seq: int) -> int:
+        """Complete a transaction that will be submitted, and return the new sequence number."""
+        return seq
+
+    def restore(self, actor: Any) -> bool:
+        """Undo an uncommitted change if this policy has a copy, and return whether it did."""
+        return False
+
+    def roll_back(self, actor: Any, transaction: Transaction) -> bool:
+        """Undo a failed transaction. Return False if only a recovery can restore the state."""
+        self.restore(actor)
+        return True
+
+
+UNRECOVERED = StatePolicy()
 
 
 @dataclass(slots=True, eq=False, repr=False)
-class DurableState:
+class DurableState(StatePolicy):
     """The state of a `DurableActor` as of its last submitted commit."""
 
     form: StateForm
@@ -70,7 +115,22 @@ class DurableState:
         """Return whether the actor's state differs from this copy."""
         return self.form.dump(getattr(actor, "state", self)) != self.data
 
-    def change(self, actor: Any) -> Event | None:
+    def change(self, actor: Any, transaction: Transaction, seq: int) -> None:
+        """Add the state as the event that supersedes all others, if it has changed."""
+        if (event := self._event(actor)) is not None:
+            if transaction.is_query:
+                raise PersistError(f"a query cannot change self.state, because {IN_A_QUERY}")
+            transaction.extend(len(event[1])).superseded = seq
+            transaction.events.append(event)
+
+    def committed(self, actor: Any, transaction: Transaction, seq: int) -> int:
+        """Make the transaction's state the copy."""
+        if not transaction.events:
+            return seq
+        self.data = transaction.events[0][1]
+        return seq + 1
+
+    def _event(self, actor: Any) -> Event | None:
         """Return the event that stores a changed state. Raises `PersistError`."""
         state = getattr(actor, "state", self)
         data = self.form.dump(state)
@@ -82,20 +142,16 @@ class DurableState:
             if (plain := try_without_numpy(state)) is state:
                 raise _unstorable(actor, error) from None
             actor.state = plain
-            return self.change(actor)
+            return self._event(actor)
         return self.form.kind, data
 
     def restore(self, actor: Any) -> bool:
         """Undo any change of the actor's state, and return whether there was one."""
         if not self.is_changed(actor):
             return False
-        self.reset(actor)
-        return True
-
-    def reset(self, actor: Any) -> None:
-        """Replace the actor's state with a new object that has this value."""
         actor.state = self.form.load((self.form.kind, self.data))
         self.data = self.form.dump(actor.state)  # the order of a set may differ
+        return True
 
 
 def _unstorable(actor: object, error: MessageError) -> PersistError:
@@ -103,16 +159,56 @@ def _unstorable(actor: object, error: MessageError) -> PersistError:
 
 
 @dataclass(slots=True, eq=False, repr=False)
-class WatchedState:
-    """The state of a simulated `PersistentActor` as `apply` left it."""
+class EventState(StatePolicy):
+    """The state of a `PersistentActor` as `apply` left it, and its last snapshot."""
 
     state: object = None
+    snapshot_seq: int = 0
+    is_retained: bool = False  # the snapshot stands for deleted events
+
+    def applied(self, actor: Any) -> None:
+        """Remember the object, so that an assignment outside `apply` is noticed."""
+        self.state = getattr(actor, "state", None)
+
+    def change(self, actor: Any, transaction: Transaction, seq: int) -> None:
+        """Refuse a state that `apply` has not made. The events are in the transaction already."""
+        if getattr(actor, "state", None) is not self.state:
+            raise PersistError(STATE_REPLACED)
+
+    def committed(self, actor: Any, transaction: Transaction, seq: int) -> int:
+        """Add a snapshot if one is due."""
+        if (every := actor.snapshot_every) and seq - self.snapshot_seq >= every:
+            self.snapshot_seq = seq
+            self.is_retained = add_snapshot(transaction, actor, seq, is_retained=self.is_retained)
+        return seq
+
+    def roll_back(self, actor: Any, transaction: Transaction) -> bool:
+        """Return whether the transaction has left the state alone."""
+        return not (transaction.events or self._why_wrong(actor))
+
+    def _why_wrong(self, actor: Any) -> str:
+        return "" if getattr(actor, "state", None) is self.state else STATE_REPLACED
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class WatchedState(EventState):
+    """The state of a simulated `PersistentActor`, with a copy that shows any change."""
+
     _form: StateForm | None = None
     _text: bytes | str | None = None
     _is_too_large: bool = False
 
-    def note(self, actor: Any) -> None:
-        """Take the actor's current state as the correct one."""
+    def check(self, actor: Any) -> None:
+        """Raise `PersistError` if the state has changed outside `apply`."""
+        if why := self._why_wrong(actor):
+            raise PersistError(why)
+
+    def change(self, actor: Any, transaction: Transaction, seq: int) -> None:
+        """Refuse a state that has changed outside `apply`."""
+        self.check(actor)
+
+    def applied(self, actor: Any) -> None:
+        """Take a new copy."""
         self.state = getattr(actor, "state", None)
         if not self._is_too_large:
             try:
@@ -122,10 +218,12 @@ class WatchedState:
             self._text = self._describe()
             self._is_too_large = len(self._text) > WATCHED_BYTES_MAX
 
-    def is_changed(self, actor: Any) -> bool:
-        """Return whether the actor's state has been replaced or changed since `note`."""
+    def _why_wrong(self, actor: Any) -> str:
         if getattr(actor, "state", None) is not self.state:
-            return True
+            return STATE_REPLACED
+        return CHANGED_OUTSIDE_APPLY if self._differs() else ""
+
+    def _differs(self) -> bool:
         if self._is_too_large or self._describe() == self._text:
             return False
         try:

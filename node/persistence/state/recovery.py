@@ -6,7 +6,7 @@ import functools
 import types
 import typing
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from node.actors.supervision import describe
 from node.errors import MessageError
@@ -17,13 +17,11 @@ from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.state import retention
-from node.persistence.state.policies import DurableState
+from node.persistence.state.event_sourced import EventSourced
+from node.persistence.state.policies import DurableState, EventState, StatePolicy, WatchedState
 from node.persistence.state.snapshots import snapshots_of
 from node.persistence.state_forms import CHANGED, DURABLE_CLASSES
 from node.serialization.definitions import nearest_base
-
-if TYPE_CHECKING:
-    from node.persistence.actor import PersistentActor
 
 
 class StreamErasedError(Exception):
@@ -40,15 +38,13 @@ class Recovered(NamedTuple):
     """A claimed stream whose events have been applied. `loaded_at` is in loop time."""
 
     head: Head
-    snapshot_seq: int
     reminders: dict[bytes, Reminder]
     loaded_at: float
-    state: DurableState | None = None  # of a `DurableActor`
-    is_retained: bool = False  # its snapshot stands for deleted events
+    state: StatePolicy
 
 
 @functools.lru_cache(maxsize=1024)
-def accepted_events(cls: type[PersistentActor[Any]]) -> tuple[type, ...]:
+def accepted_events(cls: type[EventSourced]) -> tuple[type, ...]:
     """Return the classes in the annotation of `apply`, or `(object,)` if it names none."""
     try:
         hints = typing.get_type_hints(cls.apply)
@@ -96,7 +92,9 @@ def _other_kind(actor: type) -> str:
     )
 
 
-async def recover(client: JournalClient, name: Name, actor: Any, cursor: Cursor) -> Recovered:
+async def recover(
+    client: JournalClient, name: Name, actor: Any, cursor: Cursor, *, is_simulated: bool
+) -> Recovered:
     """Claim the stream and give `actor` its state.
 
     Raises `RecoveryError`, `StreamErasedError`, or `PersistError` if it could store nothing.
@@ -105,7 +103,8 @@ async def recover(client: JournalClient, name: Name, actor: Any, cursor: Cursor)
         if type(actor).retain_events is not None:
             _require(client, "retain_events")
             retention.check_policy(actor)
-        return await _replay(client, await _claim(client, name, actor), actor, cursor)
+        policy = WatchedState() if is_simulated else EventState()
+        return await _replay(client, await _claim(client, name, actor), actor, cursor, policy)
     _require(client, "a DurableActor")
     head = await _claim(client, name, actor)
     page = Loaded(None, [], head.seq, {})
@@ -121,24 +120,26 @@ async def recover(client: JournalClient, name: Name, actor: Any, cursor: Cursor)
         state = DurableState.of(actor, stored)
     except MessageError as error:
         raise RecoveryError(name, head.seq, str(error)) from None
-    return Recovered(head, head.seq, page.reminders, client.runtime.loop.time(), state)
+    return Recovered(head, page.reminders, client.runtime.loop.time(), state)
 
 
 async def _replay(
-    client: JournalClient, head: Head, actor: PersistentActor[Any], cursor: Cursor
+    client: JournalClient, head: Head, actor: EventSourced, cursor: Cursor, policy: EventState
 ) -> Recovered:
     name = head.name
     if not head.version:
-        return Recovered(head, head.seq, {}, 0.0)
+        policy.snapshot_seq = head.seq
+        policy.applied(actor)
+        return Recovered(head, {}, 0.0, policy)
     snapshots = snapshots_of(actor)
     shape = retention.RETAINED if isinstance(snapshots, str) else snapshots.shape
     page = _checked(name, await client.loads.submit(Span(head, shape=shape)))
     reminders, loaded_at, snapshot_seq = page.reminders, client.runtime.loop.time(), head.erased
     unusable: Exception | None = page.snapshot_error
-    is_retained = False
     if page.snapshot is not None and (isinstance(snapshots, str) or page.snapshot.shape != shape):
         _restore_retained(name, actor, page.snapshot)
-        is_retained, snapshot_seq = True, page.snapshot.seq
+        policy.is_retained = True
+        snapshot_seq = page.snapshot.seq
     elif page.snapshot is not None and not isinstance(snapshots, str):
         try:
             actor.state, snapshot_seq = snapshots.restore(page.snapshot), page.snapshot.seq
@@ -155,7 +156,9 @@ async def _replay(
         page = _checked(name, (await following)[0])
     replay.apply(page)
     client.runtime.count("journal: events replayed", head.seq - snapshot_seq)
-    return Recovered(head, snapshot_seq, reminders, loaded_at, None, is_retained)
+    policy.snapshot_seq = snapshot_seq
+    policy.applied(actor)
+    return Recovered(head, reminders, loaded_at, policy)
 
 
 async def _claim(client: JournalClient, name: Name, actor: Any) -> Head:
@@ -172,7 +175,7 @@ def _require(client: JournalClient, what: str) -> None:
         raise PersistError(str(error)) from None
 
 
-def _restore_retained(name: Name, actor: PersistentActor[Any], snapshot: Snapshot) -> None:
+def _restore_retained(name: Name, actor: EventSourced, snapshot: Snapshot) -> None:
     try:
         actor.state = retention.restore(type(actor), snapshot)
     except MessageError as error:
@@ -191,9 +194,7 @@ def _checked(name: Name, page: Loaded | JournalDamagedError | None) -> Loaded:
 class _Replay:
     """Decodes pages of events and applies them. `gate` refuses any output of `apply`."""
 
-    def __init__(
-        self, name: Name, actor: PersistentActor[Any], cursor: Cursor, gate: Transaction
-    ) -> None:
+    def __init__(self, name: Name, actor: EventSourced, cursor: Cursor, gate: Transaction) -> None:
         self._name = name
         self._actor = actor
         self._cursor = cursor

@@ -4,19 +4,16 @@ the journal delete the events."""
 from __future__ import annotations
 
 import functools
-from typing import TYPE_CHECKING, Any
 
 from node.errors import MessageError
 from node.journal.store import Snapshot
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.state import retention
+from node.persistence.state.event_sourced import EventSourced
 from node.persistence.state_forms import check_restorable, state_annotation
 from node.serialization.numpy_scalars import is_equal
 from node.serialization.schema import ValueSchema, value_schema
-
-if TYPE_CHECKING:
-    from node.persistence.actor import PersistentActor
 
 SNAPSHOT_BYTES_MAX = 8 << 20
 
@@ -45,7 +42,7 @@ class Snapshots:
         return self._schema.unpack(records.unpack(snapshot.data))
 
 
-def snapshots_of(actor: PersistentActor[Any]) -> Snapshots | str:
+def snapshots_of(actor: EventSourced) -> Snapshots | str:
     """Return how an actor's state is stored, or why it cannot be. Empty: it wants no snapshots."""
     if actor.snapshot_every is None:
         return ""
@@ -55,7 +52,7 @@ def snapshots_of(actor: PersistentActor[Any]) -> Snapshots | str:
 
 
 def add_snapshot(
-    transaction: Transaction, actor: PersistentActor[Any], seq: int, *, is_retained: bool
+    transaction: Transaction, actor: EventSourced, seq: int, *, is_retained: bool
 ) -> bool:
     """Add a snapshot to the transaction, or log why that is not possible.
 
@@ -86,7 +83,7 @@ def add_snapshot(
 
 
 @functools.lru_cache(maxsize=1024)
-def _snapshots_of(cls: type[PersistentActor[Any]], state_type: type) -> Snapshots | str:
+def _snapshots_of(cls: type[EventSourced], state_type: type) -> Snapshots | str:
     try:
         schema = value_schema(state_annotation(cls, state_type), "state", module=cls.__module__)
         return Snapshots(schema, cls.state_version)

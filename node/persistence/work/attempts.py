@@ -11,16 +11,24 @@ import asyncio
 import struct
 from collections.abc import Callable
 from hashlib import blake2b
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
 from node.journal.store import Hold, Receipt
+from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
-
-if TYPE_CHECKING:
-    from node.persistence.commits.writer import StreamWriter
-    from node.persistence.service import Persistence
+from node.persistence.commits.writer import StreamWriter
 
 _RECORD = struct.Struct(">QIIQ")  # the uid of the working member or 0, and the `Counts`
+
+
+class Member(Protocol):
+    """The member that makes attempts. `Persistence` implements and documents it."""
+
+    client: JournalClient
+
+    @property
+    def uid(self) -> int: ...
+    def is_lost(self, uid: int) -> bool: ...
 
 
 class Counts(NamedTuple):
@@ -54,7 +62,7 @@ class Attempts:
 
     __slots__ = ("_persistence", "_writer")
 
-    def __init__(self, persistence: Persistence, writer: StreamWriter) -> None:
+    def __init__(self, persistence: Member, writer: StreamWriter) -> None:
         self._persistence = persistence
         self._writer = writer
 

@@ -3,14 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Protocol, TypeVar
 
 from node.actors.ref import ActorRef
-from node.persistence.executor import PersistentExecutor
+from node.persistence.commits.transaction import Transaction
 from node.persistence.work import jobs, outbox
+from node.persistence.work.pending import PendingWork
 
 M = TypeVar("M")
 T = TypeVar("T")
+
+
+class WorkOwner(Protocol):
+    """The actor behind a handle. `PersistentExecutor` implements and documents it."""
+
+    transaction: Transaction | None
+
+    @property
+    def work(self) -> PendingWork: ...
+    def writable(self, what: str) -> Transaction: ...
 
 
 class Jobs:
@@ -22,7 +33,7 @@ class Jobs:
 
     __slots__ = ("_executor",)
 
-    def __init__(self, executor: PersistentExecutor) -> None:
+    def __init__(self, executor: WorkOwner) -> None:
         self._executor = executor
 
     def start(self, key: str, request: object) -> None:
@@ -54,7 +65,7 @@ class Outbox:
 
     __slots__ = ("_executor",)
 
-    def __init__(self, executor: PersistentExecutor) -> None:
+    def __init__(self, executor: WorkOwner) -> None:
         self._executor = executor
 
     def send(self, recipient: ActorRef[M], message: M) -> None:
@@ -79,7 +90,7 @@ class Handle(Generic[T]):
     """A property that gives way to an attribute of the same name, which an actor written for
     release 0.2 may have, also in a mixin."""
 
-    def __init__(self, build: Callable[[PersistentExecutor], T]) -> None:
+    def __init__(self, build: Callable[[WorkOwner], T]) -> None:
         self._build = build
 
     def __set_name__(self, owner: type, name: str) -> None:

@@ -23,8 +23,7 @@ from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalError
 from node.journal.store import Head, Range
 from node.persistence.commits.client import JournalClient
-from node.persistence.commits.stored_message import StoredMessage
-from node.persistence.commits.transaction import Transaction
+from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.work import payloads
 from node.serialization.domain_errors import DomainError

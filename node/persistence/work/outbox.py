@@ -16,7 +16,7 @@ import struct
 from collections import deque
 from dataclasses import dataclass
 from hashlib import blake2b
-from typing import Any
+from typing import Any, cast
 
 from node.actors.ask import LocalAsk
 from node.actors.posts import QUEUE_ID_BYTES, Post
@@ -361,10 +361,14 @@ class OutboxQueues:
         self.by_path = {}
 
 
+def queues_of(work: PendingWork) -> OutboxQueues | None:
+    """Return an actor's outbox, unless that is empty."""
+    return cast("OutboxQueues | None", work.queues)
+
+
 def _queues(work: PendingWork) -> OutboxQueues:
-    if work.queues is None:
-        work.queues = OutboxQueues(work)
-    return work.queues
+    queues = work.queues = queues_of(work) or OutboxQueues(work)
+    return queues
 
 
 def send(
@@ -393,7 +397,7 @@ def send(
 
 def pending(work: PendingWork, recipient: ActorRef[Any] | None) -> int:
     """Return the number of messages that wait for one recipient, or for any."""
-    queues = work.queues
+    queues = queues_of(work)
     if queues is None or recipient is None:
         return 0 if queues is None else queues.count
     queue = queues.by_path.get(_stable_path(work, recipient))
@@ -425,7 +429,7 @@ def _stable_path(work: PendingWork, recipient: ActorRef[Any]) -> str:
 
 
 def _check_limits(work: PendingWork, path: str, size: int) -> None:
-    queues = work.queues
+    queues = queues_of(work)
     if queues is None:
         return
     queue = queues.by_path.get(path)

@@ -11,22 +11,18 @@ import asyncio
 import functools
 import logging
 import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, ClassVar, NamedTuple
+from typing import ClassVar, NamedTuple, Protocol
 
 from lease.backoff import doubled_s
 from node.actors.cell import Cell
 from node.journal.store import DELAY_MAX_S, Kind, Name, Reminder
-from node.persistence.commits.stored_message import StoredMessage
-from node.persistence.commits.transaction import Transaction
-from node.persistence.work.attempts import Attempts, Counts
-
-if TYPE_CHECKING:
-    from node.persistence.commits.writer import StreamWriter
-    from node.persistence.service import Persistence
-    from node.persistence.work.inbox import Inbox
-    from node.persistence.work.outbox import OutboxQueues
+from node.persistence.commits.transaction import StoredMessage, Transaction
+from node.persistence.commits.writer import StreamWriter
+from node.persistence.work.attempts import Attempts, Counts, Member
+from node.persistence.work.inbox import Inbox
+from node.persistence.work.threads import JobThreads
 
 KEY_MAX = 256
 BACKOFF_S, BACKOFF_MAX_S = 1.0, 60.0
@@ -35,6 +31,25 @@ DELETE_AFTER_S = 0.25  # unless a commit that changes other rows comes sooner
 WATCH_S = 10.0
 _TIMER_MAX_S = 86_400.0  # a longer wait is made of several timers
 _NO_ROWS: Mapping[bytes, WorkItem] = {}
+
+
+class WorkHost(Member, Protocol):
+    """What the stored work of a member shares. `Persistence` implements and documents it."""
+
+    is_simulated: bool
+    numbers: Iterator[int]
+    threads: JobThreads
+    working: dict[PendingWork, None]
+
+    def rewind(self, type_name: str) -> None: ...
+
+
+class Queues(Protocol):
+    """The outbox of an instance. `OutboxQueues` implements and documents it."""
+
+    sending: int
+
+    def close(self) -> None: ...
 
 
 def encode_key(key: str, what: str = "reminder") -> bytes:
@@ -122,12 +137,12 @@ class PendingWork:
         "writer",
     )
 
-    def __init__(self, persistence: Persistence, name: Name, writer: StreamWriter) -> None:
+    def __init__(self, persistence: WorkHost, name: Name, writer: StreamWriter) -> None:
         self.persistence = persistence
         self.name = name
         self.writer = writer
         self.failures: dict[bytes, Failure] = {}
-        self.queues: OutboxQueues | None = None  # of the outbox, while it has entries
+        self.queues: Queues | None = None  # of the outbox, while it has entries
         self.inbox: Inbox | None = None  # from the instance's first post
         self._attempts = Attempts(persistence, writer)
         self._deleted: list[bytes] | None = None  # the keys that wait for a commit to delete them
@@ -149,7 +164,8 @@ class PendingWork:
     def get(self, key: bytes, transaction: Transaction | None) -> WorkItem | None:
         """Return the row under `key`, as it will be after the transaction."""
         if transaction is not None and transaction.work_changes and key in transaction.work_changes:
-            return transaction.work_changes[key]
+            changed: WorkItem | None = transaction.work_changes[key]
+            return changed
         return self.rows(prefix_of(key)).get(key)
 
     def after(self, prefix: bytes, transaction: Transaction | None) -> list[WorkItem]:
@@ -190,7 +206,7 @@ class PendingWork:
             for entry in rows.values():
                 _disarm(entry)
         if self.has_due(0.0):
-            self.persistence.poller.rewind(self.name.type_name)
+            self.persistence.rewind(self.name.type_name)
         self._rows = {}
         self._list()
 

@@ -15,17 +15,15 @@ import contextlib
 import functools
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from lease.backoff import doubled_s
+from node.actors.cell import Cell
 from node.journal.store import Due, Name
 from node.persistence.commits.client import JournalClient
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.jobs import longest_drain_s
-
-if TYPE_CHECKING:
-    from node.persistence.executor import PersistentExecutor
-    from node.persistence.work.pending import PendingWork
+from node.persistence.work.pending import PendingWork
 
 POLL_S = 1.0
 NEXT_PAGE_S = 0.1  # while a type has more due reminders than one page
@@ -34,6 +32,14 @@ HURRIED_S = 0.05  # from the opening of a shard until the next poll
 RESCAN_ROWS_PER_S, RESCAN_MAX_S = 100.0, 60.0
 OTHER_TYPES_PER_POLL = 20  # singletons and plain actors take turns
 WAKE_BACKOFF_S, WAKE_BACKOFF_MAX_S = 2.0, 60.0
+
+
+class Wakeable(Protocol):
+    """A running actor. `PersistentExecutor` implements and documents it."""
+
+    cell: Cell
+
+    def wake(self) -> None: ...
 
 
 @dataclass(slots=True)
@@ -61,7 +67,7 @@ class DuePoller:
         self,
         client: JournalClient,
         cluster: str,
-        executors: Mapping[Name, PersistentExecutor],
+        executors: Mapping[Name, Wakeable],
         working: Iterable[PendingWork],
     ) -> None:
         self.sources: dict[str, PolledType] = {}

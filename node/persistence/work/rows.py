@@ -10,7 +10,7 @@ from node.journal.store import Reminder
 from node.persistence.errors import RecoveryError
 from node.persistence.work import payloads
 from node.persistence.work.jobs import EndedEntry, JobEntry
-from node.persistence.work.outbox import OutboxEntry, RefusedEntry
+from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, prefix_of
 from node.persistence.work.reminders import ReminderEntry
 
@@ -76,7 +76,8 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
     failing: list[dict[str, Any]] = []
     for work in works:
         failed = [entry for key in work.failures if (entry := work.get(key, None))]
-        queues, now = {} if work.queues is None else work.queues.by_path, work.now()
+        outbox, now = queues_of(work), work.now()
+        queues = {} if outbox is None else outbox.by_path
         for prefix, (_, kind) in _CLASSES.items():
             rows = work.rows(prefix).values() if prefix else [e for e in failed if not e.PREFIX]
             total = totals[kind]

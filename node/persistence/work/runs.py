@@ -7,19 +7,16 @@ import inspect
 import math
 from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeVar, overload
+from typing import Any, Literal, NamedTuple, Protocol, TypeVar, overload
 
 from node.actors.ask import LocalAsk
 from node.actors.mailbox import Signal
 from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
-from node.persistence.commits.stored_message import StoredMessage
-from node.persistence.commits.transaction import Transaction
+from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import PersistError
+from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask
 from node.serialization.schema import ANSWERS, CHECKS
-
-if TYPE_CHECKING:
-    from node.persistence.work.jobs import JobEntry
 
 A = TypeVar("A")
 M = TypeVar("M")
@@ -113,6 +110,15 @@ def collect_jobs(cls: type) -> dict[type, Declared]:
     return found
 
 
+class RunningJob(Protocol):
+    """The job of a `Run`. `JobEntry` implements and documents it."""
+
+    work: PendingWork
+    run: Run | None
+
+    def progressed(self, transaction: Transaction) -> None: ...
+
+
 class Run:
     """One attempt of a job.
 
@@ -122,7 +128,7 @@ class Run:
 
     __slots__ = ("_blame", "_entry", "_is_blocking", "_outcome", "attempt", "key")
 
-    def __init__(self, entry: JobEntry, key: str, attempt: int, *, is_blocking: bool) -> None:
+    def __init__(self, entry: RunningJob, key: str, attempt: int, *, is_blocking: bool) -> None:
         self.key = key
         self.attempt = attempt
         self._entry = entry
