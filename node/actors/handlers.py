@@ -7,8 +7,6 @@ from node.serialization.definitions import nearest_base
 
 Handler = Callable[[Any, Any], Any]
 IS_DEFAULT = "__is_default__"  # marks `Actor.receive`, which handles nothing
-BUILT_IN: dict[type, Handler] = {}
-"""The handlers of tenure's own messages to any actor. They precede `receive` and `become`."""
 
 
 def collect_handlers(cls: type[Any]) -> dict[type, Handler]:
@@ -37,9 +35,8 @@ def handlers_of(cls: type[Any]) -> dict[type, Handler]:
 def find_handler(cls: type[Any], kind: type) -> Handler | None:
     """Find and cache the handler for `kind`: that of its nearest base, `receive` or None."""
     handlers = handlers_of(cls)
-    found = BUILT_IN.get(kind)
-    if found is None and (base := nearest_base(kind, handlers)) is not None:
-        found = handlers[base]
+    base = nearest_base(kind, handlers)
+    found = None if base is None else handlers[base]
     if found is None and not hasattr(cls.receive, IS_DEFAULT):
         found = cls.receive
     if found is not None:

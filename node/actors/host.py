@@ -12,6 +12,7 @@ from node.actors.carrier import Carrier, OutputGate
 from node.actors.events import Why
 from node.actors.mailbox import Bounds, Delivery
 from node.actors.outcomes import Outcomes, Repeat
+from node.actors.publishing import Publishing
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopReason, Supervision
 
@@ -24,6 +25,7 @@ class Host(Carrier[ActorRef[Any]], Protocol[C]):
     context: contextvars.Context
     wall_clock: Callable[[], float]
     outcomes: Outcomes
+    publishing: Publishing[C]
     turns: deque[Callable[[], None]]
     is_idle: bool
     looked_at: float

@@ -39,6 +39,7 @@ from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Bounds, Delivery, WhenFull, message_of
 from node.actors.meters import Meters
 from node.actors.outcomes import Outcomes, Repeat
+from node.actors.publishing import NoFeeds, Publishing
 from node.actors.ref import ActorRef
 from node.actors.routing import PathRouter, Persisting, Remoting
 from node.actors.spawning import Constructors, check_supervision, is_persistent
@@ -120,6 +121,7 @@ class Runtime:
         "outcomes",
         "output",
         "persistence",
+        "publishing",
         "remote",
         "rng",
         "self_id",
@@ -166,6 +168,7 @@ class Runtime:
         self.meters = Meters()
         self.tracer: Tracer | None = None
         self.feeds: Subscribing | None = None  # set in members and clients
+        self.publishing: Publishing[Cell] = NoFeeds()
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
         self.turns: deque[Callable[[], None]] = deque()  # the run queue

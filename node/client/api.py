@@ -19,7 +19,7 @@ from node.entities.declaration import EntityType, entity_type_name
 from node.environment.real import client_environment
 from node.feeds import topics
 from node.feeds.protocol import PREFIX as FEEDS
-from node.feeds.subscriber import Subscriber
+from node.feeds.subscriber.service import Subscriber
 from node.singletons.declaration import SingletonType, singleton_name
 
 M = TypeVar("M")

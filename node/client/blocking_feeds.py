@@ -12,8 +12,8 @@ from node.actors.ref import ActorRef
 from node.actors.subscribing import TIMEOUT_S, After, Readable
 from node.client.api import Client
 from node.errors import DeadActorError, WrongProcessError
-from node.feeds.reader import Reader
-from node.feeds.subscriber import check_arguments
+from node.feeds.subscriber.reader import Reader
+from node.feeds.subscriber.service import check_arguments
 from node.feeds.topics import FEED, publication
 
 T = TypeVar("T")

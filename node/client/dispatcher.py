@@ -39,7 +39,7 @@ from node.errors import (
 from node.feeds import topics
 from node.feeds.errors import FeedError
 from node.feeds.protocol import HOSTS
-from node.feeds.source import TOO_OLD
+from node.feeds.subscriber.shared import TOO_OLD
 from node.remote.codec import Kind, envelope_of
 from node.settings.model import nearest
 from node.transport.client_links import ClientSockets

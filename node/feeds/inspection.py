@@ -9,9 +9,9 @@ from __future__ import annotations
 from typing import Any
 
 from node.actors.runtime import Runtime
-from node.feeds.host import host_of
+from node.feeds.host.service import host_of
+from node.feeds.host.stored import StoredFeed, feed_names
 from node.feeds.protocol import Position
-from node.feeds.stored import StoredFeed, feed_names
 from node.journal.store import Head, Journal
 
 Row = dict[str, Any]
@@ -25,8 +25,8 @@ def served_feeds(runtime: Runtime, path: str) -> list[Row]:
     host = host_of(runtime, path)
     return [
         _row(each.name, each.position, each.names(), is_durable=each.stored is not None)
-        | {"processes": len(each.taps)}
-        for each in sorted(host.channels_at(path) if host else (), key=lambda each: each.name)
+        | {"processes": len(each.subscriptions)}
+        for each in sorted(host.feeds_at(path) if host else (), key=lambda each: each.name)
     ]
 
 

@@ -1,9 +1,9 @@
 """The messages between a subscribing process and a feed's host. All are plain asks and tells.
 
-`Attach` goes to the actor, wherever it runs, and gives the process a *tap* on one feed. All taps of
-a process on one member share a *link*. The process keeps one `Poll` per link waiting at that
-member, which replies when any tap has news. The next poll is thus the flow control and the sign of
-life. Pushed items only save a request: a process gets any that it lacks with `Read`.
+`Attach` goes to the actor, wherever it runs, and gives the process a subscription to one feed. All
+subscriptions of a process on one member share a *link*. The process keeps one `Poll` per link
+waiting at that member, which replies when any of them has news. The next poll is thus the flow
+control and the sign of life. Pushed items only save a request: `Read` gets any that are missing.
 
 Each item has the *stamp* of its writer and that of the item before it. One writer gives an offset
 only one item, so a subscriber that finds its last stamp has not passed into another history.
@@ -33,10 +33,10 @@ class Position(NamedTuple):
 
 
 class Update(NamedTuple):
-    """The news of the tap `number`, which has `version`. `records` end at `position.last`.
+    """The news of the subscription `number`, which has `version`. `records` end at `position.last`.
 
     A higher `serial` of one link is newer. `roster` has the names of a non-durable feed if they
-    have changed. A tap that `is_ended` must attach again.
+    have changed. A subscription that `is_ended` must attach again.
     """
 
     number: int
@@ -68,7 +68,7 @@ class Records(NamedTuple):
 
 @message("tenure.feed.attach")
 class Attach(Ask[Attached]):
-    """Create the tap `number` of `process`, or replace its names if `version` is the highest.
+    """Create the subscription `number` of `process`, or give it the names of a higher `version`.
 
     `roster` is the last one that the process got, under the stamp `stamp`.
     """
@@ -99,7 +99,7 @@ class Poll(Ask[list[Update] | None]):
 
 @message("tenure.feed.drop")
 class Drop:
-    """Remove a tap, unless it has attached with a higher version."""
+    """Remove a subscription, unless it has attached with a higher version."""
 
     process: int
     number: int

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from gossip.membership import Status
 from node.entities.entity import PREFIX as ENTITIES
-from node.feeds.host import FeedHost
+from node.feeds.host.service import FeedHost
 from node.singletons.proxy import PREFIX as SINGLETONS
 
 if TYPE_CHECKING:
@@ -158,8 +158,8 @@ def _feeds(system: ActorSystem) -> Iterable[Metric]:
     host = system.runtime.router(FeedHost.prefix, 0)
     if isinstance(host, FeedHost):
         text = "subscriptions that this member serves, one per process and feed"
-        yield _gauge("feed_subscriptions", text, host.outlet.tap_count)
-        sizes = {"kept": host.kept_bytes, "unsent": host.outlet.unsent_bytes}
+        yield _gauge("feed_subscriptions", text, host.budget.subscription_count)
+        sizes = {"kept": host.kept_bytes, "unsent": host.budget.unsent_bytes}
         yield _gauges("feed_bytes", "items in this member's memory", "state", sizes)
 
 

@@ -6,10 +6,10 @@ from collections.abc import Callable
 from typing import Any
 
 from node.feeds.feed import Publisher
-from node.feeds.pages import Page
 from node.feeds.protocol import Attached
-from node.feeds.reader import Reader
-from node.feeds.source import Source
+from node.feeds.subscriber.pages import DecodedPage
+from node.feeds.subscriber.reader import Reader
+from node.feeds.subscriber.shared import SharedSubscription
 
 Patches = list[tuple[object, str, Any]]
 
@@ -19,8 +19,8 @@ def _push_before_commit() -> Patches:
 
     def and_push(self: Publisher[Any], body: bytes) -> None:
         store(self, body)
-        if self._batch is not None and (channel := self._channel):
-            channel.advance(self._position, self._batch[1][-1:])
+        if self._batch is not None and (hosted := self._hosted):
+            hosted.advance(self._position, self._batch[1][-1:])
 
     return [(Publisher, "_store", and_push), (Publisher, "_confirm", _confirm_silently)]
 
@@ -30,26 +30,26 @@ def _confirm_silently(self: Publisher[Any], position: Any, _batch: object) -> No
 
 
 def _resume_at(choose: Callable[[Reader[Any], int], int]) -> Patches:
-    attached = Source._attached
+    attached = SharedSubscription._attached
 
-    def and_move(self: Source, reply: Attached) -> None:
-        is_resumed = self.uplink is None
+    def and_move(self: SharedSubscription, reply: Attached) -> None:
+        is_resumed = self.link is None
         attached(self, reply)
         for reader in self.readers if is_resumed else ():
             if isinstance(reader, Reader) and reader._stamp is not None and not reader._left:
                 reader._offset, reader._stamp = choose(reader, self.position.last), None
 
-    return [(Source, "_attached", and_move)]
+    return [(SharedSubscription, "_attached", and_move)]
 
 
 def _reverse_pages() -> Patches:
-    build = Page.__init__
+    build = DecodedPage.__init__
 
-    def reversed_page(self: Page, *args: Any) -> None:
+    def reversed_page(self: DecodedPage, *args: Any) -> None:
         build(self, *args)
         self.items.reverse()
 
-    return [(Page, "__init__", reversed_page)]
+    return [(DecodedPage, "__init__", reversed_page)]
 
 
 SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
@@ -71,6 +71,6 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     ),
     "no-resumption": (
         "with feeds: a subscription that has lost its host does not look for the next",
-        lambda: [(Source, "detached", lambda *_args, **_options: None)],
+        lambda: [(SharedSubscription, "detached", lambda *_args, **_options: None)],
     ),
 }

@@ -41,8 +41,9 @@ from node.entities.api import Sharding
 from node.entities.router import Effect as RegionEffect
 from node.entities.router import Regions
 from node.environment.interface import Environment
-from node.feeds.host import FeedHost
-from node.feeds.subscriber import Subscriber
+from node.feeds.host.hook import FeedHook
+from node.feeds.host.service import FeedHost
+from node.feeds.subscriber.service import Subscriber
 from node.leases.arbiter import LeaseArbiter
 from node.leases.registry import Leases
 from node.leases.store_names import same_store
@@ -133,6 +134,7 @@ def build_runtime(
     runtime.windows.size = settings.send_window_bytes
     if settings.keep_expired_asks:
         runtime.sweeper.late_part = math.inf
+    runtime.publishing = FeedHook(runtime)
     return runtime
 
 

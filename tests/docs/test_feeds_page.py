@@ -46,7 +46,7 @@ def test_the_moderator_and_the_topic_get_their_items() -> None:
         room.say("x", "y")
         world.run_until(lambda: seen == ["x", "y"])
         world.stop(moderator, node="b")
-        world.run_until(lambda: not world.system("b").runtime.feeds.sources)
+        world.run_until(lambda: not world.system("b").runtime.feeds.subscriptions)
         announcement = load(PAGE, "topic").announce(room.clients["web"])
         assert world.run(announcement, node="web") == "the doors are open"
 

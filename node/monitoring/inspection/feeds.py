@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from node.errors import MessageError
 from node.feeds import inspection
 from node.feeds.feed import Feed
+from node.feeds.host.stored import stored_feed
 from node.feeds.items import STAMPS
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES, Json
@@ -42,7 +43,9 @@ async def stored_feeds(
         del row["names"]  # they may have left since
         found[row["name"]], feed, last = row, declared.get(row["name"]), row["last"]
         if is_private and feed is not None and row["first"] <= last:
-            page = await feed.stored.read(journal.values, head, last - 1, last, DECODED_BYTES_MAX)
+            page = await stored_feed(feed.name).read(
+                journal.values, head, last - 1, last, DECODED_BYTES_MAX
+            )
             for record in page.records:
                 row["data"] = preview(_item(feed, record[STAMPS.size :]), MESSAGE_BYTES)
     return found

@@ -163,8 +163,7 @@ async def _replay(
 
 async def _claim(client: JournalClient, name: Name, actor: Any) -> Head:
     head = await client.claim(name)
-    if recover_feeds := getattr(actor, "_tenure_recover_feeds", None):  # see `node.feeds.feed`
-        await recover_feeds(client, head)
+    await client.runtime.publishing.recover(actor.context._cell, head)
     return head
 
 

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from node.feeds.requests import STALLED_S, Lane, Requests
+from node.feeds.subscriber.requests import STALLED_S, Lane, Requests
 from tests.node.feeds.rooms import chat
 
 LIMIT, JOBS = 8, 80

@@ -21,8 +21,11 @@ from node import (
     message,
     on,
 )
-from node.feeds import channel, feed, host, pages, subscriber
+from node.feeds.host import hosted_feed, publisher
+from node.feeds.host import service as host
 from node.feeds.protocol import Attach
+from node.feeds.subscriber import pages
+from node.feeds.subscriber import service as subscriber
 from node.management.metrics import exposition
 from node.serialization import messages
 from node.testkit import World
@@ -101,9 +104,9 @@ def test_wrong_declarations_and_arguments_are_refused() -> None:
 
 
 def test_each_limit_refuses_only_the_subscription_beyond_it(monkeypatch) -> None:
-    monkeypatch.setattr(feed, "NAMES_MAX", 1)
-    monkeypatch.setattr(host, "TAPS_MAX", 2)
-    monkeypatch.setattr(subscriber, "SOURCES_MAX", 1)
+    monkeypatch.setattr(publisher, "NAMES_MAX", 1)
+    monkeypatch.setattr(host, "SUBSCRIPTIONS_MAX", 2)
+    monkeypatch.setattr(subscriber, "FEEDS_MAX", 1)
     with chat() as room:
         accepted = [room.listen(name="ann"), room.listen("a", name="ann")]
         refused = {
@@ -123,7 +126,7 @@ def test_each_limit_refuses_only_the_subscription_beyond_it(monkeypatch) -> None
 
 def test_a_subscriber_reads_again_what_no_buffer_could_hold(monkeypatch) -> None:
     monkeypatch.setattr(pages, "CACHE_BYTES_MAX", 50_000)
-    monkeypatch.setattr(channel, "KEPT_BYTES_MAX", 100_000)
+    monkeypatch.setattr(hosted_feed, "KEPT_BYTES_MAX", 100_000)
     with chat(settings=Settings(frame_bytes_max=1 << 18)) as room:
         world, texts = room.world, [letter * 30_000 for letter in "abcdefgh"]
         listeners = [room.listen(), room.listen("a")]

@@ -1,4 +1,4 @@
-"""One task's subscription: a cursor on the pages of its process's `Source`."""
+"""One task's subscription: a cursor on the pages of its process's `SharedSubscription`."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from node.actors.subscribing import After
 from node.errors import MessageError, TenureError
 from node.feeds.errors import FeedError, FeedGapError, FeedTimeoutError
 from node.feeds.events import Reset
-from node.feeds.pages import Decode, Page, find
 from node.feeds.protocol import Position
-from node.feeds.source import Source
+from node.feeds.subscriber.pages import Decode, DecodedPage, find
+from node.feeds.subscriber.shared import SharedSubscription
 
 T = TypeVar("T")
 
@@ -26,7 +26,7 @@ _DIVERGED = "the journal has lost or erased items that this subscriber has recei
 
 
 class Reader(Generic[T]):
-    """Implements `Subscription`. `join` adds it to its source, and returns that.
+    """Implements `Subscription`. `join` adds it to its `SharedSubscription`, and returns that.
 
     `_offset` and `_stamp` are those of the last of `_items`, of which `_left` are unread.
     """
@@ -44,7 +44,7 @@ class Reader(Generic[T]):
         "_left",
         "_offset",
         "_runtime",
-        "_source",
+        "_shared",
         "_stamp",
         "_timeout_s",
         "_waiter",
@@ -54,7 +54,7 @@ class Reader(Generic[T]):
     def __init__(
         self,
         runtime: Runtime,
-        join: Callable[[Reader[Any]], Source],
+        join: Callable[[Reader[Any]], SharedSubscription],
         decode: Decode,
         after: After,
         name: str | None,
@@ -62,14 +62,14 @@ class Reader(Generic[T]):
     ) -> None:
         self.name, self._decode = name, decode
         self._runtime, self._after, self._timeout_s = runtime, after, timeout_s
-        self._join: Callable[[Reader[Any]], Source] | None = join
-        self._source: Source | None = None
+        self._join: Callable[[Reader[Any]], SharedSubscription] | None = join
+        self._shared: SharedSubscription | None = None
         self._authority: Authority | None = None
         self._items: list[tuple[int, Any]] = []
         self._left = self._offset = 0
         self._stamp: int | None = None  # unknown before the first item, if it began in the middle
         self._floats_until = 0  # without an offset, it may skip the items up to this one
-        self._waiter: asyncio.Future[Page | None] | None = None
+        self._waiter: asyncio.Future[DecodedPage | None] | None = None
         self._error: TenureError | None = None
         self._is_begun = self._has_errors = False
 
@@ -86,13 +86,13 @@ class Reader(Generic[T]):
             raise RuntimeError("a subscription is opened once; call subscribe again")
         output, cell = self._runtime.check_thread(), GATED_CELL.get()
         self._authority = None if cell is None else cell.authority
-        source = self._source = join(self)
+        shared = self._shared = join(self)
         try:
             if output is not None:
-                output.before_await(self._runtime.ref_at(None, source.path))
+                output.before_await(self._runtime.ref_at(None, shared.path))
             deadline = self._runtime.clock() + self._timeout_s
             while not self._is_begun and self._error is None:
-                await self._wait(source, deadline)
+                await self._wait(shared, deadline)
             if self._error is not None:
                 raise self._error
         except BaseException:
@@ -110,39 +110,39 @@ class Reader(Generic[T]):
 
     def close(self) -> None:
         """End the iteration. Idempotent."""
-        source, self._source = self._source, None
+        shared, self._shared = self._shared, None
         self._offset, self._left, self._items = self.offset, 0, []
-        if source is not None:
-            source.remove(self)
+        if shared is not None:
+            shared.remove(self)
             self.wake(None)
 
-    # For the source
+    # For the shared subscription
 
     def begin(self, position: Position) -> None:
         """Choose the starting point."""
-        assert self._source is not None
-        after, (first, last, stamp), source = self._after, position, self._source
+        assert self._shared is not None
+        after, (first, last, stamp), shared = self._after, position, self._shared
         self._is_begun = True
         self._offset = first - 1 if after is None else last if after == "end" else after
         self._floats_until = last if after is None else 0
         is_kept = first - 1 <= self._offset <= last
-        if not source.is_durable:
+        if not shared.is_durable:
             self._stamp = stamp if is_kept else 0  # no feed has this stamp, so `Reset` follows
         elif self._offset == last:
             self._stamp = stamp
         elif not is_kept:
-            self._error = self._gap(source, position)
+            self._error = self._gap(shared, position)
         self.wake(None)
 
     def fail(self, error: TenureError) -> None:
         """End it with an error, which follows the items that it has in hand."""
         self._error = error
-        source, self._source = self._source, None
-        if source is not None:
-            source.remove(self)
+        shared, self._shared = self._shared, None
+        if shared is not None:
+            shared.remove(self)
         self.wake(None)
 
-    def wake(self, page: Page | None) -> None:
+    def wake(self, page: DecodedPage | None) -> None:
         """Resume a waiting task. It gets a new `page` even if the feed no longer keeps that."""
         waiter = self._waiter
         if waiter is not None and not waiter.done():
@@ -162,7 +162,7 @@ class Reader(Generic[T]):
         self._left = left - 1
         entry = self._items[-left]
         if self._has_errors and isinstance(entry[1], MessageError):
-            raise MessageError(f"cannot read item {entry[0]} of {self._source}: {entry[1]}")
+            raise MessageError(f"cannot read item {entry[0]} of {self._shared}: {entry[1]}")
         return entry
 
     def take_rest(self) -> list[tuple[int, T]]:
@@ -175,29 +175,29 @@ class Reader(Generic[T]):
     async def _refill(self) -> None:
         deadline, page = math.inf, None
         while True:
-            source = self._source
+            shared = self._shared
             if self._error is not None:
                 raise self._error
-            if source is None:
+            if shared is None:
                 raise RuntimeError(_NOT_OPEN) if self._join else StopAsyncIteration
-            if (page is not None and self._enter(source, page)) or self._look(source):
+            if (page is not None and self._enter(shared, page)) or self._look(shared):
                 return
             self._items = []  # an idle reader holds no page
-            if source.uplink is not None and self._offset == source.position.last:
+            if shared.link is not None and self._offset == shared.position.last:
                 deadline = math.inf
             elif deadline == math.inf:
                 deadline = self._runtime.clock() + self._timeout_s
-            page = await self._wait(source, deadline)
+            page = await self._wait(shared, deadline)
 
-    def _enter(self, source: Source, page: Page) -> bool:
+    def _enter(self, shared: SharedSubscription, page: DecodedPage) -> bool:
         """Take the next items from a page, if it has them."""
         if page.failure and page.after == self._offset:
-            raise FeedError(f"cannot read {source}: {page.failure}")
+            raise FeedError(f"cannot read {shared}: {page.failure}")
         if not page.after <= self._offset < page.end:
             return False
         if self._stamp is not None and self._stamp != page.stamps[self._offset - page.after]:
-            if source.is_durable:
-                raise self._gap(source, source.position, _DIVERGED)
+            if shared.is_durable:
+                raise self._gap(shared, shared.position, _DIVERGED)
             return False
         page = page.read_by(self._decode)
         self._items, self._left = page.items, page.end - self._offset
@@ -205,39 +205,39 @@ class Reader(Generic[T]):
         self._floats_until = 0
         return True
 
-    def _look(self, source: Source) -> bool:
+    def _look(self, shared: SharedSubscription) -> bool:
         """Take the next items from the cache, or else have them fetched, or return False."""
-        first, last, stamp = position = source.position
-        if not source.is_durable and self._stamp != stamp:
-            page = source.shelf.get(self._offset)
-            if page is None or not self._enter(source, page):
+        first, last, stamp = position = shared.position
+        if not shared.is_durable and self._stamp != stamp:
+            page = shared.shelf.get(self._offset)
+            if page is None or not self._enter(shared, page):
                 self._offset, self._stamp, self._floats_until = first - 1, stamp, last
                 self._items, self._left = [(first - 1, Reset())], 1
             return True
         if self._offset < first - 1 <= self._floats_until:
-            self._offset, self._stamp = first - 1, None if source.is_durable else stamp
+            self._offset, self._stamp = first - 1, None if shared.is_durable else stamp
         if self._offset == last and self._stamp in (stamp, None):
             return False
         if self._offset >= last:
-            raise self._gap(source, position, _DIVERGED)
+            raise self._gap(shared, position, _DIVERGED)
         if self._offset < first - 1:
-            raise self._gap(source, position)
-        page = find(source.shelf, self._offset)
-        if page is not None and self._enter(source, page):
+            raise self._gap(shared, position)
+        page = find(shared.shelf, self._offset)
+        if page is not None and self._enter(shared, page):
             return True
-        source.read(self._offset)
+        shared.read(self._offset)
         return False
 
-    async def _wait(self, source: Source, deadline: float) -> Page | None:
+    async def _wait(self, shared: SharedSubscription, deadline: float) -> DecodedPage | None:
         runtime, timer = self._runtime, None
         if self._waiter is not None:
             raise RuntimeError("another task is reading this subscription; give each its own")
         if deadline != math.inf:
             if (left_s := deadline - runtime.clock()) <= 0:
-                why = source.trouble or "its actor has not replied"
-                raise FeedTimeoutError(f"no host for {source} within {self._timeout_s:g} s: {why}")
+                why = shared.trouble or "its actor has not replied"
+                raise FeedTimeoutError(f"no host for {shared} within {self._timeout_s:g} s: {why}")
             timer = runtime.loop.call_later(max(left_s, 0.001), self.wake, None)
-        waiter: asyncio.Future[Page | None] = runtime.loop.create_future()
+        waiter: asyncio.Future[DecodedPage | None] = runtime.loop.create_future()
         self._waiter = waiter
         try:
             return await waiter
@@ -246,14 +246,14 @@ class Reader(Generic[T]):
             if timer is not None:
                 timer.cancel()
 
-    def _gap(self, source: Source, position: Position, why: str = "") -> FeedGapError:
+    def _gap(self, shared: SharedSubscription, position: Position, why: str = "") -> FeedGapError:
         first, last, _ = position
         if not why:
             why = "the items after it were deleted"
             why = "it is beyond the end" if self._offset > last else why
         kept = f"items {first} to {last}" if first <= last else f"no item, and ends at {last}"
         error = FeedGapError(
-            f"{source} cannot continue after offset {self._offset}: {why}. It keeps {kept}; "
+            f"{shared} cannot continue after offset {self._offset}: {why}. It keeps {kept}; "
             f"subscribe again with after=None or after='end'"
         )
         error.first, error.last = first, last

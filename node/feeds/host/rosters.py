@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable
 
 from gossip.membership import MembershipView, Status
 from node.actors.runtime import Runtime
-from node.feeds.channel import Channel
+from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.items import OVERHEAD_BYTES
 from node.feeds.protocol import Rosters, host_path
 
@@ -28,13 +28,13 @@ class RosterExchange:
         self._rosters: dict[tuple[str, str], list[str]] = {}
         self._context = runtime.context.copy()
 
-    def send(self, channels: Iterable[Channel]) -> None:
-        """Send the rosters of channels that are about to close."""
+    def send(self, closing: Iterable[HostedFeed]) -> None:
+        """Send the rosters of feeds that are about to close."""
         feeds, size = [], 0
-        for channel in channels:
-            if names := sorted(channel.roster):
-                feeds.append((channel.path, channel.name, names))
-                size += len("    ".join([channel.path, channel.name, *names]).encode())
+        for hosted in closing:
+            if names := sorted(hosted.roster):
+                feeds.append((hosted.path, hosted.name, names))
+                size += len("    ".join([hosted.path, hosted.name, *names]).encode())
                 size += OVERHEAD_BYTES
             if size >= self._page_bytes:
                 self._broadcast(Rosters(feeds))

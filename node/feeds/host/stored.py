@@ -7,6 +7,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
@@ -95,6 +96,9 @@ class StoredFeed:
         first = _offset(rows[0][0]) if rows else until + 1
         run = (data for at, (key, data) in enumerate(rows, first) if _offset(key) == at)
         return Records(first - 1, within(run, limit_bytes))
+
+
+stored_feed = functools.lru_cache(maxsize=1024)(StoredFeed)  # the actors of a class share it
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,10 +18,10 @@ from node.errors import (
     UnknownTypeError,
 )
 from node.feeds.errors import FeedError
-from node.feeds.pages import Cache, Page, Shelf
 from node.feeds.protocol import Attach, Attached, Position, Read, Records, Update
-from node.feeds.requests import Lane, Requests
-from node.feeds.uplink import Uplink
+from node.feeds.subscriber.links import HostLink
+from node.feeds.subscriber.pages import Cache, DecodedPage, Shelf
+from node.feeds.subscriber.requests import Lane, Requests
 
 RETRY_S, RETRY_MAX_S = 0.01, 0.5
 REREAD_S = 0.1
@@ -29,17 +29,17 @@ TOO_OLD = "its host or the connected member runs a release without feeds; upgrad
 
 
 class Reading(Protocol):
-    """One task's subscription; `node.feeds.reader` implements and documents it."""
+    """One task's subscription; `node.feeds.subscriber.reader` implements and documents it."""
 
     name: str | None
 
     def begin(self, position: Position) -> None: ...
     def fail(self, error: TenureError) -> None: ...
-    def wake(self, page: Page | None) -> None: ...
+    def wake(self, page: DecodedPage | None) -> None: ...
 
 
-class Owner(Protocol):
-    """The subscriptions of a process; `node.feeds.subscriber` implements and documents it."""
+class SubscriptionOwner(Protocol):
+    """`node.feeds.subscriber.service` implements and documents it."""
 
     process: int
     requests: Requests
@@ -47,22 +47,32 @@ class Owner(Protocol):
     reads: Lane
     cache: Cache
 
-    def uplink(self, host: int, token: int) -> Uplink: ...
-    def source_ended(self, source: Source) -> None: ...
+    def link(self, host: int, token: int) -> HostLink: ...
+    def subscription_ended(self, shared: SharedSubscription) -> None: ...
 
 
-class Source:
-    """`uplink` is None while it has no host, and `trouble` is the latest reason."""
+class SharedSubscription:
+    """`link` is None while it has no host, and `trouble` is the latest reason.
+
+    `_version` numbers its requests, so that the host applies only the newest names. `_serial` is
+    that of the host's newest update, since an attach's reply and a poll's can overtake each other.
+    `position.stamp` identifies the writer of the last item.
+    """
 
     def __init__(
-        self, owner: Owner, number: int, path: str, feed: str, decode: Callable[[bytes], Any]
+        self,
+        owner: SubscriptionOwner,
+        number: int,
+        path: str,
+        feed: str,
+        decode: Callable[[bytes], Any],
     ) -> None:
         self.number, self.path, self.feed, self.decode = number, path, feed, decode
         self.readers: dict[Reading, None] = {}
         self.shelf = Shelf()
         self.position = Position()
         self.is_durable = True
-        self.uplink: Uplink | None = None
+        self.link: HostLink | None = None
         self.trouble = ""
         self._owner = owner
         self._opening: dict[Reading, int] = {}  # with the version whose reply each waits for
@@ -84,13 +94,13 @@ class Source:
         del self.readers[reader]
         self._opening.pop(reader, None)
         if not self.readers:
-            self._leave_uplink()
+            self._leave_link()
             self._owner.cache.clear(self.shelf)
-            self._owner.source_ended(self)
+            self._owner.subscription_ended(self)
         elif reader.name is not None:
             self._attach_soon()
 
-    def _wake(self, page: Page | None) -> None:
+    def _wake(self, page: DecodedPage | None) -> None:
         for reader in self.readers:
             reader.wake(page)
 
@@ -109,7 +119,7 @@ class Source:
             return
         self._version, self._is_stale = self._version + 1, False
         names = sorted({each.name for each in self.readers if each.name is not None})
-        roster = self._roster if self.uplink is None else []
+        roster = self._roster if self.link is None else []
         request = Attach(
             self.feed, owner.process, self.number, self._version, names, roster, self.position.stamp
         )
@@ -121,13 +131,13 @@ class Source:
             self._attach_failed(FeedError(reply.refusal))
             return
         self._owner.attaches.done()
-        uplink = self._owner.uplink(reply.host, reply.token)
+        link = self._owner.link(reply.host, reply.token)
         if not self.readers:
-            uplink.drop(self.number, self._version)
+            link.drop(self.number, self._version)
             return
-        if uplink is not self.uplink:
-            self._leave_uplink(self._version - 1)
-            self.uplink, self._serial, uplink.sources[self] = uplink, 0, None
+        if link is not self.link:
+            self._leave_link(self._version - 1)
+            self.link, self._serial, link.subscriptions[self] = link, 0, None
         self.is_durable, self.trouble, self._failures = reply.is_durable, "", 0
         self._apply(reply.update)
         for reader in self._answered():
@@ -156,17 +166,17 @@ class Source:
         self._failures += 1
         self._owner.requests.later(delay_s, self._owner.attaches.add, self._attach)
 
-    def _leave_uplink(self, version: int | None = None) -> None:
-        uplink, self.uplink = self.uplink, None
-        if uplink is not None:
-            del uplink.sources[self]
-            uplink.drop(self.number, self._version if version is None else version)
+    def _leave_link(self, version: int | None = None) -> None:
+        link, self.link = self.link, None
+        if link is not None:
+            del link.subscriptions[self]
+            link.drop(self.number, self._version if version is None else version)
 
     def detached(self, why: str, *, is_expired: bool = False) -> None:
         """Look for the feed again. If the link `is_expired`, its names have been reported gone."""
-        assert self.uplink is not None
-        del self.uplink.sources[self]
-        self.uplink, self.trouble = None, why
+        assert self.link is not None
+        del self.link.subscriptions[self]
+        self.link, self.trouble = None, why
         if is_expired:
             self._roster = []
         self._owner.requests.runtime.count("feeds: resumptions")
@@ -175,20 +185,20 @@ class Source:
 
     # Items
 
-    def updated(self, uplink: Uplink, update: Update) -> None:
+    def updated(self, link: HostLink, update: Update) -> None:
         """Take the news of a poll."""
-        if uplink is self.uplink:
+        if link is self.link:
             self._apply(update)
         elif self._is_attaching and not update.is_ended:
-            self._is_stale = True  # it may have overtaken the reply that names this uplink
+            self._is_stale = True  # it may have overtaken the reply that names this link
         else:
             self._is_stale |= self._is_attaching
-            uplink.drop(self.number, update.version)
+            link.drop(self.number, update.version)
 
     def _apply(self, update: Update) -> None:
         cache, shelf, position, page = self._owner.cache, self.shelf, update.position, None
         if update.records:
-            page = Page(position.last - len(update.records), update.records, self.decode)
+            page = DecodedPage(position.last - len(update.records), update.records, self.decode)
         if update.serial > self._serial:
             stamp, former = page.stamps[0] if page else position.stamp, self.position
             if self.is_durable and stamp != former.stamp:
@@ -201,11 +211,11 @@ class Source:
         if page is not None:
             cache.add(shelf, page)
         self._wake(page)
-        if update.is_ended and self.uplink is not None:
-            self.uplink.drop(self.number, update.version)
+        if update.is_ended and self.link is not None:
+            self.link.drop(self.number, update.version)
             self.detached("the feed has moved")
 
-    def _is_trimmed(self, page: Page) -> bool:
+    def _is_trimmed(self, page: DecodedPage) -> bool:
         """The items of a former host stay until its successor has some, for a busy reader."""
         first, last, stamp = self.position
         if self.is_durable or page.stamps[0] == stamp:
@@ -214,12 +224,12 @@ class Source:
 
     def read(self, after: int) -> None:
         """Fetch the page after an offset, and wake the readers."""
-        if after not in self._reading and self.uplink is not None:
+        if after not in self._reading and self.link is not None:
             self._reading.add(after)
             self._owner.reads.add(functools.partial(self._read, after))
 
     def _read(self, after: int) -> None:
-        owner, uplink, until = self._owner, self.uplink, self.position.last
+        owner, link, until = self._owner, self.link, self.position.last
 
         def retry() -> None:
             self._reading.discard(after)
@@ -233,20 +243,20 @@ class Source:
         def replied(reply: Records) -> None:
             owner.reads.done()
             self._reading.discard(after)
-            self._wake(self._page_of(after, reply) if uplink is self.uplink else None)
+            self._wake(self._page_of(after, reply) if link is self.link else None)
 
-        if uplink is None:
+        if link is None:
             owner.reads.done()
             retry()
         else:
             request = Read(owner.process, self.number, after, until)
-            owner.requests.ask(uplink.ref, request, replied, failed)
+            owner.requests.ask(link.ref, request, replied, failed)
 
-    def _page_of(self, after: int, reply: Records) -> Page:
+    def _page_of(self, after: int, reply: Records) -> DecodedPage:
         first, last, stamp = self.position
         if reply.after > after:  # the items in between have been deleted
             self.position = Position(max(first, min(reply.after, last) + 1), last, stamp)
-        page = Page(reply.after, reply.records, self.decode)
+        page = DecodedPage(reply.after, reply.records, self.decode)
         page.failure = reply.error
         if page.items:
             self._owner.cache.add(self.shelf, page)

@@ -14,7 +14,7 @@ CACHE_BYTES_MAX = 32 << 20
 Decode = Callable[[bytes], Any]
 
 
-class Page:
+class DecodedPage:
     """The consecutive items with `after < offset <= end`, as `(offset, item)`.
 
     `stamps[i]` is the stamp of the offset `after + i`. An item that cannot be decoded is its
@@ -41,7 +41,7 @@ class Page:
         self.has_errors, self.failure = False, ""
         self._decode = decode
         self._records: list[bytes] | None = None  # kept if an item depends on `decode`
-        self._others: dict[Decode, Page] = {}
+        self._others: dict[Decode, DecodedPage] = {}
         for offset, record in enumerate(records, after + 1):
             self.stamps.append(STAMPS.unpack_from(record)[0])
             if record.startswith(UNNAMED, STAMPS.size):
@@ -52,16 +52,16 @@ class Page:
                 item, self.has_errors = error.with_traceback(None), True
             self.items.append((offset, item))
 
-    def read_by(self, decode: Decode) -> Page:
+    def read_by(self, decode: Decode) -> DecodedPage:
         """Return it for one reader. A value that is not a message takes that reader's type."""
         if self._records is None or decode == self._decode:
             return self
         if decode not in self._others:
-            self._others[decode] = Page(self.after, self._records, decode)
+            self._others[decode] = DecodedPage(self.after, self._records, decode)
         return self._others[decode]
 
 
-Shelf = OrderedDict[int, Page]
+Shelf = OrderedDict[int, DecodedPage]
 """The cached pages of one feed, by `after`."""
 
 
@@ -70,9 +70,9 @@ class Cache:
 
     def __init__(self) -> None:
         self.size = 0
-        self._pages: OrderedDict[Page, Shelf] = OrderedDict()
+        self._pages: OrderedDict[DecodedPage, Shelf] = OrderedDict()
 
-    def add(self, shelf: Shelf, page: Page) -> None:
+    def add(self, shelf: Shelf, page: DecodedPage) -> None:
         """Add a page."""
         if former := shelf.get(page.after):
             self.remove(former)
@@ -81,7 +81,7 @@ class Cache:
         while self.size > CACHE_BYTES_MAX:
             self.remove(next(iter(self._pages)))
 
-    def remove(self, page: Page) -> None:
+    def remove(self, page: DecodedPage) -> None:
         """Remove a page."""
         del self._pages.pop(page)[page.after]
         self.size -= page.size
@@ -92,7 +92,7 @@ class Cache:
             self.remove(page)
 
 
-def find(shelf: Shelf, offset: int) -> Page | None:
+def find(shelf: Shelf, offset: int) -> DecodedPage | None:
     """Return a page that has the item after `offset`."""
     return shelf.get(offset) or next(
         (page for page in reversed(shelf.values()) if page.after <= offset < page.end), None

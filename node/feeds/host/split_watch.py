@@ -15,10 +15,10 @@ from typing import Any
 from gossip.events import ReachabilityChanged
 from gossip.membership import MembershipView
 from node.actors.runtime import Runtime
-from node.feeds.channel import Channel
+from node.feeds.host.hosted_feed import HostedFeed
+from node.feeds.host.stored import Storage
 from node.feeds.items import STAMPS
 from node.feeds.protocol import Position
-from node.feeds.stored import Storage
 from node.journal.errors import JournalError
 
 EVERY_S = 3.0
@@ -28,15 +28,15 @@ FEEDS_TOGETHER = 500
 
 
 class SplitWatch:
-    """Advances the `channels` that are behind the journal."""
+    """Advances the `feeds` that are behind the journal."""
 
     def __init__(
         self,
         runtime: Runtime,
         view: Callable[[], MembershipView | None],
-        channels: Mapping[Any, Channel],
+        feeds: Mapping[Any, HostedFeed],
     ) -> None:
-        self._runtime, self._view, self._channels = runtime, view, channels
+        self._runtime, self._view, self._feeds = runtime, view, feeds
         self._until = self._read_at = -math.inf
         self._ticked_at = math.inf
         self._task: asyncio.Task[None] | None = None
@@ -57,17 +57,17 @@ class SplitWatch:
             self._read_at, self._task = now, runtime.loop.create_task(self._read())
 
     async def _read(self) -> None:
-        tapped = [each for each in self._channels.values() if each.taps]
-        feeds = [(each, found) for each in tapped if (found := await _located(each))]
+        subscribed = [each for each in self._feeds.values() if each.subscriptions]
+        feeds = [(each, found) for each in subscribed if (found := await _located(each))]
         for start in range(0, len(feeds), FEEDS_TOGETHER):
             part = feeds[start : start + FEEDS_TOGETHER]
             ends = await part[0][1].values([each.feed.counter(each.head) for _, each in part])
-            for (channel, stored), rows in zip(part, ends, strict=True):
-                if isinstance(rows, list) and rows and channel.stored is stored:
+            for (hosted, stored), rows in zip(part, ends, strict=True):
+                if isinstance(rows, list) and rows and hosted.stored is stored:
                     last, stamp = STAMPS.unpack(rows[0][1])
-                    if last > channel.position.last:
-                        position = Position(channel.position.first, last, stamp)
-                        channel.advance(stored.kept(position), [])
+                    if last > hosted.position.last:
+                        position = Position(hosted.position.first, last, stamp)
+                        hosted.advance(stored.kept(position), [])
 
     def close(self) -> None:
         """Stop reading."""
@@ -75,16 +75,16 @@ class SplitWatch:
             self._task.cancel()
 
 
-async def _located(channel: Channel) -> Storage | None:
+async def _located(hosted: HostedFeed) -> Storage | None:
     """A stream without a commit is removed when its actor stops, and returns under another id."""
-    stored = channel.stored
-    if stored is None or stored.head.version or channel.position.last:
+    stored = hosted.stored
+    if stored is None or stored.head.version or hosted.position.last:
         return stored
     try:
         head = await stored.client.journal.head(stored.head.name)
     except JournalError:
         return None
-    if head is None or not head.version or channel.stored is not stored:
+    if head is None or not head.version or hosted.stored is not stored:
         return None
-    channel.stored = dataclasses.replace(stored, head=head)
-    return channel.stored
+    hosted.stored = dataclasses.replace(stored, head=head)
+    return hosted.stored

@@ -6,42 +6,42 @@ from typing import Protocol
 
 from node.errors import HostLostError, TenureError
 from node.feeds.protocol import Drop, Poll, Update, host_path
-from node.feeds.requests import Requests
+from node.feeds.subscriber.requests import Requests
 
 REFUSED_S = 0.05
 
 
-class Tapping(Protocol):
-    """A process's subscription to one feed; `node.feeds.source` implements and documents it."""
+class Linked(Protocol):
+    """`node.feeds.subscriber.shared` implements and documents it."""
 
     def detached(self, why: str, *, is_expired: bool = False) -> None: ...
 
 
-class Owner(Protocol):
-    """The subscriptions of a process; `node.feeds.subscriber` implements and documents it."""
+class LinkOwner(Protocol):
+    """`node.feeds.subscriber.service` implements and documents it."""
 
     process: int
     requests: Requests
 
     def next_number(self) -> int: ...
-    def updated(self, uplink: Uplink, update: Update) -> None: ...
-    def uplink_ended(self, uplink: Uplink) -> None: ...
+    def updated(self, link: HostLink, update: Update) -> None: ...
+    def link_ended(self, link: HostLink) -> None: ...
 
 
-class Uplink:
-    """The link `token` on the member `host`. It ends once it has no `sources`, or at a failure."""
+class HostLink:
+    """The link `token` on the member `host`. It ends with its last subscription, or a failure."""
 
-    def __init__(self, owner: Owner, host: int, token: int) -> None:
+    def __init__(self, owner: LinkOwner, host: int, token: int) -> None:
         self.host, self.token = host, token
         self.ref = owner.requests.runtime.ref_at(None, host_path(host))
-        self.sources: dict[Tapping, None] = {}
+        self.subscriptions: dict[Linked, None] = {}
         self._owner = owner
         self._dropped: dict[int, int] = {}  # versions by number, until a poll has carried them
         self._turn = self._received = 0
         owner.requests.later(0.0, self._poll)
 
     def drop(self, number: int, version: int) -> None:
-        """Remove a tap."""
+        """Remove a subscription."""
         self._dropped[number] = version
         self._owner.requests.later(0.0, self.send_drop, number, version)
 
@@ -59,8 +59,8 @@ class Uplink:
 
     def _poll(self) -> None:
         owner = self._owner
-        if not (self.sources or self._dropped):
-            owner.uplink_ended(self)
+        if not (self.subscriptions or self._dropped):
+            owner.link_ended(self)
             return
         dropped, self._dropped = list(self._dropped.items()), {}
         self._turn = owner.next_number()
@@ -78,7 +78,9 @@ class Uplink:
 
     def _failed(self, error: TenureError) -> None:
         if isinstance(error, HostLostError) and error.member and error.member.uid != self.host:
-            self._received = -1  # only a client's gateway was lost, so ask for all taps again
+            self._received = (
+                -1
+            )  # only a client's gateway was lost, so ask for all subscriptions again
             self._poll()
         elif self._received:
             self._end(str(error))
@@ -86,6 +88,6 @@ class Uplink:
             self._owner.requests.later(REFUSED_S, self._end, str(error))
 
     def _end(self, why: str, *, is_expired: bool = False) -> None:
-        self._owner.uplink_ended(self)
-        for source in list(self.sources):
-            source.detached(why, is_expired=is_expired)
+        self._owner.link_ended(self)
+        for shared in list(self.subscriptions):
+            shared.detached(why, is_expired=is_expired)

@@ -2,9 +2,9 @@
 
 It sees an item only after its commit. A non-durable feed keeps its items here.
 
-Presence has three sets of names. The *live* ones have a tap. The *roster* has those for which the
-actor has got `Joined` and no `Left`. The *expected* ones were on the roster of the former host, and
-count as live until they return or `GRACE_S` has passed.
+Presence has three sets of names. The *live* ones have a subscription. The *roster* has those for
+which the actor has got `Joined` and no `Left`. The *expected* ones were on the roster of the former
+host, and count as live until they return or `GRACE_S` has passed.
 """
 
 from __future__ import annotations
@@ -16,28 +16,28 @@ from collections.abc import Iterable
 from typing import Protocol
 
 from node.actors.runtime import Runtime
+from node.feeds.host.links import NO_NAMES, HostedSubscription
+from node.feeds.host.stored import Storage
 from node.feeds.items import OVERHEAD_BYTES, STAMPS, size_of, within
-from node.feeds.links import NO_NAMES, Tap
 from node.feeds.protocol import Position, Records
-from node.feeds.stored import Storage
 
 GRACE_S = 3.0
 KEPT_BYTES_MAX = 16 << 20  # of one non-durable feed
 MEMBER_KEPT_BYTES_MAX = 256 << 20
 
 
-class Owner(Protocol):
-    """The feeds of a member; `node.feeds.host` implements and documents it."""
+class FeedOwner(Protocol):
+    """The feeds of a member; `node.feeds.host.service` implements and documents it."""
 
     runtime: Runtime
     kept_bytes: int
 
-    def recount(self, channel: Channel) -> None: ...
-    def stopped(self, channel: Channel) -> None: ...
-    def remove(self, channel: Channel) -> None: ...
+    def recount(self, hosted: HostedFeed) -> None: ...
+    def stopped(self, hosted: HostedFeed) -> None: ...
+    def remove(self, hosted: HostedFeed) -> None: ...
 
 
-class Channel:
+class HostedFeed:
     """The feed `name` of the actor at `path`. `stored` is None unless it is durable."""
 
     __slots__ = (
@@ -55,18 +55,18 @@ class Channel:
         "position",
         "roster",
         "stored",
-        "taps",
+        "subscriptions",
     )
 
-    def __init__(self, owner: Owner, path: str, name: str, position: Position) -> None:
+    def __init__(self, owner: FeedOwner, path: str, name: str, position: Position) -> None:
         self.path, self.name, self.position = path, name, position
         self.stored: Storage | None = None
-        self.taps: list[Tap] = []
+        self.subscriptions: list[HostedSubscription] = []
         self.roster: set[str] = set()
         self.created_at = owner.runtime.clock()
         self.has_instance = self.is_closed = False
         self._owner = owner
-        self._live: dict[str, int] = {}  # the number of taps with each name
+        self._live: dict[str, int] = {}  # the number of subscriptions with each name
         self._expected = NO_NAMES
         self._grace: asyncio.TimerHandle | None = None
         self._kept: deque[bytes] | None = None
@@ -75,13 +75,13 @@ class Channel:
     # Items
 
     def advance(self, position: Position, records: list[bytes]) -> None:
-        """Move to a position, at which `records` end, and tell the taps."""
+        """Move to a position, at which `records` end, and tell the subscriptions."""
         follows = position.last - len(records) == self.position.last and bool(records)
         self.position, size = position, size_of(records)
-        for tap in self.taps:
+        for subscription in self.subscriptions:
             if not follows:
-                tap.link.discard(tap)
-            tap.link.push(tap, records, size)
+                subscription.link.discard(subscription)
+            subscription.link.push(subscription, records, size)
 
     def append(self, body: bytes, keep: int) -> None:
         """Number and publish an item of a non-durable feed."""
@@ -112,31 +112,31 @@ class Channel:
         records = itertools.islice(self._kept or (), after - before, max(0, until - before))
         return Records(after, within(records, limit_bytes))
 
-    # Taps and names
+    # Subscriptions and names
 
     def names(self) -> set[str]:
         """Return the names that count as present."""
         return self._live.keys() | self._expected
 
-    def rename(self, tap: Tap, names: frozenset[str]) -> None:
-        """Replace the names of a tap."""
-        for name in names - tap.names:
+    def rename(self, subscription: HostedSubscription, names: frozenset[str]) -> None:
+        """Replace the names of a subscription."""
+        for name in names - subscription.names:
             self._live[name] = self._live.get(name, 0) + 1
-        for name in tap.names - names:
+        for name in subscription.names - names:
             self._live[name] -= 1
             if not self._live[name]:
                 del self._live[name]
-        tap.names = names or NO_NAMES
+        subscription.names = names or NO_NAMES
         if self._expected:
             self._expected -= names
 
-    def detach(self, tap: Tap) -> None:
-        """Forget a tap that its link has removed."""
+    def detach(self, subscription: HostedSubscription) -> None:
+        """Forget a subscription that its link has removed."""
         if self.is_closed:
             return
-        self.taps.remove(tap)
-        if tap.names:
-            self.rename(tap, NO_NAMES)
+        self.subscriptions.remove(subscription)
+        if subscription.names:
+            self.rename(subscription, NO_NAMES)
             self._owner.recount(self)
         self.close_if_unused()
 
@@ -168,7 +168,7 @@ class Channel:
 
     def close_if_unused(self) -> None:
         """Close it unless a subscriber, a name or the items of a running actor need it."""
-        if not (self.taps or self.roster or self._expected or self.has_instance):
+        if not (self.subscriptions or self.roster or self._expected or self.has_instance):
             self.close()
 
     def close(self) -> None:
@@ -176,11 +176,11 @@ class Channel:
         if self.is_closed:
             return
         self.is_closed = True
-        for tap in self.taps:
-            tap.is_ended = True
-            tap.link.notify(tap)
+        for subscription in self.subscriptions:
+            subscription.is_ended = True
+            subscription.link.notify(subscription)
         if self._grace is not None:
             self._grace.cancel()
         self._owner.kept_bytes -= self._kept_bytes
-        self.taps, self._kept, self._kept_bytes = [], None, 0
+        self.subscriptions, self._kept, self._kept_bytes = [], None, 0
         self._owner.remove(self)

@@ -19,22 +19,22 @@ from node.actors.runtime import Runtime
 from node.entities.entity import PREFIX as SHARDED
 from node.errors import DeadActorError, MessageError
 from node.feeds import protocol
-from node.feeds.channel import Channel
+from node.feeds.host.hosted_feed import HostedFeed
+from node.feeds.host.links import HostedSubscription, LinkBudget, SubscriberLink
+from node.feeds.host.rosters import RosterExchange
+from node.feeds.host.split_watch import SplitWatch
 from node.feeds.items import page_bytes
-from node.feeds.links import Link, Outlet, Tap
 from node.feeds.protocol import Attach, Drop, Poll, Position, Read, Recount, Rosters
-from node.feeds.rosters import RosterExchange
-from node.feeds.split_watch import SplitWatch
 
 SWEEP_S = 1.0
 # In sweeps, so that a pause of this member expires no subscriber.
 POLL_SWEEPS, SILENT_SWEEPS, SUSPENDED_SWEEPS = 2, 11, 2
-TAPS_MAX = 200_000
+SUBSCRIPTIONS_MAX = 200_000
 READS_MAX = 64  # pages that are being read from the journal
 
 
 class FeedHost(PathRouter):
-    """`channels` are by path and feed, and `kept_bytes` is the size of all non-durable feeds."""
+    """`feeds` are by path and feed, and `kept_bytes` is the size of all non-durable feeds."""
 
     prefix = protocol.PREFIX
     internal_messages = (Attach, Poll, Drop, Read, Recount, Rosters)
@@ -47,19 +47,19 @@ class FeedHost(PathRouter):
         frame_bytes_max: int,
     ) -> None:
         self.runtime = runtime
-        self.channels: dict[tuple[str, str], Channel] = {}
-        self.outlet = Outlet(page_bytes(frame_bytes_max), runtime.ready, runtime.count)
+        self.feeds: dict[tuple[str, str], HostedFeed] = {}
+        self.budget = LinkBudget(page_bytes(frame_bytes_max), runtime.ready, runtime.count)
         self.kept_bytes = 0
         self._view, self._wall_clock = view, wall_clock
         self._members: tuple[MembershipView | None, dict[str, NodeId]] = (None, {})
-        self._links: dict[int, Link] = {}  # by process
-        self._places: dict[object, dict[Channel, None]] = {}  # by shard or singleton
-        self._recounts: dict[Channel, None] = {}
+        self._links: dict[int, SubscriberLink] = {}  # by process
+        self._places: dict[object, dict[HostedFeed, None]] = {}  # by shard or singleton
+        self._recounts: dict[HostedFeed, None] = {}
         self._reads: dict[asyncio.Task[None], None] = {}
         self._read_slots = asyncio.Semaphore(READS_MAX)
         self._context = runtime.context.copy()
-        self._rosters = RosterExchange(runtime, view, self.outlet.page_bytes)
-        self._split_watch = SplitWatch(runtime, view, self.channels)
+        self._rosters = RosterExchange(runtime, view, self.budget.page_bytes)
+        self._split_watch = SplitWatch(runtime, view, self.feeds)
         self._sweeper: asyncio.TimerHandle | None = None
         self._suspended_sweeps = 0
         self._is_closed = False
@@ -112,17 +112,21 @@ class FeedHost(PathRouter):
                 asker.answer(None)
             else:
                 link.polled(request, asker)
-        elif isinstance(request, Read) and link and (tap := link.taps.get(request.number)):
-            self._read(tap, request, asker)
+        elif (
+            isinstance(request, Read)
+            and link
+            and (subscription := link.subscriptions.get(request.number))
+        ):
+            self._read(subscription, request, asker)
         else:
             asker.fail(DeadActorError("its host has ended the subscription"))
 
-    def _read(self, tap: Tap, request: Read, asker: Asker) -> None:
-        channel, limit = tap.channel, self.outlet.page_bytes
-        assert isinstance(channel, Channel)
-        first, last, _ = channel.position
+    def _read(self, subscription: HostedSubscription, request: Read, asker: Asker) -> None:
+        hosted, limit = subscription.hosted, self.budget.page_bytes
+        assert isinstance(hosted, HostedFeed)
+        first, last, _ = hosted.position
         until = max(0, min(request.until, last))  # later items may not be confirmed
-        after, stored = min(max(request.after, first - 1), last), channel.stored
+        after, stored = min(max(request.after, first - 1), last), hosted.stored
         self.runtime.count("feeds: pages read")
 
         async def read() -> None:
@@ -133,10 +137,10 @@ class FeedHost(PathRouter):
                         await stored.feed.read(stored.values, stored.head, after, until, limit)
                     )
 
-        if channel.is_closed:
+        if hosted.is_closed:
             asker.fail(DeadActorError("the feed has moved"))
         elif stored is None or after >= until:
-            asker.answer(channel.kept(after, until, limit))
+            asker.answer(hosted.kept(after, until, limit))
         else:
             task = self.runtime.loop.create_task(read(), context=self._context.copy())
             self._reads[task] = None
@@ -144,81 +148,83 @@ class FeedHost(PathRouter):
 
     # For the actors
 
-    def open(self, cell: Cell, name: str, position: Position | None) -> Channel:
-        """Return the channel of a feed, or create it. `position` is None for a non-durable feed.
+    def open(self, cell: Cell, name: str, position: Position | None) -> HostedFeed:
+        """Return a feed, or create it. `position` is None for a non-durable feed.
 
         The offsets of that start at the time in microseconds, so another host does not reuse them.
         """
-        channel = self.channels.get((cell.path, name))
-        if channel is None:
+        hosted = self.feeds.get((cell.path, name))
+        if hosted is None:
             now_us = int(self._wall_clock() * 1e6)
             start = position or Position(now_us + 1, now_us, self.runtime.rng.getrandbits(63) or 1)
-            channel = self.channels[cell.path, name] = Channel(self, cell.path, name, start)
-            self._places.setdefault(self._place(cell.path), {})[channel] = None
+            hosted = self.feeds[cell.path, name] = HostedFeed(self, cell.path, name, start)
+            self._places.setdefault(self._place(cell.path), {})[hosted] = None
             if position is None and (roster := self._rosters.take(cell.path, name)):
-                channel.expect(roster)
+                hosted.expect(roster)
         is_singleton = not cell.path.startswith(SHARDED)
-        if not channel.has_instance and (position is None or is_singleton):
-            channel.has_instance = True
-            cell.on_stopped = [channel.instance_stopped, *(cell.on_stopped or ())]
-        return channel
+        if not hosted.has_instance and (position is None or is_singleton):
+            hosted.has_instance = True
+            cell.on_stopped = [hosted.instance_stopped, *(cell.on_stopped or ())]
+        return hosted
 
-    def _hand_over(self, channels: list[Channel]) -> None:
-        self._rosters.send(each for each in channels if each.stored is None and not each.is_closed)
-        for channel in channels:
-            channel.close()
+    def _hand_over(self, feeds: list[HostedFeed]) -> None:
+        self._rosters.send(each for each in feeds if each.stored is None and not each.is_closed)
+        for hosted in feeds:
+            hosted.close()
 
-    def tap(self, channel: Channel, request: Attach) -> Tap | None:
-        """Return the tap for a request, or None if it would be one too many."""
+    def subscription(self, hosted: HostedFeed, request: Attach) -> HostedSubscription | None:
+        """Return the subscription for a request, or None if it would be one too many."""
         link = self._links.get(request.process)
-        tap = None if link is None else link.taps.get(request.number)
-        if tap is not None and tap.channel is channel:
-            return tap
-        if self.outlet.tap_count >= TAPS_MAX:
+        subscription = None if link is None else link.subscriptions.get(request.number)
+        if subscription is not None and subscription.hosted is hosted:
+            return subscription
+        if self.budget.subscription_count >= SUBSCRIPTIONS_MAX:
             return None
         if link is None:
-            link = self._links[request.process] = Link(self.outlet, next(self.outlet.serials))
+            link = self._links[request.process] = SubscriberLink(
+                self.budget, next(self.budget.serials)
+            )
             if self._sweeper is None:
                 self._sweep_later()
-        tap = link.add(channel, request.number)
-        channel.taps.append(tap)
-        return tap
+        subscription = link.add(hosted, request.number)
+        hosted.subscriptions.append(subscription)
+        return subscription
 
     def tell(self, path: str, message: object) -> None:
         """Send a message to a singleton or entity, regardless of the limits of its mailbox."""
         self.runtime.deliver(Delivery(message, None, None, path, credit=KEPT))
 
-    # For the channels
+    # For the feeds
 
-    def recount(self, channel: Channel) -> None:
-        """Have a channel's actor compare the names with the roster soon."""
+    def recount(self, hosted: HostedFeed) -> None:
+        """Have a feed's actor compare the names with the roster soon."""
         if not self._recounts:
             self.runtime.loop.call_soon(self._send_recounts, context=self._context)
-        self._recounts[channel] = None
+        self._recounts[hosted] = None
 
     def _send_recounts(self) -> None:
-        channels, self._recounts = self._recounts, {}
-        for channel in channels:
-            if not channel.is_closed and channel.names() != channel.roster:
-                self.tell(channel.path, Recount(channel.name))
+        feeds, self._recounts = self._recounts, {}
+        for hosted in feeds:
+            if not hosted.is_closed and hosted.names() != hosted.roster:
+                self.tell(hosted.path, Recount(hosted.name))
 
-    def stopped(self, channel: Channel) -> None:
-        """Close a channel whose actor has stopped, unless it outlives a passivation."""
-        if channel.path.startswith(SHARDED):
-            channel.close_if_unused()
+    def stopped(self, hosted: HostedFeed) -> None:
+        """Close a feed whose actor has stopped, unless it outlives a passivation."""
+        if hosted.path.startswith(SHARDED):
+            hosted.close_if_unused()
         else:
-            self._hand_over([channel])
+            self._hand_over([hosted])
 
-    def remove(self, channel: Channel) -> None:
-        """Forget a closed channel."""
-        del self.channels[channel.path, channel.name]
-        place = self._place(channel.path)
-        del self._places[place][channel]
+    def remove(self, hosted: HostedFeed) -> None:
+        """Forget a closed feed."""
+        del self.feeds[hosted.path, hosted.name]
+        place = self._place(hosted.path)
+        del self._places[place][hosted]
         if not self._places[place]:
             del self._places[place]
 
-    def channels_at(self, path: str) -> list[Channel]:
-        """Return the channels of one actor."""
+    def feeds_at(self, path: str) -> list[HostedFeed]:
+        """Return the feeds of one actor."""
         return [each for each in self._places.get(self._place(path), ()) if each.path == path]
 
     def _place(self, path: str) -> object:
@@ -230,20 +236,20 @@ class FeedHost(PathRouter):
     def shards_closed(self, type_name: str, shards: Iterable[int]) -> None:
         """Send the subscribers of these shards, whose entities have stopped, to the next host."""
         places = (self._places.get((type_name, shard), ()) for shard in shards)
-        self._hand_over([channel for place in places for channel in place])
+        self._hand_over([hosted for place in places for hosted in place])
 
     def _sweep_later(self) -> None:
         self._sweeper = self.runtime.loop.call_later(SWEEP_S, self._sweep, context=self._context)
 
     def _sweep(self) -> None:
         self._sweeper = None
-        is_suspended = bool(self.channels) and not self.runtime.gate.is_open_now
+        is_suspended = bool(self.feeds) and not self.runtime.gate.is_open_now
         self._suspended_sweeps = self._suspended_sweeps + 1 if is_suspended else 0
         for process, link in list(self._links.items()):
             if not is_suspended or link.silent_sweeps < POLL_SWEEPS:  # it refuses their polls
                 link.silent_sweeps += 1
             if link.silent_sweeps >= SILENT_SWEEPS:
-                if link.taps:
+                if link.subscriptions:
                     self.runtime.count("feeds: subscribers expired")
                 self._links.pop(process).close()
             elif link.silent_sweeps >= POLL_SWEEPS:
@@ -258,8 +264,8 @@ class FeedHost(PathRouter):
         """End all subscriptions, because this member stops."""
         self._is_closed = True
         self._split_watch.close()
-        for channel in list(self.channels.values()):
-            channel.close()
+        for hosted in list(self.feeds.values()):
+            hosted.close()
         for link in self._links.values():
             link.reply()
             link.close()

@@ -43,7 +43,9 @@ class Requests:
 
     def ask(self, ref: ActorRef[Any], message: object, replied: Replied, failed: Failed) -> None:
         """Send an ask. `replied` runs in the callback that brings the reply, `failed` later."""
-        ask = _Request(self.runtime.loop.create_future(), ANSWERS[type(message)], ref, TIMEOUT_S)
+        ask = _CallbackAsk(
+            self.runtime.loop.create_future(), ANSWERS[type(message)], ref, TIMEOUT_S
+        )
         ask.owner, ask.replied, ask.failed = self, replied, failed
         now = self.timers.add(ask, TIMEOUT_S)
         ask.life_s, ask.late_at = TIMEOUT_S, now + TIMEOUT_S * self.runtime.sweeper.late_part
@@ -56,11 +58,11 @@ class Requests:
         """Give up all asks without calling back."""
         self.is_closed = True
         for ask in self.timers.entries():
-            assert isinstance(ask, _Request)
+            assert isinstance(ask, _CallbackAsk)
             ask.end()
 
 
-class _Request(LocalAsk):
+class _CallbackAsk(LocalAsk):
     __slots__ = ("failed", "owner", "replied")
 
     owner: Requests

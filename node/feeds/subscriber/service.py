@@ -11,18 +11,18 @@ from node.actors.ref import TIMEOUT_MAX_S
 from node.actors.runtime import Runtime
 from node.actors.subscribing import After, Readable
 from node.errors import DeadActorError
+from node.feeds.declaration import NAME_MAX, Declaration
 from node.feeds.errors import FeedError
-from node.feeds.feed import NAME_MAX, Feed
 from node.feeds.items import decode_any
-from node.feeds.pages import Cache
 from node.feeds.protocol import Update
-from node.feeds.reader import Reader
-from node.feeds.requests import Lane, Requests
-from node.feeds.source import Source
-from node.feeds.uplink import Uplink
+from node.feeds.subscriber.links import HostLink
+from node.feeds.subscriber.pages import Cache
+from node.feeds.subscriber.reader import Reader
+from node.feeds.subscriber.requests import Lane, Requests
+from node.feeds.subscriber.shared import SharedSubscription
 from node.settings.model import is_unicode
 
-SOURCES_MAX = 50_000
+FEEDS_MAX = 50_000
 ATTACHES_TOGETHER, READS_TOGETHER = 512, 32
 _OFFSET_MAX = 2**63 - 1
 
@@ -36,9 +36,9 @@ class Subscriber:
         self.attaches = Lane(self.requests, ATTACHES_TOGETHER)
         self.reads = Lane(self.requests, READS_TOGETHER)
         self.cache = Cache()
-        self.sources: dict[int, Source] = {}
-        self._by_feed: dict[tuple[str, str], Source] = {}
-        self._uplinks: dict[tuple[int, int], Uplink] = {}
+        self.subscriptions: dict[int, SharedSubscription] = {}
+        self._by_feed: dict[tuple[str, str], SharedSubscription] = {}
+        self._links: dict[tuple[int, int], HostLink] = {}
         self._numbers = itertools.count(1)
         self._runtime = runtime
         self._why_closed = ""
@@ -54,64 +54,62 @@ class Subscriber:
 
     def _join(
         self, path: str, feed: str, decode: Callable[[bytes], Any], reader: Reader[Any]
-    ) -> Source:
+    ) -> SharedSubscription:
         if self._why_closed:
             raise DeadActorError(f"{path}: {self._why_closed}")
-        source = self._by_feed.get((path, feed))
-        if source is None:
-            if len(self.sources) >= SOURCES_MAX:
-                raise FeedError(
-                    f"this process reads {SOURCES_MAX} feeds already, which is its limit"
-                )
+        shared = self._by_feed.get((path, feed))
+        if shared is None:
+            if len(self.subscriptions) >= FEEDS_MAX:
+                raise FeedError(f"this process reads {FEEDS_MAX} feeds already, which is its limit")
             self.process = self.process or self._runtime.rng.getrandbits(63) or 1
-            source = self._by_feed[path, feed] = Source(
+            shared = self._by_feed[path, feed] = SharedSubscription(
                 self, self.next_number(), path, feed, decode
             )
-            self.sources[source.number] = source
-        source.add(reader)
-        return source
+            self.subscriptions[shared.number] = shared
+        shared.add(reader)
+        return shared
 
     def close(self, why: str) -> None:
         """Fail all subscriptions with `DeadActorError`, and tell their hosts."""
         self._why_closed = why
-        for source in list(self.sources.values()):
-            for reader in list(source.readers):
-                reader.fail(DeadActorError(f"{source}: {why}"))
-        for uplink in self._uplinks.values():
-            uplink.close()
+        for shared in list(self.subscriptions.values()):
+            for reader in list(shared.readers):
+                reader.fail(DeadActorError(f"{shared}: {why}"))
+        for link in self._links.values():
+            link.close()
         self.requests.close()
 
-    # For the sources and uplinks
+    # For the subscriptions and links
 
     def next_number(self) -> int:
         """Return a number that is higher than all before."""
         return next(self._numbers)
 
-    def uplink(self, host: int, token: int) -> Uplink:
-        """Return the uplink that a reply names, and start it if necessary."""
-        if (host, token) not in self._uplinks:
-            self._uplinks[host, token] = Uplink(self, host, token)
-        return self._uplinks[host, token]
+    def link(self, host: int, token: int) -> HostLink:
+        """Return the link that a reply names, and start it if necessary."""
+        if (host, token) not in self._links:
+            self._links[host, token] = HostLink(self, host, token)
+        return self._links[host, token]
 
-    def updated(self, uplink: Uplink, update: Update) -> None:
-        """Pass news to its source, or drop a tap that has none."""
-        if source := self.sources.get(update.number):
-            source.updated(uplink, update)
+    def updated(self, link: HostLink, update: Update) -> None:
+        """Pass news to its subscription, or drop one that has ended here."""
+        if shared := self.subscriptions.get(update.number):
+            shared.updated(link, update)
         else:
-            uplink.drop(update.number, update.version)
+            link.drop(update.number, update.version)
 
-    def uplink_ended(self, uplink: Uplink) -> None:
-        """Forget an uplink."""
-        del self._uplinks[uplink.host, uplink.token]
+    def link_ended(self, link: HostLink) -> None:
+        """Forget an link."""
+        del self._links[link.host, link.token]
 
-    def source_ended(self, source: Source) -> None:
-        """Forget a source."""
-        del self.sources[source.number], self._by_feed[source.path, source.feed]
+    def subscription_ended(self, shared: SharedSubscription) -> None:
+        """Forget a subscription."""
+        del self.subscriptions[shared.number], self._by_feed[shared.path, shared.feed]
 
 
 def check_arguments(feed: object, after: object, name: object, timeout_s: object) -> None:
     """Raise `TypeError` or `ValueError` for an invalid argument of `subscribe`."""
-    if not (_is_text(feed, NAME_MAX) or (isinstance(feed, Feed) and feed.name)):
+    if not (_is_text(feed, NAME_MAX) or (isinstance(feed, Declaration) and feed.name)):
         raise TypeError(
             f"invalid feed {feed!r:.80}: expected the attribute of an actor class, as in "
             f"subscribe(Room.lines), or its name"

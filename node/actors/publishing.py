@@ -1,0 +1,34 @@
+"""How feeds attach to the actors of a runtime. `node.feeds.host.hook` implements it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Protocol, TypeVar
+
+from node.actors.handlers import Handler
+
+if TYPE_CHECKING:
+    from node.journal.store import Head
+
+C_contra = TypeVar("C_contra", contravariant=True)  # `Cell`
+
+
+class Publishing(Protocol[C_contra]):
+    """The only way in which a cell or its executor reaches feeds."""
+
+    @property
+    def handlers(self) -> Mapping[type, Handler]:
+        """The handlers of the feeds' messages to any actor. They precede `receive` and `become`."""
+
+    async def recover(self, cell: C_contra, head: Head) -> None:
+        """Prepare a new instance, whose stream has just been claimed. Raises `RecoveryError`."""
+
+
+class NoFeeds:
+    """Stands in for it in a runtime whose actors cannot have feeds."""
+
+    def __init__(self) -> None:
+        self.handlers: dict[type, Handler] = {}
+
+    async def recover(self, cell: object, head: Head) -> None:
+        """Do nothing."""

@@ -1,0 +1,1 @@
+"""The side of feeds that runs where the actor does: publishing, storage and presence."""

@@ -1,0 +1,265 @@
+"""The part of a feed that runs in its actor's turns."""
+
+from __future__ import annotations
+
+import functools
+from typing import TYPE_CHECKING, Generic, TypeVar, cast
+
+from node.actors.call import Call
+from node.actors.cell import Cell
+from node.actors.runtime import Runtime
+from node.errors import MessageError
+from node.feeds import items
+from node.feeds.declaration import NAME_MAX, Declaration, not_persistent
+from node.feeds.events import Joined, Left
+from node.feeds.host.hosted_feed import HostedFeed
+from node.feeds.host.links import HostedSubscription
+from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of
+from node.feeds.host.stored import Storage, stored_feed
+from node.feeds.protocol import Attach, Attached, Position
+from node.persistence.executor import PersistentExecutor
+
+if TYPE_CHECKING:
+    from node.journal.store import Head
+    from node.persistence.commits.client import JournalClient
+    from node.persistence.commits.transaction import Transaction
+
+T = TypeVar("T")
+
+NAMES_MAX = 10_000  # per feed; they must also fit a page
+RECOUNTED_TOGETHER = 1000  # changes of a stored roster in one commit
+ADOPT_S = 10.0  # for this long, a new non-durable feed takes the roster that a subscriber brings
+
+
+class Publisher(Generic[T]):
+    """A feed, as its own actor sees it."""
+
+    __slots__ = ("_batch", "_cell", "_confirmed", "_feed", "_host", "_position", "_storage")
+
+    def __init__(self, feed: Declaration[T], cell: Cell) -> None:
+        self._feed, self._cell = feed, cell
+        self._host = host_of(cast(Runtime, cell.runtime), cell.path)
+        self._position = self._confirmed = Position()  # with and without the pending commits
+        self._storage: Storage | None = None  # set by the recovery
+        self._batch: tuple[Transaction, list[bytes]] | None = None  # of the latest message
+
+    def publish(self, item: T) -> None:
+        """Append an item, without waiting for any subscriber.
+
+        In a persistent actor it is part of the current message's commit: no subscriber sees it
+        before that is durable, and it is dropped if the handler raises.
+
+        Raises:
+            MessageError: The item has the wrong type, contains a ref, or is too large.
+            PersistError: The feed is durable, and the call is outside a handler and `pre_start`,
+                or the commit would exceed 1 MiB.
+        """
+        self.publish_encoded(items.encode(self._feed.schema, item))
+
+    def publish_encoded(self, body: bytes) -> None:
+        """Append the body of an item. For internal use."""
+        runtime = self._cell.runtime
+        limit = items.PAGE_BYTES if self._host is None else self._host.budget.page_bytes
+        if len(body) > limit:
+            raise MessageError(
+                f"an item of the feed {self._feed.name} has {len(body)} bytes, and the limit is "
+                f"{limit}; publish it in parts, or publish a reference to it"
+            )
+        if self._feed.durable:
+            self._store(body)
+        elif transaction := cast("Transaction | None", runtime.check_thread()):
+            transaction.check_not_applying("publish")
+            transaction.emit(functools.partial(self._keep, body))
+        else:
+            self._keep(body)
+
+    @property
+    def offset(self) -> int:
+        """The offset of a durable feed's last item, or 0. A reply that has both the state and this
+        offset lets its reader continue with `after=offset`. Raises `TypeError` if not durable."""
+        if not self._feed.durable:
+            raise TypeError(
+                f"the feed {self._feed.name} is not durable, so it has no stored offset: "
+                f'subscribe with after="end", and then ask for the state'
+            )
+        return self._position.last
+
+    def subscribers(self) -> list[str]:
+        """Return the sorted names of the live subscriptions. Those without a name are left out."""
+        host, hosted = self._host, self._hosted
+        if hosted is None and host is not None and not self._feed.durable:
+            is_running = self._cell.actor is not None
+            hosted = self._open(host) if is_running else None  # it may inherit a roster
+        return [] if hosted is None else sorted(hosted.names())
+
+    @property
+    def _hosted(self) -> HostedFeed | None:
+        host = self._host
+        return None if host is None else host.feeds.get((self._cell.path, self._feed.name))
+
+    # Publishing
+
+    def _keep(self, body: bytes) -> None:
+        cell = self._cell
+        if self._host is not None and cell.actor is not None and cell.actor.context.authority.held:
+            self._open(self._host).append(body, self._feed.keep)
+            cell.runtime.count("feeds: items published")
+
+    def _writable(self, what: str) -> Transaction:
+        executor = self._cell.executor
+        if not isinstance(executor, PersistentExecutor):
+            raise TypeError(not_persistent(f"{self._cell.cls.__qualname__}.{self._feed.name}"))
+        return executor.writable(what)
+
+    def _store(self, body: bytes) -> None:
+        transaction = self._writable("publish to a durable feed")
+        storage = self._storage
+        assert storage is not None
+        old, stamp = self._position, storage.head.epoch
+        new = storage.kept(Position(old.first, old.last + 1, stamp))
+        record = items.STAMPS.pack(stamp, old.stamp) + body
+        storage.feed.append(transaction, record, old, new)
+        self._position = new
+        if self._batch is not None and self._batch[0] is transaction:
+            self._batch[1].append(record)
+            return
+        batch = self._batch = transaction, [record]
+
+        def release() -> None:
+            self._confirm(storage.kept(Position(old.first, old.last + len(batch[1]), stamp)), batch)
+
+        def undo() -> None:
+            self._position, self._batch = old, None
+            self._check_claim()
+
+        transaction.emit(release, undo)
+
+    def _confirm(self, position: Position, batch: tuple[Transaction, list[bytes]]) -> None:
+        self._confirmed = position
+        if self._batch is batch:
+            self._batch = None
+        self._cell.runtime.count("feeds: items published", len(batch[1]))
+        hosted = self._hosted
+        if hosted is not None and position.last > hosted.position.last:  # see `SplitWatch`
+            hosted.advance(position, batch[1])
+
+    def _check_claim(self) -> None:
+        """A commit that was given up may be durable. Attaching again finds out."""
+        executor = self._cell.executor
+        assert isinstance(executor, PersistentExecutor)
+        claim = executor.writer.claim
+        if (claim is None or claim.is_fenced) and (hosted := self._hosted):
+            hosted.close()
+
+    # The recovery
+
+    async def recover(self, client: JournalClient, head: Head) -> None:
+        """Read the position and the roster of a durable feed. For internal use."""
+        client.journal.require("durable feeds")
+        storage = Storage(stored_feed(self._feed.name), client, head, self._feed.keep)
+        found = await storage.feed.load(storage.values, head)
+        self._storage, self._position = storage, found.position
+        self._confirmed = storage.kept(found.position)
+        host, hosted = self._host, self._hosted
+        if host is not None and hosted is not None:
+            self._open(host).roster = found.roster
+            if hosted.position != self._confirmed and hosted.position.stamp < head.epoch:
+                hosted.advance(self._confirmed, [])
+            host.recount(hosted)
+        elif host is not None and found.roster:
+            self._open(host).expect(sorted(found.roster))
+
+    def _open(self, host: FeedHost) -> HostedFeed:
+        position = None if self._storage is None else self._confirmed
+        hosted = host.open(self._cell, self._feed.name, position)
+        hosted.stored = self._storage
+        return hosted
+
+    # Subscribers
+
+    def attach(self, request: Attach) -> Attached | None:
+        """Handle `Attach`, and return a refusal, if any. For internal use.
+
+        A persistent actor replies after its claim has been checked, so a superseded one never does.
+        """
+        host, call = self._host, Call.of(self._cell)
+        if host is None:
+            return Attached(refusal="its actor is not a singleton or an entity")
+        if not all(0 < len(name) <= NAME_MAX for name in request.names):
+            return Attached(refusal=f"invalid name: expected 1 to {NAME_MAX} characters")
+        if self._feed.durable and self._storage is None:
+            return Attached(refusal=not_persistent(f"the feed {request.feed!r}"))
+        hosted, names = self._open(host), frozenset(request.names)
+        subscription = None
+        if not (refusal := _too_many(hosted, names, host.budget.page_bytes)):
+            subscription = host.subscription(hosted, request)
+        if subscription is None:
+            hosted.close_if_unused()
+            return Attached(
+                refusal=refusal or f"its host has {SUBSCRIPTIONS_MAX} subscriptions already"
+            )
+        if request.version > subscription.version:
+            self._adopt(hosted, subscription, request)
+            subscription.version = request.version
+            hosted.rename(subscription, names)
+        asker = call.asker
+        call.owes_reply = False
+        self.recount()
+
+        def reply() -> None:
+            subscription.link.notify(
+                subscription
+            )  # so that a process which misses this reply can drop the subscription
+            if asker is not None:
+                uid, update = host.runtime.here.uid, subscription.link.update(subscription)
+                asker.answer(Attached(uid, subscription.link.token, self._feed.durable, update))
+
+        call.emit(reply)
+        return None
+
+    def _adopt(self, hosted: HostedFeed, subscription: HostedSubscription, request: Attach) -> None:
+        """After a crash, the subscribers of a non-durable feed bring its roster."""
+        if not self._feed.durable:
+            subscription.owes_roster |= not subscription.version
+            is_new = self._cell.runtime.clock() - hosted.created_at < ADOPT_S
+            is_moved = request.roster and request.stamp != hosted.position.stamp
+            if is_new and is_moved and not hosted.has_expected:
+                hosted.expect(request.roster)
+
+    def recount(self) -> None:
+        """Send `Joined` and `Left` for the changes of the names. For internal use."""
+        host, hosted, cell = self._host, self._hosted, self._cell
+        if host is None or hosted is None:
+            return
+        changed = sorted(hosted.names() ^ hosted.roster)
+        if len(changed) > RECOUNTED_TOGETHER:
+            host.recount(hosted)
+        for name in changed[:RECOUNTED_TOGETHER]:
+            kind = Left if name in hosted.roster else Joined
+            hosted.roster ^= {name}
+            send = functools.partial(_report, host, cell, kind(hosted.name, name))
+            if self._feed.durable:
+                transaction = self._writable("record a subscriber")
+                stored_feed(hosted.name).record_name(transaction, name, is_present=kind is Joined)
+                transaction.emit(send, self._check_claim)
+            else:
+                send()
+        for subscription in hosted.subscriptions if changed and not self._feed.durable else ():
+            subscription.owes_roster = True
+            subscription.link.notify(subscription)
+        hosted.close_if_unused()
+
+
+def _report(host: FeedHost, cell: Cell, change: Joined | Left) -> None:
+    if cell.handler_for(type(change)) is not None:
+        host.tell(cell.path, change)
+
+
+def _too_many(hosted: HostedFeed, names: frozenset[str], limit_bytes: int) -> str:
+    present = hosted.names() if names else set()
+    if names <= present:
+        return ""
+    present |= names
+    if len(present) <= NAMES_MAX and len("    ".join(present).encode()) <= limit_bytes:
+        return ""
+    return f"a feed has at most {NAMES_MAX} named subscribers, with {limit_bytes} bytes of names"
