@@ -24,7 +24,7 @@ def setup(system):
 def setup_with_journal(system):
     """The same, and one persistent actor."""
     setup(system)
-    system.spawn(_Persistent, persistence_id="observed")
+    system.spawn(_Persistent, persistence_id="observed", name="observed")
     # No member has this role, so the projection adds its metrics but no instance.
     system.cluster.projections.start(name="view", source="observed", handler=len, role="absent")
 
@@ -69,7 +69,7 @@ def observe_member(directory, routes, *flags, app="setup"):
         "json_keys": {
             route: sorted(json_keys(json.loads(body)))
             for route, (_, body) in answers.items()
-            if route not in ("GET /metrics", "GET /")
+            if route not in ("GET /metrics", "GET /", "GET /dashboard/state")
         },
         "metrics": {
             family.name: {
@@ -113,6 +113,9 @@ def reachable_classes():
         system = world.system("a")
         world["a"].call(system.spawn, _Exposed, contexts)
         world.run_for(s=5)
+        view = world["a"].call(
+            lambda: system.cluster.projections.start(name="view", source="none", handler=len)
+        )
         objects = {
             "system.cluster": system.cluster,
             "system.cluster.singleton": system.cluster.singleton,
@@ -122,5 +125,10 @@ def reachable_classes():
             "blocking_client.singleton(…)": blocking.singleton("one"),
             "blocking_client.entities(…)": blocking.entities("many"),
             "context.timers": contexts[0].timers,
+            "system.cluster.projections": system.cluster.projections,
+            "await projection.status()": world.run(view.status(30), node="a"),
+            "blocking_client.topic(…)": blocking.topic("news"),
+            "blocking_ref.subscribe(…)": blocking.singleton("one").subscribe("feed"),
+            "world.journal_faults(…)": world.journal_faults("a"),
         }
         return {expression: type(value) for expression, value in objects.items()}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import builtins
 import dataclasses
 import json
 import re
@@ -22,7 +23,13 @@ COUNTING_CALLS = ("count", "_count", "refuse", "_refuse", "_refused", "refused",
 KUBERNETES_VERBS = ("create", "get", "update")  # arguments of an unrelated `_refused`
 
 # The manual uses these words for something else.
-INTERNAL = {"ended", "link", "names", "post", "route", "runtime", "take", "where"}
+INTERNAL = {
+    "begin", "build", "daemon", "ended", "environment", "follow", "forget", "link", "of", "post",
+    "pytestmark", "reporter", "route", "runtime", "take", "target", "transport", "where",
+    "ActorRef.names", "EntityRef.names", "Feed.schema", "Feed.stored", "Timers.end",
+}  # fmt: skip
+# The manual asks a custom journal to implement all of their members, without naming each.
+CONTRACTS = ("Journal", "Commit")
 
 
 def counter_strings():
@@ -55,14 +62,21 @@ def documented_words(source):
 
 
 def describe_documented(value, words, *, is_received=False):
-    """Leave out members that have no underscore only because other modules use them."""
+    """Leave out bases and members that have no underscore only because other modules use them."""
     found = surface.describe(value)
     if "members" in found:
+        everything = found["members"]
+        found["bases"] = [
+            base for base in found["bases"] if base in words or hasattr(builtins, base)
+        ]
         found["members"] = {
             name: member
-            for name, member in found["members"].items()
-            if name in words or name in surface.PROTOCOL_METHODS or name in found["abstract"]
+            for name, member in everything.items()
+            if (name in words and f"{value.__name__}.{name}" not in INTERNAL)
+            or name in (*surface.PROTOCOL_METHODS, *found["abstract"])
+            or value.__name__ in CONTRACTS
         }
+        found["undocumented"] = " ".join(sorted(everything.keys() - found["members"].keys()))
     if is_received:
         found.pop("parameters", None)
     return found

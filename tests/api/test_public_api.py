@@ -2,7 +2,9 @@
 
 Each `released-VERSION.json` describes one release; `python -m tests.api.record` generated it from
 that release's own code. The lists below are those of the latest release. Compatible additions need
-no change here. If a test fails, restore the old name or signature instead of editing a record.
+no change here, but see `test_new_names.py`.
+
+If a test fails, restore the old name or signature instead of editing a record.
 """
 
 from __future__ import annotations
@@ -46,6 +48,10 @@ EXPORTS = {
         "MemberEndedError", "PersistError", "PersistentActor", "RecoveryError", "Reminders",
         "UnknownTypeError", "embed", "enable_tracing", "register_metrics",
         "settings_from_environment", "terminate_process",
+        "Changed", "DurableActor", "EntityType", "Entry", "Feed", "FeedError", "FeedGapError",
+        "FeedTimeoutError", "HostLostError", "InstanceEndedError", "JobEnded", "Jobs", "Joined",
+        "Left", "Outbox", "Page", "Projection", "ProjectionError", "Publisher", "Reset", "Run",
+        "SingletonType", "Subscription", "Topic", "Undeliverable", "job",
     ),
     "node.testkit": (
         "CheckFailedError", "LivelockError", "Probe", "SimNode", "Stage", "StepLog", "Subject",
@@ -68,12 +74,13 @@ EXPORTS = {
 }  # fmt: skip
 JOURNAL_NAMES = (
     "Commit", "Due", "Entry", "Head", "Kind", "Loaded", "Name", "Outcome", "Page", "Receipt",
-    "Reminder", "Snapshot", "Span",
+    "Reminder", "Snapshot", "Span", "Erasure", "Hold", "Range",
 )  # fmt: skip
 JOURNAL_ERRORS = (
     "JournalDamagedError", "JournalError", "JournalFormatError", "JournalFullError",
     "JournalNotFoundError", "JournalReadOnlyError", "JournalReplacedError",
-    "JournalUnavailableError",
+    "JournalUnavailableError", "JournalTrimmedError", "JournalUnsupportedError",
+    "JournalWentBackError",
 )  # fmt: skip
 NAMES = (
     *(f"{module}.{name}" for module, names in EXPORTS.items() for name in names),
@@ -86,16 +93,22 @@ NAMES = (
     "lease.conformance.LeaseBackendContract", "lease.postgresql_tables.SCHEMA",
     "node.entity_stores.postgresql.SCHEMA", "node.journal.postgresql_tables.SCHEMA",
     "node.journal.conformance.JournalContract", "node.journal.sqlite.SqliteJournal",
-    "node.journal.urls.journal_from_url",
+    "node.journal.urls.journal_from_url", "node.journal.conformance_2.JournalContract2",
+    "node.journal.memory.MemoryJournal",
     *(f"node.journal.store.{name}" for name in JOURNAL_NAMES),
     *(f"node.journal.errors.{name}" for name in JOURNAL_ERRORS),
 )  # fmt: skip
 # Programs receive instances of these classes, and never construct them.
-RECEIVED = ("node.ActorRef", "node.Context", "node.Entities", "node.EntityRef", "node.Reminders")
+RECEIVED = (
+    "node.ActorRef", "node.Context", "node.Entities", "node.EntityRef", "node.Reminders",
+    "node.Jobs", "node.Outbox", "node.Projection", "node.Publisher", "node.Run",
+    "node.Subscription", "node.Topic",
+)  # fmt: skip
 COMMANDS = (
     "node", "node status", "node members", "node shards", "node leave", "node down", "node move",
     "node rebalance", "node keygen", "node simulate", "lease",
-    "node ask", "node bootstrap", "node demo", "node journal",
+    "node ask", "node bootstrap", "node demo", "node journal", "node dev", "node entities",
+    "node inspect",
 )  # fmt: skip
 EXIT_CODES = {
     "node.cli.LEFT_IN_ORDER": 0,
@@ -126,6 +139,11 @@ ROUTES = {
     "GET /leases": 200,
     "GET /journal": 200,
     "GET /": 200,
+    "GET /dashboard/state": 200,
+    "GET /entities?type=cart": 200,
+    "GET /entities/find?id=counter": 200,
+    "GET /entities/inspect?name=counter": 200,
+    "GET /entities/inspect?name=/user/observed": 200,
     "POST /cluster/bootstrap": 409,
     "POST /cluster/down": 400,
     "POST /singletons/move": 400,
@@ -142,7 +160,7 @@ COMMON_EVENTS = {
 RARE_EVENTS = {
     "looking", "reachable", "link_fails", "link_works", "blocked", "island_met", "survivor_met",
     "downing_unsettled", "suspended", "resumed", "fit", "unfit", "not_proven", "terms_differ",
-    "region_refused", "shards_not_proven", "bootstrap_blocked",
+    "region_refused", "shards_not_proven", "bootstrap_blocked", "agreed",
 }  # fmt: skip
 
 

@@ -25,7 +25,7 @@ from node import cli
 from node.discovery import record as discovery
 from node.entity_stores.urls import entity_store_of
 from node.transport.cluster_key import ClusterKey, fingerprints
-from tests.compat import record_journal, release
+from tests.compat import record_journal, record_work, release
 from tests.support.servers.fake_apiserver import FakeApiServer
 from tests.support.servers.postgresql import Postgresql
 
@@ -144,16 +144,18 @@ def write_discovery(directory, url):
 
 
 def write_cluster_key():
-    """A test-only key file in the middle of a rotation, and the fingerprints of its keys."""
+    """A test-only key file in the middle of a rotation, its fingerprints and its client key."""
     path = DATA / "cluster.key"
     assert cli.main(["keygen", "--cluster-key", str(path)]) == 0
     with path.open("a") as file:
         file.write("# the next secret\nnot-a-real-secret/only+for=the.tests\n")
     save("expected-fingerprints.json", fingerprints(ClusterKey(path).keys))
+    flags = ["--cluster-key", str(path), "--client-key", str(DATA / "client.key")]
+    assert cli.main(["keygen", *flags]) == 0
 
 
 def write_keys():
-    """Two test-only key directories that trust each other."""
+    """Two test-only key directories that trust each other, and one for a client of the first."""
     for name, port in zip("ab", PORTS, strict=False):
         directory = str(DATA / "keys" / name)
         flags = ["--address", f"127.0.0.1:{port}", "--name", f"member {name}"]
@@ -161,6 +163,9 @@ def write_keys():
     for name, other in ("ab", "ba"):
         with (DATA / "keys" / name / "trusted").open("a") as trusted:
             trusted.write((DATA / "keys" / other / "public").read_text())
+    assert cli.main(["keygen", str(DATA / "keys" / "client")]) == 0
+    shutil.copy(DATA / "keys" / "client" / "public", DATA / "keys" / "a" / "clients")
+    shutil.copy(DATA / "keys" / "a" / "public", DATA / "keys" / "client" / "trusted")
 
 
 def save(name, value):
@@ -181,6 +186,7 @@ def record(source):
         asyncio.run(write_stores(Path(scratch), urls["postgresql"]))
         record_journal.dump(server, SCHEMA, DATA / "stores.sql")
         record_journal.record(server, DATA)
+        record_work.record(server, DATA)
         write_member_files(Path(scratch))
     write_cluster_key()
     write_keys()

@@ -31,10 +31,14 @@ async def write(url):
 def record(server, directory):
     with tempfile.TemporaryDirectory() as folder:
         asyncio.run(write(f"sqlite://{folder}/journal.db"))
-        with closing(sqlite3.connect(f"{folder}/journal.db")) as database:
-            database.execute("VACUUM INTO ?", [str(directory / "journal.sqlite")])
+        copy_sqlite(f"{folder}/journal.db", directory / "journal.sqlite")
     asyncio.run(write(server.url(f"schema={SCHEMA}")))
     dump(server, SCHEMA, directory / "postgresql.sql")
+
+
+def copy_sqlite(source, target):
+    with closing(sqlite3.connect(source)) as database:
+        database.execute("VACUUM INTO ?", [str(target)])
 
 
 def dump(server, schema, path):

@@ -19,10 +19,11 @@ from tests.compat import journal_app as app
 from tests.compat.journal_app import EVENTS, KEYED, Archive, Inspect, Note, Noted, Rang
 from tests.compat.record_journal import SCHEMA, restore
 from tests.postgresql.conftest import server
+from tests.support.marks import slow_after_first
 
 __all__ = ["server"]
 
-FOLDERS = ["v0.2", pytest.param("journal-1", marks=pytest.mark.slow)]
+FOLDERS = slow_after_first(["v0.3", "v0.2", "journal-1"])
 
 
 class Stored(NamedTuple):

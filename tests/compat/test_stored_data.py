@@ -17,7 +17,7 @@ from bench.harness.ports import free_port, ports_in_a_row
 from bench.harness.processes import Line
 from examples.counter import Add, Counter
 from lease import from_url
-from node import ActorSystem
+from node import ActorSystem, Client
 from node.discovery import record as discovery
 from node.entity_stores.urls import entity_store_of
 from node.transport.cluster_key import ClusterKey, fingerprints
@@ -31,6 +31,7 @@ from tests.support.servers.fake_apiserver import FakeApiServer
 __all__ = ["server"]
 
 since_0_2 = pytest.mark.parametrize("data", list(FOLDERS)[1:], indirect=True)
+since_0_3 = pytest.mark.parametrize("data", list(FOLDERS)[2:], indirect=True)
 
 
 def recorded(data, name):
@@ -41,8 +42,8 @@ def recorded(data, name):
 def data(request, tmp_path):
     """A copy of the files with the key permissions of `keygen`, which Git does not store."""
     copy = shutil.copytree(FOLDERS[request.param], tmp_path / "data")
-    for path in [*copy.glob("keys/*/*"), *copy.glob("cluster.key")]:
-        path.chmod(0o600 if path.name in ("secret", "cluster.key") else 0o644)
+    for path in [*copy.glob("keys/*/*"), *copy.glob("*.key")]:
+        path.chmod(0o600 if path.name == "secret" or path.suffix == ".key" else 0o644)
     return copy
 
 
@@ -266,6 +267,23 @@ async def test_members_with_old_key_files_exchange_messages(data, ports):
         a.spawn(Counter, 40, name="counter")
         await asyncio.wait_for(b.cluster.up(2), 30)
         assert await b.resolve(f"{seeds[0]}/user/counter").ask(Add(2), timeout_s=30) == 42
+
+
+@since_0_3
+@pytest.mark.parametrize(
+    ("of_member", "of_client"),
+    [("cluster_key=cluster.key", "client_key=client.key"), ("keys=keys/a", "keys=keys/client")],
+)
+async def test_client_with_an_old_client_key_calls_a_member(data, ports, of_member, of_client):
+    def setting(text):
+        name, path = text.split("=")
+        return {name: data / path}
+
+    async with ActorSystem(port=ports[0], found=True, **setting(of_member)) as system:
+        system.cluster.singleton.start(type_name="counter", actor=Counter, args=(40,))
+        await system.cluster.up(1)
+        async with Client(seeds=[f"127.0.0.1:{ports[0]}"], **setting(of_client)) as client:
+            assert await client.singleton("counter").ask(Add(2), timeout_s=30) == 42
 
 
 async def test_member_appends_to_an_old_history_in_the_same_format(data):

@@ -1,0 +1,106 @@
+"""Write a journal with unfinished work, and a read model, on both databases, for `record.py`.
+
+They are copied while the member runs, so they are what a crash leaves behind.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import tempfile
+from unittest import mock
+
+from node import ActorSystem
+from node.journal.urls import journal_from_url
+from tests.compat import work_app as app
+from tests.compat.record_journal import copy_sqlite, dump
+from tests.compat.work_app import Add, Begin, Count, Look, Pay, Publish
+
+SCHEMA = "stored_work"
+
+
+async def ask_until(ref, query, condition):
+    """Return the first reply to `query` that meets `condition`."""
+    reply = None
+    try:
+        async with asyncio.timeout(60):
+            while not condition(reply := await ref.ask(query, 60)):
+                await asyncio.sleep(0.02)
+    except TimeoutError:
+        raise AssertionError(f"{ref.path} still replies {reply}") from None
+    return reply
+
+
+def start_projections(system, store, handler, *, reset=app.create_table):
+    """One keeps its position in the read model, and the other in the journal."""
+    start = system.cluster.projections.start
+    return [
+        start(name="stored", source=app.METER, handler=app.insert_rows, reset=reset, store=store),
+        start(name="plain", source=app.METER, handler=handler),
+    ]
+
+
+async def write_projections(system, meters, journal_url, store):
+    """Both have read three events of "m" and one of "gone". They miss two more and an erasure."""
+    projections = start_projections(system, store, len)
+    for projection in projections:
+        await projection.caught_up(60)
+    for meter, amount in (("m", 1), ("m", 2), ("m", 3), ("gone", 1)):
+        await meters[meter].ask(Add(amount), 60)
+    for projection in projections:
+        await projection.caught_up(60)
+    await asyncio.sleep(15)  # until both have registered their positions for retention
+    for name in ("stored", "plain"):
+        system.cluster.projections.stop(name=name)
+    await asyncio.sleep(2)
+    for amount in (4, 5):
+        await meters["m"].ask(Add(amount), 60)
+    await system.journal.erase("meter", "gone")
+    journal = journal_from_url(journal_url)
+    await journal.compact(1000)
+    await journal.close()
+
+
+async def write_work(offices, tills):
+    await offices["state"].ask(Begin("sample"), 60)
+    await offices["schedules"].ask(Begin("schedules"), 60)
+    for what in app.JOBS:
+        await offices[what].ask(Begin(what), 60)
+    await ask_until(offices["saga"], Look(), lambda view: view.desk.steps)
+
+    for till in ("payee", None):
+        for add in (Add(1), Add(2, can_stick=True), Add(3)):
+            await offices["outbox"].ask(Pay(till, add), 60)
+    await ask_until(offices["outbox"], Look(), lambda view: view.pending == 4)
+    await offices["refused"].ask(Pay("empty", Add(-9)), 60)
+    await asyncio.sleep(2)  # for the refusal, the ends of the jobs, and the deletion of rows
+
+    # The sender's row outlives the delivery, as in a crash between the two commits.
+    with mock.patch("node.persistence.work.DELETE_AFTER_S", 3600):
+        await offices["repeat"].ask(Pay("once", Add(8)), 60)
+        await ask_until(tills["once"], Count(), bool)
+        await asyncio.sleep(1)
+
+
+async def write(journal_url, store, copy):
+    settings = {"port": 0, "found": True, "journal": journal_url, "cluster_name": app.CLUSTER}
+    async with ActorSystem(**settings) as system:
+        offices, tills, meters, _ = app.setup(system, is_stuck=True)
+        await write_projections(system, meters, journal_url, store)
+        await write_work(offices, tills)
+        async with offices["feed"].subscribe("notes", name="ann"):
+            for text in "abcde":
+                await offices["feed"].ask(Publish(text), 60)
+            assert (await offices["feed"].ask(Look())).subscribers == ["ann"]
+            await asyncio.to_thread(copy)
+
+
+def record(server, directory):
+    with tempfile.TemporaryDirectory() as folder:
+
+        def copy():
+            copy_sqlite(f"{folder}/work.db", directory / "work.sqlite")
+            copy_sqlite(f"{folder}/view.db", directory / "view.sqlite")
+
+        asyncio.run(write(f"sqlite://{folder}/work.db", f"sqlite://{folder}/view.db", copy))
+    url = server.url(f"schema={SCHEMA}")
+    asyncio.run(write(url, url, lambda: dump(server, SCHEMA, directory / "work.sql")))
