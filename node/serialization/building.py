@@ -1,39 +1,44 @@
 """Build a record that has exactly the field values that were sent.
 
 Constructors, validators and hooks have run at the sender, and need not be idempotent, so the fields
-are stored directly. Attributes that are not fields are not sent. To derive them, and the fields
-that the writer's class lacked, the class's *hook* runs again, and whatever it does to the sent
-values is undone. The hook is the constructor of a dataclass, the `__post_init__` of a pydantic
-dataclass, or the `model_post_init` of a model.
+are stored directly. The class's *hook* then runs again: it derives the attributes that are not
+fields and the fields that the writer's class lacked, and restores what serialization loses.
+`SentValues` undoes whatever else it does to the sent values. The hook is the constructor of a
+dataclass, the `__post_init__` of a pydantic dataclass, or the `model_post_init` of a model.
+
+The validators of a pydantic dataclass and the `__new__` of a named tuple cannot run on an existing
+instance. They build a *draft* first, whose values are kept by the same rule. A model's validators
+never run.
 """
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import inspect
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from node.errors import MessageError
 from node.serialization.class_fields import is_named_tuple, is_pydantic_dataclass
-from node.serialization.fields import ABSENT, ALWAYS_VALID, Field
+from node.serialization.fields import ABSENT, Field, FieldKind
 from node.serialization.instances import (
     attributes,
     blank,
     managed_fields,
+    read_attribute,
     set_field,
     slots_of,
 )
-from node.serialization.models import EXTRA, FIELDS_SET, is_model
+from node.serialization.models import EXTRA, FIELDS_SET, by_alias, has_validators, is_model
+from node.serialization.sent_values import ATOMS, KindsOf, SentValues, Values
 
 logger = logging.getLogger(__name__)
 
-Values = dict[str, Any]
 Hook = Callable[[Any, Values], object]
 
-_ATOMS = ALWAYS_VALID | {int}
 _FIELDS_SET, _EXTRA, _PRIVATE = (
     "__pydantic_fields_set__",
     "__pydantic_extra__",
@@ -47,21 +52,35 @@ class Builder:
     `only_stores` means that nothing more is needed than to assign the fields, if all were sent.
     """
 
-    def __init__(self, cls: Any, fields: list[Field]) -> None:
+    def __init__(self, cls: Any, kinds: list[tuple[Field, FieldKind]], kinds_of: KindsOf) -> None:
         self._cls = cls
-        self._fields = fields
+        self._fields = fields = [field for field, _ in kinds]
+        self._kinds = {_EXTRA if f.name == EXTRA else f.name: kind for f, kind in kinds}
+        self._kinds_of = kinds_of
         self._names = [field.name for field in fields]
         self._is_model, self._is_tuple = is_model(cls), is_named_tuple(cls)
         self._init_vars = _init_vars(cls)
         self._hook = _hook_of(cls, fields, self._init_vars)
         self._has_room = bool(cls.__dictoffset__ or slots_of(cls).keys() - self._names)
         self._has_warned = False
-        derives = self._hook is not None and self._has_room
-        self.only_stores = not (derives or self._is_model or managed_fields(cls))
+        self._draft = _draft_of(cls, fields, self._init_vars)
+        self._runs_constructor = not (
+            self._is_model or self._is_tuple or is_pydantic_dataclass(cls)
+        )
+        self._may_only_validate = bool(self._hook and self._runs_constructor and not self._has_room)
+        self.only_stores = not (self._hook or self._draft or self._is_model or managed_fields(cls))
 
-    def __call__(self, received: list[Any]) -> Any:
-        """Return the instance. Raises `MessageError`."""
+    def __call__(self, received: list[Any], packed: Sequence[object] = ()) -> Any:
+        """Return the instance. `packed` has the same values as they were read, if it is known.
+
+        Raises `MessageError`.
+        """
         values = dict(zip(self._names, received, strict=True))
+        if self._may_only_validate and ATOMS.issuperset(map(type, received)):
+            record = blank(self._cls)  # the usual case: a `@message` whose hook changes nothing
+            self._run_hook(record, values)
+            if all(getattr(record, name, ABSENT) is value for name, value in values.items()):
+                return record
         absent = [each for each in self._fields if values[each.name] is ABSENT]
         for field in absent:
             assert field.if_absent is not None
@@ -70,15 +89,17 @@ class Builder:
             except Exception as error:
                 where = f"{self._cls.__name__}.{field.name}"
                 raise MessageError(f"{where}: its default factory failed ({error})") from error
-        if self._is_tuple:
-            return self._named_tuple(values)
         if self._is_model:
             _to_model_state(self._cls, values, absent)
-        if self._hook is not None and (absent or self._has_room):
-            unsent = {each.name for each in absent} - {FIELDS_SET, EXTRA}
-            record = self._derive(values, {k: v for k, v in values.items() if k not in unsent})
-        else:
+        if self._hook is None and self._draft is None:
             record = self._filled(values)
+        else:
+            sent = values.copy()
+            sent.pop(_FIELDS_SET, None)
+            for field in absent:
+                sent.pop(field.name, None)
+            by_name = dict(zip(self._kinds, packed, strict=False))
+            record = self._rebuilt(values, SentValues(sent, by_name, self._kinds, self._kinds_of))
         for field in absent:
             if not field.is_argument and not hasattr(record, field.name):
                 raise MessageError(
@@ -88,6 +109,8 @@ class Builder:
         return record
 
     def _filled(self, values: Values) -> Any:
+        if self._is_tuple:
+            return tuple.__new__(self._cls, values.values())
         record = blank(self._cls)
         if self._is_model:
             stored = dict(values)
@@ -101,32 +124,52 @@ class Builder:
                 set_field(record, name, value)
         return record
 
-    def _derive(self, values: Values, sent: Values) -> Any:
+    def _rebuilt(self, values: Values, sent: SentValues) -> Any:
+        if self._draft is not None:
+            sent.save()
+            found: Values = {}
+            with contextlib.suppress(Exception):  # the sender's run has validated the values
+                draft = self._draft(values)
+                found = {name: getattr(draft, name, ABSENT) for name in sent.values}
+            sent.settle(found)
+            values |= sent.values
+        if self._hook is None:
+            return self._filled(values)
+        if not self._is_tuple:
+            return self._derive(values, sent)
+        record = self._filled(values)
+        sent.save()
+        self._warn(self._run_hook(record, values))
+        sent.settle({})
+        return record
+
+    def _derive(self, values: Values, sent: SentValues) -> Any:
         """Run the hook, and then restore the sent values."""
-        were_set = set(sent.get(_FIELDS_SET, ()))
-        saved = _save({k: v for k, v in sent.items() if k != _FIELDS_SET})
-        runs_constructor = not (self._is_model or is_pydantic_dataclass(self._cls))
-        record = blank(self._cls) if runs_constructor else self._filled(values)
+        were_set = set(values[_FIELDS_SET]) if self._is_model else None
+        record = blank(self._cls) if self._runs_constructor else self._filled(values)
+        sent.save()
         doubt = self._run_hook(record, values)
-        was_reassigned, was_modified = _reset(record, sent), _undo(saved)
-        derives = len(sent) < len(values) or _has_derived(record, values)
+        was_reassigned, was_modified = sent.settle(_read_fields(record, sent.values))
+        unsent = values.keys() - sent.values.keys() - {_FIELDS_SET}
+        if not unsent and not self._has_room:
+            doubt = ""  # it has nothing to derive
+        derives = bool(unsent) or (self._has_room and _has_derived(record, values))
         if was_reassigned and (derives or doubt):
             # What it derived came from values that it had converted a second time.
+            values |= sent.values
             record = self._filled(values)
-            object.__setattr__(record, "__class__", _pinning(self._cls, tuple(sent)))
-            _pinned[id(record)] = sent
-            try:
-                doubt = self._run_hook(record, values)
-            finally:
-                del _pinned[id(record)]
-                object.__setattr__(record, "__class__", self._cls)
-            _reset(record, sent)
-            was_modified = _undo(saved)
+            sent.save()
+            doubt = self._run_pinned(record, values, sent.values)
+            _, was_modified = sent.settle(sent.values)
+        if was_reassigned:
+            for name, value in _read_fields(record, sent.values).items():
+                if value is not sent.values[name]:
+                    set_field(record, name, sent.values[name])
         if self._is_model:
             set_field(record, _FIELDS_SET, were_set)
         if doubt:
             for name, value in values.items():
-                if name not in sent and value is not ABSENT and not hasattr(record, name):
+                if name in unsent and value is not ABSENT and not hasattr(record, name):
                     set_field(record, name, value)
         elif derives and was_modified:
             doubt = "its hook modifies a field in place"
@@ -134,6 +177,16 @@ class Builder:
             doubt = f"its InitVar {next(iter(self._init_vars))} is not sent"
         self._warn(doubt)
         return record
+
+    def _run_pinned(self, record: object, values: Values, sent: Values) -> str:
+        """Like `_run_hook`, but its assignments to the sent fields have no effect."""
+        object.__setattr__(record, "__class__", _pinning(self._cls, tuple(sent)))
+        _pinned[id(record)] = sent
+        try:
+            return self._run_hook(record, values)
+        finally:
+            del _pinned[id(record)]
+            object.__setattr__(record, "__class__", self._cls)
 
     def _run_hook(self, record: object, values: Values) -> str:
         """Return why the hook failed, if it did. The sender's run has validated the values."""
@@ -143,14 +196,6 @@ class Builder:
         except Exception as error:  # noqa: BLE001 - user code
             return f"its hook failed on the values that it had produced ({error!r:.200})"
         return ""
-
-    def _named_tuple(self, values: Values) -> Any:
-        record = tuple.__new__(self._cls, values.values())
-        if self._hook is not None and self._has_room:
-            saved = _save(values)
-            self._warn(self._run_hook(record, values))
-            _undo(saved)
-        return record
 
     def _warn(self, doubt: str) -> None:
         if doubt and not self._has_warned:
@@ -212,6 +257,16 @@ def _hook_of(cls: Any, fields: list[Field], init_vars: Values) -> Hook | None:
     )
 
 
+def _draft_of(cls: Any, fields: list[Field], init_vars: Values) -> Callable[[Values], Any] | None:
+    if is_named_tuple(cls):
+        overrides = any("__new__" in vars(b) and "_fields" not in vars(b) for b in cls.__mro__[:-2])
+        return (lambda values: cls(*values.values())) if overrides else None
+    if is_model(cls) or not is_pydantic_dataclass(cls) or not has_validators(cls):
+        return None
+    names = [each.name for each in fields if each.is_argument]
+    return lambda values: cls(**by_alias(cls, {name: values[name] for name in names}), **init_vars)
+
+
 def _copy_attributes(record: Any, values: Values) -> None:
     record.__dict__.update(vars(type(record)(*values.values())))
 
@@ -232,69 +287,17 @@ def _has_derived(record: object, values: Values) -> bool:
     return bool(others or stored.get(_PRIVATE))
 
 
-# Undoing what a hook did to the sent values
-
-
-def _reset(record: object, values: Values) -> bool:
-    """Assign the fields that no longer have these values. Return whether any was different."""
-    was_different = False
+def _read_fields(record: object, names: Values) -> Values:
+    """Return the value of each field, or `ABSENT`. A default of the class does not count."""
+    cls: type = type(record)
+    managed = managed_fields(cls)
+    if not managed and not cls.__dictoffset__:
+        return {name: getattr(record, name, ABSENT) for name in names}
     stored = attributes(record)
-    for name, value in values.items():
-        found = stored.get(name, ABSENT)
-        if name in managed_fields(type(record)):  # type: ignore[arg-type]
-            found = getattr(record, name, ABSENT)
-        if found is not value:
-            if type(found) is not type(value) or type(value) not in _ATOMS or found != value:
-                was_different = True
-            set_field(record, name, value)
-    return was_different
-
-
-def _save(values: Values) -> list[tuple[Any, Any]]:
-    """Return each mutable object in the values, with a shallow copy of its content."""
-    saved: list[tuple[Any, Any]] = []
-    pending = [each for each in values.values() if type(each) not in _ATOMS]
-    while pending:
-        value = parts = pending.pop()
-        cls = type(value)
-        if cls is dict:
-            saved.append((value, dict(value)))
-            parts = [*value, *value.values()]
-        elif cls is list or cls is set:
-            saved.append((value, list(value)))
-        elif dataclasses.is_dataclass(cls):
-            content = {f.name: getattr(value, f.name, ABSENT) for f in dataclasses.fields(cls)}
-            saved.append((value, content))
-            parts = content.values()
-        elif is_model(cls):
-            content = attributes(value)
-            content = {
-                k: content[k] for k in (*cls.model_fields, _FIELDS_SET, _EXTRA) if k in content
-            }
-            saved.append((value, content))
-            parts = content.values()
-        elif not isinstance(value, tuple | frozenset):
-            continue
-        pending += [each for each in parts if type(each) not in _ATOMS]
-    return saved
-
-
-def _undo(saved: list[tuple[Any, Any]]) -> bool:
-    """Restore the objects in place, as derived attributes may refer to them. Return if any was."""
-    was_modified = False
-    for value, content in saved:
-        if type(value) not in (dict, list, set):
-            was_modified |= _reset(value, content)
-            continue
-        now, before = list(value), list(content)
-        if type(value) is dict:
-            now += value.values()
-            before += content.values()
-        if list(map(id, now)) != list(map(id, before)):
-            was_modified = True
-            value.clear()
-            (value.extend if type(value) is list else value.update)(content)
-    return was_modified
+    return {
+        name: read_attribute(record, name) if name in managed else stored.get(name, ABSENT)
+        for name in names
+    }
 
 
 # Running a hook whose assignments to the sent fields have no effect

@@ -22,6 +22,7 @@ from node.serialization.fields import (
 from node.serialization.instances import allocator
 from node.serialization.messages import Ask
 from node.serialization.numpy_scalars import replace_in_fields
+from node.serialization.sent_values import KindsOf
 
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
@@ -65,9 +66,9 @@ class Schema(Generic[T]):
     build: Callable[[list[Any]], Any] = tuple
 
 
-def generate(cls: type[T], fields: list[tuple[Field, FieldKind]]) -> Schema[T]:
+def generate(cls: type[T], fields: list[tuple[Field, FieldKind]], kinds_of: KindsOf) -> Schema[T]:
     """Generate and compile the functions of a class. `d` is the nesting depth of the object."""
-    name, build = cls.__name__, Builder(cls, [field for field, _ in fields])
+    name, build = cls.__name__, Builder(cls, fields, kinds_of)
     namespace: dict[str, Any] = {
         "cls": cls,
         "wrong_class": lambda value: wrong(name, name, value),
@@ -109,7 +110,7 @@ def generate(cls: type[T], fields: list[tuple[Field, FieldKind]]) -> Schema[T]:
     if build.only_stores:
         unpack += _storing(cls, [field.name for field, _ in fields], namespace)
     else:
-        unpack.append(f"  return build([{values}])")
+        unpack.append(f"  return build([{values}], w)")
     pack = [f"def pack(o, d=0): return [{', '.join(packed)}]", "pack_large = pack"]
     if packed_large != packed:
         pack[1] = f"def pack_large(o, d=0): return [{', '.join(packed_large)}]"

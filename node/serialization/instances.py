@@ -79,7 +79,7 @@ def set_field(record: object, name: str, value: object) -> None:
         return
     with contextlib.suppress(Exception):
         object.__setattr__(record, name, value)
-    read = _read(record, name)
+    read = read_attribute(record, name)
     if read is value or (type(read) is type(value) and read == value):
         return
     # The descriptor converted the value again or refused it, so write to its storage.
@@ -87,7 +87,7 @@ def set_field(record: object, name: str, value: object) -> None:
     for key in [*(key for key, each in stored.items() if each is read), f"_{name}"]:
         with contextlib.suppress(TypeError):  # the class has no such slot
             set_attribute(record, key, value)
-        if _read(record, name) is value:
+        if read_attribute(record, name) is value:
             return
         if key in stored:
             set_attribute(record, key, stored[key])
@@ -97,7 +97,8 @@ def set_field(record: object, name: str, value: object) -> None:
     )
 
 
-def _read(record: object, name: str) -> object:
+def read_attribute(record: object, name: str) -> object:
+    """Return an attribute, or `ABSENT` if reading it fails."""
     try:
         return getattr(record, name)
     except Exception:  # noqa: BLE001 - user code

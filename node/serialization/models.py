@@ -46,6 +46,21 @@ def by_alias(cls: Any, values: dict[str, Any]) -> dict[str, Any]:
     return arguments
 
 
+def has_validators(cls: Any) -> bool:
+    """Return whether the constructor of a pydantic dataclass may call a validator function."""
+    pending, seen = [getattr(cls, "__pydantic_core_schema__", None)], set()
+    if not isinstance(pending[0], dict):
+        return True  # pydantic has deferred the schema
+    while pending:
+        node = pending.pop()
+        if isinstance(node, dict | list | tuple) and id(node) not in seen:
+            seen.add(id(node))
+            if isinstance(node, dict) and str(node.get("type")).startswith("function-"):
+                return True
+            pending += node.values() if isinstance(node, dict) else node
+    return False
+
+
 def holds_enum_values(cls: Any, kind: FieldKind) -> bool:
     """Return whether the model stores plain values where `kind` expects enum members."""
     return bool(cls.model_config.get("use_enum_values")) and (

@@ -124,6 +124,10 @@ def schema_of(cls: type[T]) -> Schema[T]:
         return _Compiler(defining_scope(get_origin(cls) or cls)).schema(cls)
 
 
+def _kinds_of(record: Any) -> list[FieldKind]:
+    return [kind for _, kind in schema_of(record).fields]
+
+
 def check_types(cls: type) -> None:
     """Raise `MessageError` if a field or the reply of a class has an unsupported type."""
     scope = defining_scope(cls)
@@ -277,7 +281,7 @@ class _Compiler:
         known = _compiled.get(cls)
         if known is not None:
             return known
-        result = _compiled[cls] = generate(get_origin(cls) or cls, self.field_kinds(cls))
+        result = _compiled[cls] = generate(get_origin(cls) or cls, self.field_kinds(cls), _kinds_of)
         return result
 
     def field_kinds(self, record: Any) -> list[tuple[Field, FieldKind]]:
