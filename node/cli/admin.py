@@ -95,6 +95,10 @@ def _parser(name: str, text: str) -> argparse.ArgumentParser:
         timeout_s = DOWN_TIMEOUT_S
     if name == REBALANCE:
         parser.add_argument("type", metavar="TYPE", help="the sharded type, as `status` shows it")
+    if name == PROJECTION:
+        _add_projection_arguments(parser)
+        waits = "how long to wait for the projection, which first ends its page"
+        timeout_s = 2 * DOWN_TIMEOUT_S
     if name in (ENTITIES, INSPECT):
         _add_inspection_arguments(name, parser)
     parser.add_argument(
@@ -127,6 +131,16 @@ def _add_inspection_arguments(name: str, parser: argparse.ArgumentParser) -> Non
         add("--member", metavar="HOST:PORT", default="", help="ask only this member")
         text = "rebuild a stopped entity's state, by running its constructor and apply on a copy"
         add("--replay", action="store_true", help=text)
+
+
+def _add_projection_arguments(parser: argparse.ArgumentParser) -> None:
+    add = parser.add_argument
+    add("action", metavar="skip|retry", choices=("skip", "retry"), help="what it should do")
+    add("name", metavar="NAME", help="the projection")
+    text = "for skip: the entry that `inspect projection.NAME` shows; '' for a singleton"
+    add("entity_id", metavar="ENTITY_ID", nargs="?", help=text)
+    add("seq", metavar="SEQ", nargs="?", type=_count, help="for skip: its sequence number")
+    add("--erasure", action="store_true", help="for skip: it is an erasure, not an event")
 
 
 def _count(text: str) -> int:
@@ -326,6 +340,24 @@ def _rebalance(arguments: argparse.Namespace, member: Connection) -> int:
     return 0
 
 
+def _projection(arguments: argparse.Namespace, member: Connection) -> int:
+    order = {"name": arguments.name, "timeout_s": arguments.timeout_s}
+    done = "is trying again"
+    if arguments.action == "skip":
+        if arguments.seq is None:
+            return fail("skip needs the exact entry: pass NAME ENTITY_ID SEQ", USAGE)
+        order["entity_id"] = arguments.entity_id
+        order["seq"] = arguments.seq
+        order["is_erasure"] = arguments.erasure
+        done = f"has skipped seq {arguments.seq} of entity {arguments.entity_id!r}"
+    elif arguments.entity_id is not None or arguments.erasure:
+        return fail("retry takes no entry: pass only NAME", USAGE)
+    path = f"/projections/{arguments.action}"
+    member.ask("POST", path, _authorization(arguments), body=order, answer_s=ANSWER_S)
+    print(printable(f"projection {arguments.name} {done}"))
+    return 0
+
+
 def _entities(arguments: argparse.Namespace, member: Connection) -> int:
     return list_entities(arguments, _getter(arguments, member))
 
@@ -359,7 +391,8 @@ def _authorization(arguments: argparse.Namespace) -> dict[str, str]:
 
 
 DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
-POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE)
+PROJECTION = "projection"
+POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE, PROJECTION)
 ENTITIES, INSPECT = "entities", "inspect"
 TOKEN_COMMANDS = (*POST_COMMANDS, ENTITIES, INSPECT)
 
@@ -372,6 +405,7 @@ COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]]
     MOVE: (_move, "move a singleton to another member gracefully"),
     "shards": (_shards, "show which member hosts each shard"),
     REBALANCE: (_rebalance, "start a round of rebalancing for a sharded type"),
+    PROJECTION: (_projection, "make a stuck projection try again now, or skip one entry"),
     ENTITIES: (_entities, "list the running and stored entities of a type, with their failures"),
     INSPECT: (
         _inspect,

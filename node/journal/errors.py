@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from node.errors import TenureError
 
 if TYPE_CHECKING:
-    from node.journal.store import Name
+    from node.journal.store import Erasure, Name
 
 
 class JournalError(TenureError):
@@ -47,8 +48,11 @@ class JournalDamagedError(JournalError):
 
     `name` is the stream, `seq` the sequence number of an event or snapshot, `key` the key of a
     receipt or reminder, and `position` the position of an event found by `Journal.read`. Each is
-    None where it does not apply; all are None if the database itself is corrupt.
+    None where it does not apply; all are None if the database itself is corrupt. `erasures` are
+    those that such a read would have returned before `position`.
     """
+
+    erasures: Sequence[Erasure] = ()
 
     def __init__(
         self,

@@ -519,11 +519,13 @@ def page(
         position, entity_id, stream, seq, kind, _, data = row
         fault = _event_fault(stream, row[3:], kinds)
         if fault is not None:
+            erased = [each for each in erased if each.position < position]
             if entries:
-                erased = [each for each in erased if each.position < position]
                 is_last = False
                 break
-            raise _damaged_event(Name(cluster, type_name, entity_id), seq, fault, position)
+            error = _damaged_event(Name(cluster, type_name, entity_id), seq, fault, position)
+            error.erasures = erased
+            raise error
         entries.append(Entry(position, entity_id, seq, kinds[kind], data))
     end = max([after, *(found[-1].position for found in (entries, erased) if found)])
     return Page(entries, end, erased, is_last)

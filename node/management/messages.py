@@ -64,9 +64,17 @@ def parse_count(name: str, text: str, default: int, counts: range) -> int:
 
 
 def parse_body(
-    request: Request, usage: str, required: str, optional: Collection[str] = ()
+    request: Request,
+    usage: str,
+    required: str,
+    optional: Collection[str] = (),
+    *,
+    unchecked: Collection[str] = (),
 ) -> dict[str, Any]:
-    """Parse a JSON object of string fields and `timeout_s`. Errors suggest sending `usage`."""
+    """Parse a JSON object of string fields and `timeout_s`. Errors suggest sending `usage`.
+
+    The caller validates the fields that are `unchecked`.
+    """
     hint = f"send {usage}"
     try:
         body = json.loads(request.body)
@@ -76,7 +84,7 @@ def parse_body(
     for name in (required, *(name for name in optional if fields.get(name) is not None)):
         if not isinstance(fields.get(name), str):
             raise RequestError(400, f"`{name}` must be a string", hint)
-    if unknown := sorted(fields.keys() - {required, *optional, "timeout_s"}):
+    if unknown := sorted(fields.keys() - {required, *optional, *unchecked, "timeout_s"}):
         raise RequestError(400, f"unknown field {unknown[0][:80]!r}", hint)
     timeout_s = fields.get("timeout_s", DOWN_TIMEOUT_S)
     if type(timeout_s) not in (int, float) or not 0 < timeout_s <= DOWN_TIMEOUT_MAX_S:

@@ -12,6 +12,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any
 
 from node.errors import BootstrapRefusedError
+from node.management import projections
 from node.management.auth import authorize, restriction
 from node.management.dashboard import page_file
 from node.management.messages import (
@@ -185,6 +186,19 @@ class Routes:
             raise RequestError(404, str(error.args[0]), "check /shards") from error
         return json_answer({"type": name, "asked": True, "explain": explain}, 202)
 
+    def _require_token(self, request: Request) -> None:
+        """Refuse even loopback, for a command that changes the application's data."""
+        if remedy := restriction(request, self._token_file):
+            raise RequestError(403, f"{request.path} needs the token", remedy)
+
+    async def _retry_projection(self, request: Request) -> Answer:
+        self._require_token(request)
+        return await projections.retry(self._system, request)
+
+    async def _skip_entry(self, request: Request) -> Answer:
+        self._require_token(request)
+        return await projections.skip(self._system, request)
+
 
 ROUTES: dict[str, tuple[str, Handler]] = {
     "/": ("GET", Routes._page),
@@ -210,6 +224,8 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/cluster/down": ("POST", Routes._down),
     "/singletons/move": ("POST", Routes._move),
     "/shards/rebalance": ("POST", Routes._rebalance),
+    "/projections/retry": ("POST", Routes._retry_projection),
+    "/projections/skip": ("POST", Routes._skip_entry),
 }
 
 

@@ -9,7 +9,7 @@ from typing import Any, Generic, NamedTuple, TypeVar
 
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalUnavailableError
-from node.journal.store import PAGE_EVENTS, Journal, Kind, Name, Outcome, Page
+from node.journal.store import PAGE_EVENTS, Entry, Journal, Kind, Name, Outcome, Page
 from node.persistence import records
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.service import Persistence, split_id
@@ -64,6 +64,27 @@ class EventPage(_EventPage):
         return page
 
 
+class EventDecoder:
+    """Builds the events of one page of a type."""
+
+    def __init__(self, persistence: Persistence, type_name: str) -> None:
+        self._persistence = persistence
+        self._type_name = type_name
+        self._readers: dict[Kind, Callable[[Any], object]] = {}
+
+    def decode(self, entry: Entry) -> EventEntry[Any]:
+        """Return a stored event. Raises `RecoveryError` if it does not fit its class."""
+        try:
+            if entry.kind not in self._readers:
+                actor = self._persistence.actor_of(self._type_name)
+                self._readers[entry.kind] = records.reader_of(entry.kind, actor)[1]
+            event = self._readers[entry.kind](records.unpack(entry.data))
+        except MessageError as error:
+            name = Name(self._persistence.cluster, self._type_name, entry.entity_id)
+            raise RecoveryError(name, entry.seq, str(error)) from None
+        return EventEntry(entry.entity_id.decode(errors="replace"), entry.seq, event)
+
+
 class JournalReader:
     """Access to this cluster's streams from outside their actors.
 
@@ -110,19 +131,14 @@ class JournalReader:
                 raise
             raise RecoveryError(error.name, error.seq, str(error)) from None
         entries: list[EventEntry[Any]] = []
-        readers: dict[Kind, Callable[[Any], object]] = {}
+        decoder = EventDecoder(self._persistence, type_name)
         for entry in page.entries:
             try:
-                if entry.kind not in readers:
-                    actor = self._persistence.actor_of(type_name)
-                    readers[entry.kind] = records.reader_of(entry.kind, actor)[1]
-                event = readers[entry.kind](records.unpack(entry.data))
-            except MessageError as error:
+                entries.append(decoder.decode(entry))
+            except RecoveryError:
                 if entries:
                     return EventPage(entries, after, _erasures(page, after))
-                name = Name(cluster, type_name, entry.entity_id)
-                raise RecoveryError(name, entry.seq, str(error)) from None
-            entries.append(EventEntry(entry.entity_id.decode(errors="replace"), entry.seq, event))
+                raise
             after = entry.position
         return EventPage(entries, page.position, _erasures(page, page.position), page.is_last)
 

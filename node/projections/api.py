@@ -78,7 +78,7 @@ class Projections:
             reset: Creates an empty read model, at the first start and at each rebuild. It is
                 called like `handler`, without the page.
             role: Only members with this role run it. The default is the role of the source.
-            page_size: The most entries in one page.
+            page_size: The most entries and erasures in one page.
             timeout_s: A page that takes longer has failed.
             skip_deleted: Pass over the events that retention deleted before the projection was
                 first started or rebuilt. Otherwise they are an error.
@@ -128,6 +128,7 @@ class Projections:
         Raises `ProjectionError` while a member offers it, and `JournalError`.
         """
         from node.persistence.reader import JournalReader
+        from node.projections.crashes import Crashes
         from node.projections.errors import ProjectionError
 
         type_name, persistence = _type_name(name, source), self._persistence
@@ -141,6 +142,7 @@ class Projections:
         journal = persistence.client.journal
         if name not in await journal.readers(persistence.cluster, type_name):
             return False
+        await Crashes(persistence, name).remove()
         await JournalReader(persistence).erase(PREFIX + name)
         await journal.set_reader(persistence.cluster, type_name, name, None)
         return True

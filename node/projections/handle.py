@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from node.actors.ref import ActorRef
 from node.errors import AuthorityLostError, DeadActorError
 from node.projections.errors import ProjectionError
-from node.projections.messages import GetStatus, Nudge, Rebuild, Status
+from node.projections.messages import GetStatus, Nudge, Rebuild, Retry, Skip, Status, describe_item
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -51,6 +51,8 @@ class Projection:
                 if status.has_caught_up and status.lag_s < waited_s:
                     return
                 why = status.error or f"it is {status.lag_s:.1f} s behind"
+                if status.seq:
+                    why += f" (at {describe_item(status.entity_id, status.seq, status.is_erasure)})"
             await asyncio.sleep(delay_s)
             delay_s = min(1.5 * delay_s, CHECK_EVERY_MAX_S)
         raise TimeoutError(f"projection {self.name!r} has not caught up in {timeout_s:g} s: {why}")
@@ -63,6 +65,23 @@ class Projection:
         """
         if why := await self._ref.ask(Rebuild(), timeout_s):
             raise ProjectionError(f"cannot rebuild projection {self.name!r}: {why}")
+
+    async def retry(self, timeout_s: float = 60.0) -> None:
+        """Make a failing or postponed projection try again now. Raises as `rebuild`."""
+        if why := await self._ref.ask(Retry(), timeout_s):
+            raise ProjectionError(f"cannot retry projection {self.name!r}: {why}")
+
+    async def skip(
+        self, entity_id: str, seq: int, *, is_erasure: bool = False, timeout_s: float = 60.0
+    ) -> None:
+        """Pass over the entry at which the projection is stuck, as `status` names it.
+
+        Raises `ProjectionError` unless exactly that entry comes next, so a repeated call skips
+        nothing else. Otherwise it raises as `ActorRef.ask`.
+        """
+        if why := await self._ref.ask(Skip(entity_id, seq, is_erasure), timeout_s):
+            item = describe_item(entity_id, seq, is_erasure)
+            raise ProjectionError(f"projection {self.name!r} has not skipped {item}: {why}")
 
     def _nudge(self) -> None:
         """Wake the projection now or, if that was done just before, a moment later."""

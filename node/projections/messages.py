@@ -9,7 +9,7 @@ from node.persistence.reader import ErasedStream
 from node.persistence.reader import EventEntry as Entry
 from node.serialization.messages import Ask, message
 
-__all__ = ["Entry", "GetStatus", "Nudge", "Page", "Rebuild", "Status"]
+__all__ = ["Entry", "GetStatus", "Nudge", "Page", "Rebuild", "Retry", "Skip", "Status"]
 
 E = TypeVar("E")
 
@@ -27,7 +27,8 @@ class Status:
     """A projection has handled every commit that is more than `lag_s` old. Until this instance
     `has_caught_up` once, `lag_s` is only the time since its start. `failures` counts consecutive
     ones, and `error` is the last of them. `warning` is set while its source has no events and no
-    member hosts that type."""
+    member hosts that type. Once it is stuck at one entry, `entity_id`, `seq` and `is_erasure` name
+    that entry; until then `seq` is 0."""
 
     name: str
     source: str
@@ -37,6 +38,9 @@ class Status:
     failures: int
     error: str
     warning: str = ""
+    entity_id: str = ""
+    seq: int = 0
+    is_erasure: bool = False
 
 
 @message("tenure.projection.get-status", read_only=True)
@@ -52,3 +56,22 @@ class Nudge:
 @message("tenure.projection.rebuild")
 class Rebuild(Ask[str]):
     """Begin again. The reply is empty, or says why that is impossible."""
+
+
+@message("tenure.projection.retry")
+class Retry(Ask[str]):
+    """Make the next attempt now. The reply is empty, or says why that is impossible."""
+
+
+@message("tenure.projection.skip")
+class Skip(Ask[str]):
+    """Pass over the next entry if it is this one. The reply is empty, or says why it was not."""
+
+    entity_id: str
+    seq: int
+    is_erasure: bool
+
+
+def describe_item(entity_id: str, seq: int, is_erasure: bool) -> str:
+    """Name an entry or an erasure in a log line or an error."""
+    return f"{'the erasure up to ' * is_erasure}seq {seq} of entity {entity_id!r}"

@@ -3,11 +3,16 @@
 It is a `DurableActor` even if its position is in a database, so that only members that share the
 cluster's journal host it. The journal's record of this reader never gets ahead of the stored
 position, which is what keeps retention from deleting unread events.
+
+After a page has failed, the next has one item, and each success doubles the size. So the projection
+stops exactly at the item that it cannot handle, which an operator can then skip.
 """
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import logging
 import math
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -17,13 +22,15 @@ from lease.backoff import doubled_s
 from node.actors.actor import on
 from node.actors.authority import is_loss
 from node.actors.supervision import StopReason, describe
-from node.journal.errors import JournalTrimmedError, JournalWentBackError
+from node.journal.errors import JournalError
 from node.persistence.actor import DurableActor
-from node.persistence.reader import EventPage, JournalReader
+from node.persistence.errors import RecoveryError
+from node.projections.crashes import Crashes
 from node.projections.errors import ProjectionError
 from node.projections.handlers import Callback
-from node.projections.messages import GetStatus, Nudge, Page, Rebuild, Status
+from node.projections.messages import GetStatus, Nudge, Rebuild, Retry, Skip, Status, describe_item
 from node.projections.positions import Positions, Progress, StatePositions
+from node.projections.source import Batch, Item, Source, identify
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -35,6 +42,9 @@ RETRY_S, RETRY_MAX_S = 0.25, 15.0
 REGISTER_EVERY_S = 5.0
 RELOAD_EVERY_S = 5.0  # finds a restored store, or the rebuild of a second instance, while idle
 ERROR_MAX = 1000
+RELEASE_S = 1.0  # the longest that the journal can delay a stop
+
+logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +81,11 @@ class Runner(DurableActor[Progress]):
         self._runtime = cast("Runtime", self.context._cell.runtime)
         self._persistence = cast("Persistence", self._runtime.persistence())
         self._journal = self._persistence.client.journal
-        self._reader = JournalReader(self._persistence)
+        self._source = Source(self._persistence, plan.source, skip_deleted=plan.skip_deleted)
+        self._crashes = Crashes(self._persistence, plan.name)
+        self._page_size = plan.page_size
+        self._attempted: list[Item] = []  # what a failure of the current step is blamed on
+        self._stuck_at: Item | None = None
         self._positions: Positions | None = None
         self._origin = self._error = ""
         self._progress: Progress | None = None  # as stored; None if that is unknown
@@ -87,11 +101,14 @@ class Runner(DurableActor[Progress]):
         self._step_soon(0.0)
 
     async def post_stop(self, reason: StopReason) -> None:
-        """Close the store."""
+        """Close the store, and record that the host has survived."""
         if self._running.get(self._plan.name) is self:
             del self._running[self._plan.name]
         if self._positions is not None:
             await self._positions.close()
+        with contextlib.suppress(JournalError, TimeoutError):
+            async with asyncio.timeout(RELEASE_S):
+                await self._crashes.end()
 
     def status(self) -> Status:
         """Return the projection's progress."""
@@ -99,7 +116,9 @@ class Runner(DurableActor[Progress]):
         lag_s = self.context.now() - (self._started_at if since is None else since)
         values = self._position, lag_s, since is not None, self._failures, self._error
         is_empty = since is not None and not self._position
-        return Status(plan.name, plan.source, *values, self._doubt(plan.source) if is_empty else "")
+        warning = self._doubt(plan.source) if is_empty else ""
+        stuck_at = ("", 0, False) if self._stuck_at is None else identify(self._stuck_at)
+        return Status(plan.name, plan.source, *values, warning, *stuck_at)
 
     @on(GetStatus)
     def _get_status(self, _query: GetStatus) -> Status:
@@ -117,18 +136,21 @@ class Runner(DurableActor[Progress]):
     @on(_Step)
     async def _step(self, _step: _Step) -> None:
         self._step_at, limit = math.inf, asyncio.timeout(self._plan.timeout_s)
+        self._attempted = []
         self._step_soon(POLL_S)  # in case this step is interrupted, and the instance continues
         try:
             async with limit:
                 delay_s = await self._advance()
         except BaseException as error:
             self._progress = None
+            self._source.forget()
             if _is_interruption(error):
                 raise
             self._failed(self._timeout_error(error) if limit.expired() else error)
             delay_s = pause_s = doubled_s(RETRY_S, self._failures - 1, RETRY_MAX_S)
         else:
-            self._failures, self._error, pause_s = 0, "", min(delay_s, PAUSE_S)
+            self._clear_failure()
+            pause_s = min(delay_s, PAUSE_S)
         self._step_at, self._earliest = math.inf, self.context.now() + pause_s
         self._step_soon(delay_s)
 
@@ -145,6 +167,17 @@ class Runner(DurableActor[Progress]):
         self._error = describe(error)[:ERROR_MAX].encode(errors="replace").decode()
         self._runtime.count("projection failures")
         self._runtime.diagnostics.actor_failed(self.context.path, error, "projection", "resume")
+        if self._attempted:
+            self._page_size = 1
+        self._stuck_at = self._attempted[0] if len(self._attempted) == 1 else None
+        if self._stuck_at is not None and self._failures > 1:
+            at = describe_item(*identify(self._stuck_at))
+            self._runtime.log("a projection is stuck at an entry", self.context.path, at=at)
+
+    def _clear_failure(self) -> None:
+        self._failures = 0
+        self._error = ""
+        self._stuck_at = None
 
     async def _advance(self) -> float:
         """Handle at most one page, and return the delay until the next."""
@@ -152,29 +185,64 @@ class Runner(DurableActor[Progress]):
         old = self._progress
         if old is None or self.context.now() >= self._reload_at:
             old = await self._load()
+        await self._crashes.load()
         if not old.origin:
             await self._register(0)
+            self._check_not_postponed()
+            if plan.reset is not None:
+                await self._crashes.begin(0)
             new = Progress(self._origin)
             is_stored = await positions.replace(old, new, plan.reset, [])
             self._progress = new if is_stored else None
             return 0.0
         self._position, began_at = old.position, self.context.now()
         await self._register(min(old.position, self._registered[0] if self._registered else 0))
-        page = await self._read(old.position, plan.page_size)
+        size = 1 if self._crashes.is_suspect else self._page_size
+        batch = await self._source.read(old.position, size)
         await self._register(old.position)  # only the read shows that the journal has not lost it
-        if page.entries or page.erasures:
-            new, entries = Progress(old.origin, page.position), Page(page.entries, page.erasures)
-            if not await positions.replace(old, new, plan.handler, [entries]):
+        await self._crashes.reached(old.position, is_end=not batch.items)
+        if batch.items:
+            handled = await self._handle(old, batch)
+            if handled is None:
                 self._progress = None
                 return PAUSE_S
-            self._progress, self._position = new, new.position
-            self._runtime.count("projection entries", len(page.entries))
-            if not page.is_last:
+            if not handled.is_last:
                 return 0.0
         is_first, self._complete_at = self._complete_at is None, began_at
         if is_first and (why := self.status().warning):
             self._runtime.log("a projection has nothing to read", self.context.path, why=why)
         return POLL_S
+
+    async def _handle(self, old: Progress, batch: Batch) -> Batch | None:
+        """Return the part of `batch` that is now handled, or None if another instance was first."""
+        first = batch.items[:1]
+        if self._crashes.wait_s and self._crashes.blames(first[0].position):
+            self._attempted = first
+        self._check_not_postponed()
+        await self._crashes.begin(batch.position)
+        try:
+            page, batch = self._source.decode(batch)
+        except RecoveryError:
+            self._attempted = first
+            raise
+        self._attempted = batch.items
+        count = len(page)  # the handler may change the list
+        new = Progress(old.origin, batch.position)
+        if not await self._opened().replace(old, new, self._plan.handler, [page]):
+            return None
+        self._progress = new
+        self._position = new.position
+        self._page_size = min(2 * self._page_size, self._plan.page_size)
+        self._runtime.count("projection entries", count)
+        return batch
+
+    def _check_not_postponed(self) -> None:
+        if wait_s := self._crashes.wait_s:
+            raise ProjectionError(
+                f"it is postponed for {wait_s:.0f} s, because {self._crashes.lost} members in a "
+                "row were lost while they ran it: check whether its handler blocks the event loop "
+                "or ends the process, and then retry it or skip the entry"
+            )
 
     def _opened(self) -> Positions:
         if self._positions is None:
@@ -209,22 +277,60 @@ class Runner(DurableActor[Progress]):
         await self._journal.set_reader(self._persistence.cluster, plan.source, plan.name, position)
         self._registered = position, now + REGISTER_EVERY_S
 
-    async def _read(self, after: int, limit: int) -> EventPage:
-        source, skip_deleted = self._plan.source, self._plan.skip_deleted
+    @on(Retry)
+    async def _retry(self, _request: Retry) -> str:
+        """End a backoff or a postponement. Return why not."""
         try:
-            return await self._reader.read(source, after, limit=limit, skip_deleted=skip_deleted)
-        except JournalWentBackError as error:
-            raise ProjectionError(
-                "it has handled events that the journal has since lost, by a restore or a "
-                "failover: rebuild it, or restore its store from a backup whose position is at "
-                f"most {error.position}"
-            ) from error
-        except JournalTrimmedError as error:
-            raise ProjectionError(
-                f"it needs events of {source!r} that the retention policy has deleted, up to "
-                f"position {error.position}: restore its store from a backup that has reached that "
-                "position, or pass skip_deleted=True to `start` to do without them"
-            ) from error
+            async with asyncio.timeout(self._plan.timeout_s):
+                await self._crashes.load()
+                await self._crashes.resume()
+        except (JournalError, TimeoutError) as error:
+            return describe(error)
+        logger.info("a projection is retried on command", extra={"projection": self._plan.name})
+        self._step_now()
+        return ""
+
+    @on(Skip)
+    async def _skip(self, request: Skip) -> str:
+        """Store the position after the named item, if that comes next. Return why not."""
+        named = request.entity_id, request.seq, request.is_erasure
+        try:
+            async with asyncio.timeout(self._plan.timeout_s):
+                if why := await self._pass(named):
+                    return why
+        except Exception as error:  # noqa: BLE001 - the errors of a store have no common base
+            return f"{describe(error)}; check its status before you repeat the command"
+        finally:
+            self._progress = None
+        # Not through the runtime's log, whose rate limit could drop this line.
+        fields = {"projection": self._plan.name, "entry": describe_item(*named)}
+        logger.warning("a projection has skipped an entry on command", extra=fields)
+        self._runtime.count("projection skips")
+        self._clear_failure()
+        self._step_now()
+        return ""
+
+    async def _pass(self, named: tuple[str, int, bool]) -> str:
+        old = await self._load()
+        self._source.forget()
+        items = (await self._source.read(old.position, 1)).items if old.origin else []
+        if not items:
+            return "no entry is waiting"
+        if identify(items[0]) != named:
+            return (
+                f"only the next one can be skipped, which is {describe_item(*identify(items[0]))}"
+            )
+        await self._crashes.load()
+        await self._crashes.resume()
+        new = Progress(old.origin, items[0].position)
+        if not await self._opened().replace(old, new, None, []):
+            return "another instance has moved its position"
+        self._position = new.position
+        return ""
+
+    def _step_now(self) -> None:
+        self._earliest = -math.inf
+        self._step_soon(0.0)
 
     @on(Rebuild)
     async def _rebuild(self, _request: Rebuild) -> str:
@@ -233,7 +339,10 @@ class Runner(DurableActor[Progress]):
         try:
             async with asyncio.timeout(self._plan.timeout_s):
                 await self._register(0)
-                await self._read(0, 1)
+                self._source.forget()
+                self._source.decode(await self._source.read(0, 1))
+                await self._crashes.load()
+                await self._crashes.reset()
                 self._complete_at, self._started_at = None, self.context.now()
                 source = (await self._opened().load()).origin.partition(" ")[0]
                 if source not in ("", self._plan.source):  # retention must not wait for it there
@@ -242,8 +351,8 @@ class Runner(DurableActor[Progress]):
                 await self._opened().forget()
         except Exception as error:  # noqa: BLE001 - the errors of a store have no common base
             return describe(error)
-        self._position, self._earliest = 0, -math.inf
-        self._step_soon(0.0)
+        self._position = 0
+        self._step_now()
         return ""
 
 
