@@ -155,6 +155,10 @@ class PersistentExecutor:
             return AWAIT_AFTER_PERSIST
         return AWAIT_AFTER_CHANGE if self._state.is_changed(self.cell.actor) else ""
 
+    def may_be_overtaken(self, transaction: Transaction) -> bool:
+        """Return whether a suspended handler has changed nothing that a query could see."""
+        return not (transaction.events or self._state.seems_changed(self.cell.actor))
+
     def persist(self, actor: EventSourced, events: Sequence[object]) -> None:
         """Add events to the transaction and apply them."""
         transaction = self.transaction
@@ -403,10 +407,12 @@ class PersistentExecutor:
                 stored.put_back(None, "the actor has no handler for it")
             return None
         runtime.meters.handled += 1
-        self._undo_stray_change()
+        is_query = type(message) in READ_ONLY
+        if not (is_query and self._state.trusts(cell.actor, type(message))):
+            self._undo_stray_change()
         asker = item.asker if type(item) is Delivery else None
         transaction = Transaction(cell, item, asker, owes_reply=True)
-        transaction.is_query = type(message) in READ_ONLY
+        transaction.is_query = is_query
         cell.current = item
         cell.reply_to = self.transaction = transaction
         thread = runtime.hold_output(transaction)

@@ -32,7 +32,7 @@ class Runner(Protocol):
 
     @property
     def is_reliable(self) -> bool: ...
-    def why_cannot_await(self, transaction: Transaction) -> str: ...
+    def may_be_overtaken(self, transaction: Transaction) -> bool: ...
     def run(self, item: object) -> object: ...
 
 
@@ -63,7 +63,7 @@ class QueryLane:
             return
         if not outer.coroutine.cr_suspended:
             return  # it waits for all commits to finish, which more queries would put off
-        if outer.error is not None or runner.why_cannot_await(outer):
+        if outer.error is not None or not runner.may_be_overtaken(outer):
             return
         if cell.gate is not None and not cell.gate.authority.is_open:
             self._is_scheduled = True

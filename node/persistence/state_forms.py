@@ -10,7 +10,6 @@ import dataclasses
 import functools
 import typing
 import weakref
-from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
@@ -19,11 +18,11 @@ import msgpack
 
 from node.errors import MessageError
 from node.journal.store import Event, Kind
-from node.serialization.fields import ABSENT
-from node.serialization.instances import attributes, slots_of
 from node.serialization.models import is_model
+from node.serialization.restorable import Flaw, check_restorable
 from node.serialization.schema import Schema, schema_of, value_schema
 from node.serialization.shapes import describe_stored, strict_shape
+from node.serialization.value_paths import path_of_mismatch
 
 S_co = TypeVar("S_co", covariant=True)
 
@@ -31,8 +30,6 @@ CHANGED = "tenure.changed"
 DURABLE_CLASSES: weakref.WeakKeyDictionary[type, StateForm | None] = weakref.WeakKeyDictionary()
 """The subclasses of `DurableActor`, oldest first, with the form that an instance last used."""
 
-_SCALARS = frozenset({type(None), bool, int, float, str, bytes})
-_FLAT = frozenset({"none", "bool", "int", "float", "str", "bytes", "enum", "datetime", "decimal"})
 _pack = msgpack.Packer().pack
 
 
@@ -55,9 +52,6 @@ class StateForm:
         cls = self._field.types[0]
         is_plain = self._field.form == "class" and dataclasses.is_dataclass(cls)
         self._width = len(dataclasses.fields(cls)) if is_plain and cls.__dictoffset__ else 0
-        self._is_flat = self._field.form in _FLAT or (
-            is_plain and all(kind.form in _FLAT for _, kind in schema_of(cls).fields)
-        )
         self.kind = Kind(CHANGED, describe_stored(self._holder))
 
     def default(self) -> object:
@@ -79,11 +73,16 @@ class StateForm:
             return b""
         return data
 
-    def check(self, state: object, data: bytes) -> None:
-        """Raise unless `data`, the result of `dump`, would be read as this state."""
-        self._field.check(state, 0)
-        if not (self._is_flat and data):
-            check_restorable(state)
+    def check(self, state: object, data: bytes, flaws: list[Flaw] | None = None) -> None:
+        """Raise unless `data`, the result of `dump`, would be read as this state.
+
+        Pass `flaws` if the state has been surveyed.
+        """
+        try:
+            self._field.check(state, 0)
+        except (MessageError, AttributeError) as error:  # a field may have been deleted
+            raise MessageError(f"{error} (at {path_of_mismatch(state, self._field)})") from None
+        check_restorable(state, flaws)
         if not data:
             raise MessageError("it holds a ref or invalid text; store a ref's address or entity id")
 
@@ -161,57 +160,3 @@ def changed_reader(kind: Kind, actor: type | None) -> Callable[[Any], Changed[An
 
 def _type_name(kind: Kind) -> str:
     return getattr(strict_shape(kind.shape).root(), "name", "")
-
-
-class DefaultDictError(MessageError):
-    """A state contains a `defaultdict`."""
-
-
-def check_restorable(state: object) -> None:
-    """Raise `MessageError` for what the serializer accepts but would restore differently."""
-    pending: list[Any] = [state]
-    seen: set[int] = set()
-    while pending:
-        value = pending.pop()
-        parts_of, is_mutable = _anatomy(type(value))  # type: ignore[arg-type]
-        if is_mutable:
-            if id(value) in seen:
-                name = type(value).__name__
-                raise MessageError(f"one {name} is in two places and would become two")
-            seen.add(id(value))
-        parts = parts_of(value)
-        if not _SCALARS.issuperset(map(type, parts)):
-            pending += [part for part in parts if type(part) not in _SCALARS]
-
-
-@functools.lru_cache(maxsize=4096)
-def _anatomy(cls: Any) -> tuple[Callable[[Any], Any], bool]:
-    """Return the function that lists the parts of an instance, and whether that is mutable."""
-    if issubclass(cls, dict | list | set) and cls not in (dict, list, set):
-        error = DefaultDictError if issubclass(cls, defaultdict) else MessageError
-        raise error(f"a {cls.__name__} would come back as a plain dict, list or set")
-    if cls is dict:
-        return dict.values, True
-    if issubclass(cls, list | set | tuple | frozenset):
-        return (lambda value: value), cls in (list, set)
-    if is_model(cls):
-        return _model_parts, not cls.model_config.get("frozen")
-    if not hasattr(cls, "__dataclass_fields__"):
-        return (lambda _: ()), False
-    names = dict.fromkeys(field.name for field in dataclasses.fields(cls)).keys()
-    has_dict, slots = bool(cls.__dictoffset__), slots_of(cls).keys()
-
-    def parts_of(record: object) -> Any:
-        if has_dict and not slots and vars(record).keys() == names:
-            return vars(record).values()
-        if (has_dict or slots != names) and (others := attributes(record).keys() - names):
-            raise MessageError(f"{type(record).__name__}.{min(others)} is not a field: annotate it")
-        return [getattr(record, name, ABSENT) for name in names]
-
-    return parts_of, not cls.__dataclass_params__.frozen
-
-
-def _model_parts(model: Any) -> list[Any]:
-    if private := model.__pydantic_private__:
-        raise MessageError(f"{type(model).__name__}.{min(private)} is private: make it a field")
-    return [item for _, item in model]

@@ -14,15 +14,11 @@ from node.errors import MessageError
 from node.journal.store import Event
 from node.persistence.commits.transaction import IN_A_QUERY, Transaction
 from node.persistence.errors import PersistError
+from node.persistence.state.query_checks import QUERY_BYTES, QueryChecks
 from node.persistence.state.snapshots import add_snapshot
-from node.persistence.state_forms import (
-    DURABLE_CLASSES,
-    DefaultDictError,
-    StateForm,
-    check_restorable,
-    form_of,
-)
+from node.persistence.state_forms import DURABLE_CLASSES, StateForm, form_of
 from node.serialization.numpy_scalars import try_without_numpy
+from node.serialization.restorable import DefaultDictError, check_restorable, survey
 
 WATCHED_BYTES_MAX = 64 << 10
 AWAIT_AFTER_CHANGE = (
@@ -51,6 +47,14 @@ class StatePolicy:
     def is_changed(self, actor: Any) -> bool:
         """Return whether the state has a change that `change` would store."""
         return False
+
+    def seems_changed(self, actor: Any) -> bool:
+        """Like `is_changed`, at a cost that does not grow with the state. It can miss a change."""
+        return False
+
+    def trusts(self, actor: Any, query: type) -> bool:
+        """Return whether a query that starts now needs no `restore` before it."""
+        return True
 
     def check(self, actor: Any) -> None:
         """Raise `PersistError` if `apply` must not run on this state."""
@@ -83,10 +87,17 @@ UNRECOVERED = StatePolicy()
 
 @dataclass(slots=True, eq=False, repr=False)
 class DurableState(StatePolicy):
-    """The state of a `DurableActor` as of its last submitted commit."""
+    """The state of a `DurableActor` as of its last submitted commit.
+
+    `data` alone would miss what serialization drops, such as a misspelt attribute or another class
+    with the same fields. `outline` shows that.
+    """
 
     form: StateForm
     data: bytes
+    outline: int
+    _next_outline: int = 0  # of the state that `change` has accepted
+    _queries: QueryChecks | None = None  # only for a large state
 
     @classmethod
     def of(cls, actor: Any, stored: Event | None) -> DurableState:
@@ -109,14 +120,36 @@ class DurableState(StatePolicy):
             actor.state = form.load(stored)
         if not (data := form.dump(actor.state)):
             form.check(actor.state, data)  # raises the reason
-        return cls(form, data)
+        policy = cls(form, data, survey(actor.state)[0])
+        policy._note(actor)
+        return policy
 
     def is_changed(self, actor: Any) -> bool:
         """Return whether the actor's state differs from this copy."""
-        return self.form.dump(getattr(actor, "state", self)) != self.data
+        state = getattr(actor, "state", self)
+        if self.form.dump(state) != self.data:
+            return True
+        outline, flaws = survey(state)
+        if outline != self.outline:
+            try:
+                self.form.check(state, self.data, flaws)
+            except MessageError:
+                return True
+            self.outline = outline  # a valid equivalent, such as a `StrEnum` for a `str`
+        return False
+
+    def seems_changed(self, actor: Any) -> bool:
+        """Compare a large state only if its top level has changed."""
+        return not (self._queries and self._queries.looks_same(actor)) and self.is_changed(actor)
+
+    def trusts(self, actor: Any, query: type) -> bool:
+        """Decide whether this query runs without comparisons."""
+        return self._queries is not None and self._queries.trusts(actor, query)
 
     def change(self, actor: Any, transaction: Transaction, seq: int) -> None:
         """Add the state as the event that supersedes all others, if it has changed."""
+        if self._is_trusted(actor, transaction):
+            return
         if (event := self._event(actor)) is not None:
             if transaction.is_query:
                 raise PersistError(f"a query cannot change self.state, because {IN_A_QUERY}")
@@ -126,32 +159,61 @@ class DurableState(StatePolicy):
     def committed(self, actor: Any, transaction: Transaction, seq: int) -> int:
         """Make the transaction's state the copy."""
         if not transaction.events:
+            if self._queries is not None and not transaction.is_query:
+                self._note(actor)  # it may have assigned equal objects
             return seq
         self.data = transaction.events[0][1]
+        self.outline = self._next_outline
+        self._note(actor)
         return seq + 1
 
     def _event(self, actor: Any) -> Event | None:
         """Return the event that stores a changed state. Raises `PersistError`."""
         state = getattr(actor, "state", self)
         data = self.form.dump(state)
-        if data == self.data:
+        outline, flaws = survey(state)
+        if data == self.data and outline == self.outline:
             return None
         try:
-            self.form.check(state, data)
+            self.form.check(state, data, flaws)
         except MessageError as error:
             if (plain := try_without_numpy(state)) is state:
                 raise _unstorable(actor, error) from None
             actor.state = plain
             return self._event(actor)
+        if data == self.data:
+            self.outline = outline
+            return None
+        self._next_outline = outline
         return self.form.kind, data
 
     def restore(self, actor: Any) -> bool:
         """Undo any change of the actor's state, and return whether there was one."""
-        if not self.is_changed(actor):
-            return False
-        actor.state = self.form.load((self.form.kind, self.data))
-        self.data = self.form.dump(actor.state)  # the order of a set may differ
+        is_changed = self.is_changed(actor)
+        if is_changed:
+            actor.state = self.form.load((self.form.kind, self.data))
+            self.data = self.form.dump(actor.state)  # the order of a set may differ
+            self.outline = survey(actor.state)[0]
+        if self._queries is not None:
+            self._queries.compared(actor, was_changed=is_changed)
+        return is_changed
+
+    def roll_back(self, actor: Any, transaction: Transaction) -> bool:
+        """Restore the state, which always succeeds."""
+        if not self._is_trusted(actor, transaction):
+            self.restore(actor)
         return True
+
+    def _is_trusted(self, actor: Any, transaction: Transaction) -> bool:
+        queries = self._queries
+        return transaction.is_query and queries is not None and queries.still_trusts(actor)
+
+    def _note(self, actor: Any) -> None:
+        """Tell the checks of queries that the actor's state is this copy."""
+        if self._queries is None and len(self.data) > QUERY_BYTES:
+            self._queries = QueryChecks()
+        if self._queries is not None:
+            self._queries.note(actor, len(self.data))
 
 
 def _unstorable(actor: object, error: MessageError) -> PersistError:

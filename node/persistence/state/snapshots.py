@@ -11,8 +11,9 @@ from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.state import retention
 from node.persistence.state.event_sourced import EventSourced
-from node.persistence.state_forms import check_restorable, state_annotation
+from node.persistence.state_forms import state_annotation
 from node.serialization.numpy_scalars import is_equal
+from node.serialization.restorable import check_restorable
 from node.serialization.schema import ValueSchema, value_schema
 
 SNAPSHOT_BYTES_MAX = 8 << 20
