@@ -19,6 +19,7 @@ import uvloop
 from hypothesis import settings
 
 from tests.support import hang_guard
+from tests.support.costs import Costs
 from tests.support.real_loop import uses_real_loop
 from tests.support.worker_sessions import WorkerSessions
 
@@ -40,6 +41,13 @@ SERVERS = (
     "uwsgi",
 )
 
+NEVER_QUICK = ("alone", "dev_extra", "long", *SERVERS)
+VIRTUAL_TIME = tuple(
+    f"tests/{folder}/"
+    for folder in ("scenarios", "node/simulation", "gossip", "downing", "singleton", "sharding")
+)
+
+_COSTS = pytest.StashKey[Costs]()
 _LOOP_NAME = os.environ.get("TENURE_TEST_LOOP", "uvloop")
 _running: list[pytest.Item] = []
 
@@ -67,6 +75,12 @@ def loop_name() -> str:
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add the options that select tests, and the time limit."""
     parser.addoption("--long", action="store_true", help="use large seed and round counts")
+    parser.addoption(
+        "--quick", action="store_true", help="leave out slow tests, and enforce the CPU budget"
+    )
+    parser.addoption(
+        "--record-costs", action="store_true", help="update tests/costs.txt from this run"
+    )
     for server in SERVERS:
         parser.addoption(f"--{server}", action="store_true", help=f"add the tests marked {server}")
     parser.addoption(
@@ -91,6 +105,8 @@ def pytest_configure(config: pytest.Config) -> None:
         # A background job ignores SIGINT, and the tests' child processes would inherit that.
         signal.signal(signal.SIGINT, signal.default_int_handler)
     config.pluginmanager.register(WorkerSessions())
+    config.stash[_COSTS] = Costs(config, NEVER_QUICK)
+    config.pluginmanager.register(config.stash[_COSTS])
     limit_s = config.getoption("--hang-limit")
     if limit_s is None:
         limit_s = hang_guard.LONG_LIMIT_S if config.getoption("--long") else hang_guard.LIMIT_S
@@ -112,8 +128,11 @@ def _unavailable(config: pytest.Config) -> dict[str, str]:
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` is applied
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Add the `real_loop` marker, and deselect or skip the tests that this run cannot include."""
+    """Add the automatic markers, and deselect or skip the tests that this run cannot include."""
+    config.stash[_COSTS].mark(items)
     absent = {name for name in ("long", *SERVERS) if not config.getoption(f"--{name}")}
+    if config.getoption("--quick"):
+        absent.add("slow")
     unavailable = _unavailable(config)
     kept, left_out = [], []
     for item in items:
@@ -123,6 +142,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker(pytest.mark.skip(reason=f"{name}: {unavailable[name]}"))
         if uses_real_loop(item):
             item.add_marker(pytest.mark.real_loop)
+        elif item.nodeid.startswith(VIRTUAL_TIME) and markers.isdisjoint(("alone", *SERVERS)):
+            item.add_marker(pytest.mark.virtual_time)
     if left_out:
         config.hook.pytest_deselected(items=left_out)
         items[:] = kept

@@ -6,7 +6,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pyright
 import pytest
 
 from bench.harness import programs
@@ -16,7 +15,7 @@ PROGRAM = Path(__file__).with_name("program.py")
 LINES = PROGRAM.read_text().splitlines()
 EXPECTED = {number for number, line in enumerate(LINES, 1) if line.endswith("# error")}
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.dev_extra
 
 
 def output_of(*command):
@@ -37,6 +36,8 @@ def test_mypy():
 
 @pytest.mark.nodejs
 def test_pyright():
+    import pyright
+
     # The package's own command would look for newer versions on the network.
     checker = Path(pyright.__file__).with_name("dist") / "index.js"
     options = ("--outputjson", "--pythonpath", sys.executable)

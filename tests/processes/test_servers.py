@@ -17,7 +17,7 @@ from bench.harness.processes import ROOT, Members, clean_environment
 from node import BlockingClient
 from tests.node.client.app import Add
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.dev_extra
 
 LONG_S = 120.0
 APPS = "tests.processes.server_apps"
