@@ -3,6 +3,7 @@ PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.set-up
+TEST_STAMP := $(VENV)/.test-set-up
 DEMO_STAMP := $(VENV)/.demo-set-up
 DOCS_STAMP := $(VENV)/.docs-set-up
 JSON ?= smoke.json
@@ -17,14 +18,16 @@ PEERS ?=
 RESULTS ?=
 PAGE := $(if $(RESULTS),--results $(RESULTS))
 
-# Many tests wait for a timeout or a process, so more workers than cores finish sooner.
-WORKERS ?= 6
-# Most slow tests keep a core busy, and more workers would starve those that run in real time.
-SLOW_WORKERS ?= 4
+# One worker more than two cores fills the time in which tests wait. More would cause stalls.
+WORKERS ?= 3
 # `make check` runs the style tests, so the other targets leave them out.
 PYTEST := $(BIN)/python -m pytest --ignore tests/style
 PARALLEL := --numprocesses $(WORKERS) --dist worksteal
 STOCK_LOOP := TENURE_TEST_LOOP=asyncio
+# What depends on the event loop: sockets, threads, signals and tasks, one store and one failover.
+LOOP_TESTS := tests/node/transport tests/node/client tests/node/actors tests/node/control \
+	tests/node/environment tests/node/management tests/node/test_embedding.py tests/faults \
+	tests/lease/test_keeper.py tests/lease/test_sqlite.py tests/processes/test_cluster.py
 INSTALL := tests/support/install.sh
 # `make test-python VERSION=3.12` picks another version than the newest supported one.
 VERSION := 3.14
@@ -36,7 +39,7 @@ IF_AVAILABLE := $(if $(REQUIRE_ALL),,--skip-unavailable) -rfEs
 WITH_SERVERS := --postgresql --namespaces --chromium --promtool --nodejs --uwsgi $(IF_AVAILABLE)
 # etcd tests get fewer workers and whole modules, because each module starts its own servers.
 ETCD_TESTS := --etcd -m etcd --numprocesses 3 --dist loadscope
-KUBERNETES_TESTS := --kubernetes -m kubernetes
+KUBERNETES_TESTS := --kubernetes -m kubernetes --numprocesses 2 --dist loadfile
 DEPLOYMENT_TESTS := --deployment tests/deployment
 
 # Without cached bytecode every pytest worker compiles every test module again.
@@ -44,9 +47,10 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help setup demo demo-sharding check docs clean \
-	test test-all test-rest test-uvloop test-slow test-stock-loop test-python test-long \
-	test-style test-etcd test-kubernetes test-deployment compile-tests \
+.PHONY: help setup setup-all demo demo-sharding check docs clean \
+	test test-all test-rest test-uvloop test-slow test-virtual-time test-real-time test-alone \
+	test-stock-loop test-python test-long test-costs test-style test-etcd test-kubernetes \
+	test-deployment \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
 	bench-scale bench-overload bench-persistence-faults bench-persistence-speed bench-feeds
 
@@ -59,6 +63,7 @@ help:
 	@echo 'make test             the fast tests; needs no root and no server'
 	@echo 'make test-all         also slow tests, the stock event loop, servers and Python $(VERSION)'
 	@echo 'make test-long        large seed and round counts'
+	@echo 'make test-costs       measure which tests are quick, and write tests/costs.txt'
 	@echo 'make test-etcd        install etcd if needed and run its tests'
 	@echo 'make test-kubernetes  install an API server if needed and run its tests'
 	@echo 'make test-deployment  run the Helm chart, Compose file and systemd unit; needs root'
@@ -78,17 +83,25 @@ help:
 
 setup: $(STAMP)
 
+# After this no target installs into .venv, so several can run at once.
+setup-all: $(STAMP) $(DOCS_STAMP)
+
 $(BIN)/python:
 	$(PYTHON) -m venv $(VENV) || { rm -f $@; \
 	  echo "cannot create .venv with $(PYTHON): Python 3.11 or later with venv is required" >&2; \
 	  echo "(Debian: apt-get install python3-venv). To use another interpreter: make PYTHON=…" >&2; exit 1; }
 
 # The stamps depend on pyproject.toml, so a changed dependency triggers a reinstall.
-$(STAMP): pyproject.toml | $(BIN)/python
-	$(BIN)/python -m pip install --quiet --editable '.[dev]'
-	@# Precompile: under PYTHONDONTWRITEBYTECODE every member would otherwise compile at startup.
-	$(BIN)/python -m compileall -q node gossip downing lease sharding singleton bench examples
+$(TEST_STAMP): pyproject.toml | $(BIN)/python
+	$(BIN)/python -m pip install --quiet --no-compile --editable '.[test]'
+	@# Precompile, on all cores: otherwise each member of a test would compile as it starts.
+	$(BIN)/python -m compileall -qq -j 0 -x /tests/ $(VENV)/lib \
+	  node gossip downing lease sharding singleton bench examples
 	touch $@ $(DEMO_STAMP)
+
+$(STAMP): $(TEST_STAMP)
+	$(BIN)/python -m pip install --quiet --no-compile --editable '.[dev]'
+	touch $@
 
 # The demos need no development tools, and import little of what they install.
 $(DEMO_STAMP): pyproject.toml | $(BIN)/python
@@ -96,7 +109,7 @@ $(DEMO_STAMP): pyproject.toml | $(BIN)/python
 	touch $@
 
 $(DOCS_STAMP): pyproject.toml | $(BIN)/python
-	$(BIN)/python -m pip install --quiet --editable '.[docs]'
+	$(BIN)/python -m pip install --quiet --no-compile --editable '.[docs]'
 	touch $@
 
 # Every build starts from nothing, so that it reports every broken link again.
@@ -113,12 +126,12 @@ demo: $(DEMO_STAMP)
 demo-sharding: $(DEMO_STAMP)
 	$(BIN)/python -m bench.demo_sharding
 
-# Compile the test modules once, before the workers would each do it at the same time.
-compile-tests: $(STAMP)
-	@$(PYTEST) --collect-only >$(VENV)/collected.txt || { tail -n 40 $(VENV)/collected.txt; exit 1; }
+test: $(TEST_STAMP)
+	$(PYTEST) --quick $(PARALLEL)
 
-test: compile-tests
-	$(PYTEST) $(PARALLEL) -m 'not slow and not alone'
+test-costs: $(STAMP)
+	rm -f tests/costs.txt
+	$(PYTEST) --record-costs $(PARALLEL) -m 'not alone'
 
 test-all: test test-style test-rest
 
@@ -136,14 +149,19 @@ test-rest: test-slow test-stock-loop
 
 test-uvloop: test test-slow
 
-test-slow: compile-tests
-	$(PYTEST) --numprocesses $(SLOW_WORKERS) --dist worksteal $(WITH_SERVERS) \
-	  -m '(slow or postgresql or namespaces) and not alone'
+test-slow: test-virtual-time test-real-time test-alone
+
+test-virtual-time: $(STAMP)
+	$(PYTEST) --numprocesses 2 --dist worksteal -m 'slow and virtual_time'
+
+test-real-time: $(STAMP)
+	$(PYTEST) $(PARALLEL) $(WITH_SERVERS) -m 'slow and not virtual_time and not alone'
+
+test-alone: $(STAMP)
 	$(PYTEST) $(WITH_SERVERS) -m alone
 
-test-stock-loop: compile-tests
-	$(STOCK_LOOP) $(PYTEST) $(PARALLEL) $(WITH_SERVERS) -m 'real_loop and not alone'
-	$(STOCK_LOOP) $(PYTEST) $(WITH_SERVERS) -m 'real_loop and alone'
+test-stock-loop: $(STAMP)
+	$(STOCK_LOOP) $(PYTEST) $(WITH_SERVERS) -m 'real_loop and not alone' $(LOOP_TESTS)
 
 $(OTHER_VENV)/.set-up: $(STAMP)
 	python="$$($(INSTALL) python$(VERSION))" && "$$python" -m venv $(OTHER_VENV)
@@ -153,13 +171,16 @@ $(OTHER_VENV)/.set-up: $(STAMP)
 test-python: $(OTHER_VENV)/.set-up
 	$(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) -m asyncio_versions
 	$(STOCK_LOOP) $(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) \
-	  -m 'asyncio_versions and real_loop'
+	  -m 'asyncio_versions and real_loop' tests/node/actors
 
-test-long: compile-tests
+test-long: $(STAMP)
 	$(BIN)/python -m pytest --long tests/style
 	$(PYTEST) --long $(PARALLEL) $(WITH_SERVERS) -m 'not alone'
 	$(PYTEST) --long $(WITH_SERVERS) -m alone
 	$(STOCK_LOOP) $(PYTEST) --long $(WITH_SERVERS) -m real_loop
+	$(PYTEST) --long $(KUBERNETES_TESTS) $(IF_AVAILABLE)
+	$(PYTEST) --long $(DEPLOYMENT_TESTS) $(IF_AVAILABLE)
+	$(PYTEST) --long $(ETCD_TESTS) $(IF_AVAILABLE)
 
 test-etcd: $(STAMP)
 	$(INSTALL) etcd

@@ -2,7 +2,8 @@
 
 Linux divides processor time between sessions first (autogroups), and every member process has its
 own. In a common session, all workers and their servers together would get one member's share, and
-stall for seconds while another test starts a cluster.
+stall for seconds while another test starts a cluster. A run at a low priority keeps its one
+session, because a new session would have the normal priority again.
 """
 
 from __future__ import annotations
@@ -22,6 +23,8 @@ class WorkerSessions:
 
     @pytest.hookimpl(optionalhook=True)
     def pytest_xdist_newgateway(self, gateway) -> None:
+        if os.nice(0) > 0:
+            return
         channel = gateway.remote_exec("import os; os.setsid(); channel.send(os.getpid())")
         self._leaders.append(channel.receive())
         channel.waitclose()
