@@ -22,7 +22,8 @@ from node.settings.model import Settings
 from node.simulation import feeds_checker as checker
 from node.simulation.feeds_workload import KEEP, Emit, Emitter, Record, Who, listen, write
 from node.simulation.partition import Run
-from node.simulation.persistence import JOURNAL_FAULTS, PROGRESS_WITHIN_S, PersistentWorld, _read
+from node.simulation.persistence import JOURNAL_FAULTS, PROGRESS_WITHIN_S, PersistentWorld
+from node.simulation.persistence_witness import read_now
 from node.simulation.persistence_workload import RESUME, SINGLETON
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
@@ -56,6 +57,8 @@ class _Participant(Actor):
 
 class FeedsWorld(PersistentWorld):
     """One seeded run, with the arguments of `ShardedWorld`. `feeds_verdict` is set at its end."""
+
+    held_crash_share = 0.0  # it has no purses, and checks each delivery against the journal
 
     def __init__(
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
@@ -124,13 +127,13 @@ class FeedsWorld(PersistentWorld):
         return Name(self.settings.cluster_name, type_name, entity_id.encode())
 
     def _stored_count(self, feed: str) -> int:
-        head = _read(self._store.head(self._name(feed)))
+        head = read_now(self._store.head(self._name(feed)))
         return 0 if head is None else head.seq
 
     def _committed(self, feed: str) -> list[str]:
-        head, ids = _read(self._store.head(self._name(feed))), list[str]()
+        head, ids = read_now(self._store.head(self._name(feed))), list[str]()
         while head is not None and len(ids) < head.seq:
-            (page,) = _read(self._store.load([Span(head, len(ids), reminders=False)]))
+            (page,) = read_now(self._store.load([Span(head, len(ids), reminders=False)]))
             assert isinstance(page, Loaded)
             ids += (records.unpack(data)[0] for _, data in page.events)
         return ids

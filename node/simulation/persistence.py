@@ -2,7 +2,11 @@
 
 It plays the scenarios of `ShardedWorld` and applies `persistence_checker` at every protection
 level. After the heal, every stream must accept a write from every node, every reminder must commit,
-every transfer must finish and the reader must catch up.
+every transfer must finish and the reader and the projection must catch up.
+
+Nothing may happen before its commit is durable. So a purse whose effect has just been seen is
+sometimes held: its commits wait, while those of all other streams proceed. Most runs end with a
+crash of a held purse's host, which loses those commits.
 """
 
 from __future__ import annotations
@@ -12,8 +16,10 @@ import dataclasses
 import functools
 import itertools
 import random
-from collections.abc import Coroutine, Iterable, Sequence
-from typing import Any, TypeVar, cast
+import sqlite3
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from typing import Any, get_args
 
 from node.actors.ref import ActorRef
 from node.errors import MemberEndedError, TenureError
@@ -23,7 +29,15 @@ from node.settings.model import Settings
 from node.simulation import persistence_checker as checker
 from node.simulation.partition import Run
 from node.simulation.persistence_transfer_checker import check_transfers
-from node.simulation.persistence_transfers import Payer, start_transfers, stored_steps
+from node.simulation.persistence_transfers import (
+    PAUSES_S,
+    PURSE,
+    Effect,
+    Payer,
+    start_transfers,
+    stored_steps,
+)
+from node.simulation.persistence_witness import STORE, Witness, read_now
 from node.simulation.persistence_workload import (
     RESUME,
     SINGLETON,
@@ -41,11 +55,13 @@ from node.system.actor_system import ActorSystem
 from node.testkit.stage import Where
 from sharding.events import ShardsMoved
 
-T = TypeVar("T")
-
 ENTITIES = IDS[:6]
 CALLERS = 2  # per node
 PURSES, PURSE_SHARDS, PAYER_PAUSE_S = 5, 4, 1.0
+BURST_MAX = 4
+HELD_SHARE, HELD_S = 0.05, (0.3, 0.3, 1.0, 3.0)  # of the effects
+ALL_HELD_S = 0.15
+HELD_CRASH_SHARE, EFFECT_WITHIN_S = 0.7, 10.0  # of the runs
 READ_EVERY_S = 2.0
 PROGRESS_WITHIN_S = 30.0
 DRAINED_WITHIN_S = 270.0  # a reminder that has lost three members is postponed by 240 s
@@ -69,12 +85,14 @@ _ERRORS = {
 COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "refusal", "cancelled",
     "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
-    "reset", "returned", "refund", "outbox repeat",
+    "reset", "returned", "refund", "outbox repeat", "held stream", "crash while held",
 )  # fmt: skip
 
 
 class PersistentWorld(ShardedWorld):
     """One seeded run, with the arguments of `ShardedWorld`. `verdict` is set at its end."""
+
+    held_crash_share = HELD_CRASH_SHARE
 
     def __init__(
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
@@ -95,6 +113,11 @@ class PersistentWorld(ShardedWorld):
         self._refs: dict[str, dict[str, ActorRef[Any]]] = {}  # by node and stream
         self._is_drained = False
         self._numbers = itertools.count()
+        self._hold_dice = random.Random(f"holds {seed}")
+        self._witness = Witness(self.journal, settings.cluster_name, self._on_effect)
+        self._holds = Counter[str]()  # by purse
+        self._awaited: Effect | None = None  # the next one of these has its purse held for a crash
+        self._doomed: str | None = None  # that purse
         self._heal_journal(self.core + self.spare)
         self.every(1.0, self._disturb_journal)
         self.every(1.0, self._reset_connections)
@@ -114,9 +137,13 @@ class PersistentWorld(ShardedWorld):
             type_name=SINGLETON, actor=Ledger, lease=lease
         )
         system.events.subscribe(ShardsMoved, self._on_moved)
-        purses = start_transfers(system, shard_count=PURSE_SHARDS, idle_s=self.idle_s)
+        purses = start_transfers(
+            system, self._witness.saw, shard_count=PURSE_SHARDS, idle_s=self.idle_s
+        )
+        self._witness.start_projection(system)
         payer = f"{node.name}{node.starts}-{self.seed}"
-        system.spawn(Payer, payer, purses, PURSES, lambda: self.history.is_closed, PAYER_PAUSE_S)
+        pace = PAYER_PAUSE_S, PAUSES_S, BURST_MAX
+        system.spawn(Payer, payer, purses, PURSES, lambda: self.history.is_closed, *pace)
         for number in range(CALLERS):
             name = f"{node.name}{node.starts}-{number}-{self.seed}"
             system.spawn(Caller, name, refs, self.history, self._pace)
@@ -192,6 +219,52 @@ class PersistentWorld(ShardedWorld):
             for each in dataclasses.fields(Faults):
                 setattr(self.journal_faults(name), each.name, getattr(healthy, each.name))
 
+    # held streams
+
+    def _on_effect(self, effect: Effect, purse: str) -> None:
+        dice = self._hold_dice
+        if effect == self._awaited:
+            self._awaited = None
+            self._doomed = purse
+            self._hold(purse)
+        elif self._first_fault_at and not self.healed and dice.random() < HELD_SHARE:
+            # The others wait briefly too, so that this one has work in flight when they go on.
+            for each in map(str, range(PURSES)):
+                held_s = dice.choice(HELD_S) if each == purse else ALL_HELD_S
+                self._hold(each)
+                self.after(held_s, self._release, each)
+
+    def _hold(self, purse: str) -> None:
+        self.told.covered.add("held stream")
+        self._holds[purse] += 1
+        for node in self.nodes:
+            self.journal_faults(node).busy.add(self._witness.stream_of(purse))
+
+    def _release(self, purse: str) -> None:
+        self._holds[purse] -= 1
+        for node in () if self._holds[purse] else self.nodes:
+            self.journal_faults(node).busy.discard(self._witness.stream_of(purse))
+
+    def _crash_while_held(self) -> None:
+        """Hold a purse right after one of its effects, and then crash its host."""
+        dice = self._hold_dice
+        # A refusal has the longest chain of commits that depend on each other.
+        self._awaited = "refused post" if dice.random() < 0.6 else dice.choice(get_args(Effect))
+        self.timeline.run(self.now + EFFECT_WITHIN_S, lambda: self._awaited is None)
+        self._awaited = None
+        if self._doomed is None:
+            return
+        self.run_for(s=dice.uniform(0.2, 1.5))
+        path = f"/sharding/{PURSE}/{self._doomed}"
+        for node in self.running:
+            if node.opened and node.system.runtime.cell_at(path, 0) is not None:
+                self.told.covered.add("crash while held")
+                self.survivors.clear()  # the scenario's promise does not cover this crash
+                self.restart(node)
+        self._release(self._doomed)
+        self.run_for(s=1.0)
+        super()._check_recovery()
+
     def _watch_gates(self) -> None:
         """`_sample_counters` records the coverage instead."""
 
@@ -213,6 +286,9 @@ class PersistentWorld(ShardedWorld):
         if self.is_at_none:
             self.every(2.0, self._down_vanished)
         super()._check_recovery()
+        is_well = not (self.told.is_empty or self.told.violations)
+        if is_well and self._hold_dice.random() < self.held_crash_share:
+            self._crash_while_held()
         self.history.is_closed = True
         if not self.told.is_empty:
             self._drain()
@@ -245,18 +321,27 @@ class PersistentWorld(ShardedWorld):
         self._is_drained = True
         until, before = self.now + DRAINED_WITHIN_S + self.store_delay_s, -1
         while self.now < until:
-            stored = _read(stored_events(self.journal))
+            stored = read_now(stored_events(self.journal))
             is_read = before == len(stored) <= len(self.history.seen)
             is_done = is_read and not checker.pending_reminders(stored)
-            if is_done and not _read(stored_steps(self.journal)).pending:
-                return
+            if is_done:
+                steps = read_now(stored_steps(self.journal))
+                if not steps.pending and len(self._projected()) >= len(steps.steps):
+                    return
             before = len(stored)
             self.run_for(s=READ_EVERY_S)
+
+    def _projected(self) -> list[Any]:
+        try:
+            return self.database(STORE).execute("SELECT * FROM steps").fetchall()
+        except sqlite3.OperationalError:  # the projection has not begun
+            return []
 
     def _check_log(self) -> None:
         run, history = self.told, self.history
         try:
-            stored, steps = _read(stored_events(self.journal)), _read(stored_steps(self.journal))
+            stored = read_now(stored_events(self.journal))
+            steps = read_now(stored_steps(self.journal))
         except TenureError as error:
             run.violations.append(f"the journal cannot be read: {error}")
             return
@@ -264,20 +349,12 @@ class PersistentWorld(ShardedWorld):
             history.calls, stored, [history.seen], is_drained=self._is_drained
         )
         check_transfers(self.verdict, steps, is_drained=self._is_drained)
+        self._witness.check(self.verdict, steps, self._projected(), is_drained=self._is_drained)
         run.violations += self.verdict.describe()
         run.covered.update(self.verdict.compensated)
         if self.verdict.reminders:
             run.covered.add("reminder")
         run.covered.update(_ERRORS[name] for name in self.verdict.errors if name in _ERRORS)
-
-
-def _read(reading: Coroutine[Any, Any, T]) -> T:
-    """Read the journal outside virtual time: without faults, its calls never wait."""
-    try:
-        while True:
-            reading.send(None)
-    except StopIteration as done:
-        return cast(T, done.value)
 
 
 async def _down(address: str, system: ActorSystem) -> None:

@@ -38,6 +38,11 @@ ANOMALIES = {
     "job_endings": "jobs that did not end exactly once",
     "superseded_commits": "messages that a job committed after its end",
 }
+# From `persistence_witness`, which only the simulation has.
+WITNESSED = {
+    "premature": "effects that happened before their commit was durable",
+    "misprojected": "events that a projection missed or counted twice",
+}
 
 # The errors that promise that the command is not stored, and never will be.
 DECLINED = {"RefusedError", "ActorFailedError", "LinkFullError", "MailboxFullError"}
@@ -98,7 +103,7 @@ class Verdict:
         """Return one line for each kind of anomaly that was found."""
         return [
             f"{self.anomalies[name]} {text}, such as {self.examples[name]}"
-            for name, text in ANOMALIES.items()
+            for name, text in (ANOMALIES | WITNESSED).items()
             if self.anomalies[name]
         ]
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from node.simulation.persistence_checker import Verdict
 
-# The steps that a finished transfer may have, apart from "progress".
+# The steps that a finished transfer may have, apart from "progress" and "cancel".
 _COMPLETE = [
     {"sent", "received"},
     {"sent", "returned"},
@@ -46,7 +46,7 @@ def check_transfers(verdict: Verdict, stored: Stored, *, is_drained: bool = True
     ended, last = Counter[str](), Counter[tuple[str, str]]()
     for each in stored.steps:
         seen = steps[each.transfer]
-        if each.step == "progress":
+        if each.step in ("progress", "cancel"):
             if any(step.startswith("ended") for step in seen):
                 verdict.add("superseded_commits", each)
             continue

@@ -12,9 +12,10 @@ import random
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Literal
 
 from node.actors.actor import Actor, on
+from node.actors.parts import State
 from node.entities.api import Entities
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
@@ -32,6 +33,11 @@ OPENING_CENTS = 100
 SAGA_SHARE, AUDIT_SHARE = 0.4, 0.05
 BACKLOG_MAX = 50  # per purse, of jobs and of outbox messages
 PAUSES_S = (0.0, 0.0, 0.3, 3.0)
+BURST_SHARE, BURST_GAPS_S = 0.3, (0.0, 0.002, 0.03)
+
+Effect = Literal["tell", "reply", "post", "refused post", "job start", "job cancellation"]
+Saw = Callable[[Effect, str, str, str], None]
+"""Gets an effect, and the purse, transfer and step whose commit must be durable by now."""
 
 
 class DeclinedError(DomainError, name="tenure.testkit.purse.declined"):
@@ -85,6 +91,14 @@ class Cancel:
     transfer: str
 
 
+@message("tenure.testkit.purse.advice")
+class Advice:
+    """`purse` has sent a transfer."""
+
+    purse: str
+    transfer: str
+
+
 @message("tenure.testkit.purse.count")
 class Count:
     """A job of `purse` has ended."""
@@ -124,10 +138,14 @@ class Purse(PersistentActor[Cash]):
 
     snapshot_every = 50
 
-    def __init__(self, entity_id: str, peers: Callable[[], tuple[Entities[Any], Any]]) -> None:
+    def __init__(
+        self, entity_id: str, peers: Callable[[], tuple[Entities[Any], Any]], saw: Saw | None
+    ) -> None:
         self.state = Cash()
         self._id = entity_id
         self._purses, self._tally = peers()
+        self._is_witnessed = saw is not None
+        self._saw: Saw = saw or (lambda *_: None)
 
     def apply(self, event: Step) -> None:
         """Book the step."""
@@ -138,6 +156,8 @@ class Purse(PersistentActor[Cash]):
     def step(self, step: Step) -> None:
         """Persist a step, unless it overdraws the purse or is an unlucky payment."""
         is_unlucky = step.step in ("credit", "received") and self.sequence_number % 7 == 3
+        if step.step == "received":
+            self._saw("refused post" if is_unlucky else "post", step.source, step.transfer, "sent")
         if is_unlucky or self.state.cents + step.cents < 0:
             raise DeclinedError
         self.persist(Step(step.transfer, step.step, step.cents, step.source, step.number))
@@ -150,6 +170,13 @@ class Purse(PersistentActor[Cash]):
         self.step(Step(pay.transfer, "sent", -pay.cents))
         credit = Step(pay.transfer, "received", pay.cents, self._id, self.sequence_number)
         self.outbox.send(self._purses[pay.target], credit)
+        if self._is_witnessed:
+            self._purses[pay.target].tell(Advice(self._id, pay.transfer))
+
+    @on(Advice)
+    def advised(self, advice: Advice) -> None:
+        """Show the tell to the witness."""
+        self._saw("tell", advice.purse, advice.transfer, "sent")
 
     @on(Undeliverable)
     def returned(self, refused: Undeliverable) -> None:
@@ -175,8 +202,10 @@ class Purse(PersistentActor[Cash]):
             except DeclinedError:
                 await asyncio.sleep(move.pause_s)
                 raise
+            self._saw("reply", purse, move.transfer, step)
             await asyncio.sleep(move.pause_s)
 
+        self._saw("job start", self._id, move.transfer, "begun")
         await ask(move.source, "debit", -move.cents)
         try:
             await ask(move.target, "credit", move.cents)
@@ -189,12 +218,21 @@ class Purse(PersistentActor[Cash]):
         """See `Audit`."""
         progress = Step(audit.transfer, "progress")
         await run.commit(progress)
+        self._saw("reply", self._id, audit.transfer, "progress")
         await asyncio.sleep(audit.pause_s)
-        await asyncio.gather(run.commit(Cancel(audit.transfer)), run.commit(progress))
+        commits = run.commit(Cancel(audit.transfer)), run.commit(progress)
+        try:
+            await asyncio.gather(*commits, return_exceptions=True)
+        except asyncio.CancelledError:
+            cell = self.context._cell  # no public API tells this from the end of the instance
+            if cell.actor is self and cell.state is State.RUNNING:
+                self._saw("job cancellation", self._id, audit.transfer, "cancel")
+            raise
 
     @on(Cancel)
     def cancel(self, cancel: Cancel) -> None:
         """Cancel a job."""
+        self.persist(Step(cancel.transfer, "cancel"))
         self.jobs.cancel(cancel.transfer)
 
     @on(JobEnded)
@@ -204,11 +242,11 @@ class Purse(PersistentActor[Cash]):
         self.outbox.send(self._tally, Count(self._id))
 
 
-def start_transfers(system: ActorSystem, **options: Any) -> Entities[Any]:
+def start_transfers(system: ActorSystem, saw: Saw | None = None, **options: Any) -> Entities[Any]:
     """Host the purses, with these options of `Sharding.start`, and the tally."""
     tally = system.cluster.singleton.start(type_name=TALLY, actor=Tally)
     purses: Entities[Any] = system.cluster.sharding.start(
-        type_name=PURSE, actor=Purse, args=(lambda: (purses, tally),), **options
+        type_name=PURSE, actor=Purse, args=(lambda: (purses, tally), saw), **options
     )
     return purses
 
@@ -217,6 +255,7 @@ class Payer(Actor):
     """Orders one random transfer after another among `count` purses, until `is_closed()`.
 
     `name` is unique. It waits up to `pause_s` between two, and a saga one of `pauses_s` per step.
+    Some payments are a burst of up to `burst_max`, whose commits overlap with their delivery.
     """
 
     def __init__(
@@ -227,12 +266,14 @@ class Payer(Actor):
         is_closed: Callable[[], bool],
         pause_s: float = 0.0,
         pauses_s: tuple[float, ...] = PAUSES_S,
+        burst_max: int = 1,
     ) -> None:
         self._name = name
         self._purses = purses
         self._count = count
         self._is_closed = is_closed
         self._pause_s, self._pauses_s = pause_s, pauses_s
+        self._burst_max = burst_max
 
     def pre_start(self) -> None:
         """Begin."""
@@ -249,9 +290,21 @@ class Payer(Actor):
                 order = Audit(transfer, dice.choice(self._pauses_s))
             elif kind < AUDIT_SHARE + SAGA_SHARE:
                 order = Move(transfer, source, target, cents, dice.choice(self._pauses_s))
-            with contextlib.suppress(TenureError):  # the journal shows what took effect
-                await self._purses[host].ask(order)
+            asks = [self._ask(host, order)]
+            if isinstance(order, Pay) and dice.random() < BURST_SHARE:
+                gap_s = dice.choice(BURST_GAPS_S)
+                asks += (
+                    self._ask(host, Pay(f"{transfer}.{part}", target, 1), part * gap_s)
+                    for part in range(1, self._burst_max)
+                )
+            await asyncio.gather(*asks)
             await asyncio.sleep(0.001 + self._pause_s * dice.random())
+
+    async def _ask(self, host: str, order: Ask[None], after_s: float = 0.0) -> None:
+        if after_s:
+            await asyncio.sleep(after_s)
+        with contextlib.suppress(TenureError):  # the journal shows what took effect
+            await self._purses[host].ask(order)
 
 
 async def stored_steps(journal: Journal) -> Stored:

@@ -9,8 +9,7 @@ import pytest
 
 from node.settings.model import Settings
 from node.simulation import command as simulate
-from node.simulation.persistence_sabotage import SABOTAGES as PERSISTENCE_BUGS
-from node.simulation.sabotage import OF_FEEDS, SABOTAGES
+from node.simulation.sabotage import OF_FEEDS, OF_PERSISTENCE, SABOTAGES
 from tests.conftest import HowMany
 from tests.support.marks import slow_after_first
 
@@ -75,7 +74,7 @@ FOUND_BY = {
 """A seed that detects each bug. After changing the scenarios, rerun `simulate`."""
 
 
-@pytest.mark.parametrize("fault", sorted(SABOTAGES.keys() - PERSISTENCE_BUGS.keys() - OF_FEEDS))
+@pytest.mark.parametrize("fault", sorted(SABOTAGES.keys() - OF_PERSISTENCE - OF_FEEDS))
 def test_each_injected_bug_is_detected(fault: str, capsys: pytest.CaptureFixture[str]) -> None:
     seed = FOUND_BY[fault]
     assert simulate.main([f"--sabotage={fault}", f"--first={seed}", "--seeds=1", "--jobs=1"]) == 0
