@@ -8,9 +8,8 @@ from typing import Any
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.errors import DeadActorError
-from node.journal.memory import MemoryJournal
 from node.journal.postgresql import PostgresJournal
-from node.journal.sqlite import SqliteJournal
+from node.journal.sqlite_operations import SqliteOperations
 from node.journal.store import Commit, Journal, Outcome
 from node.persistence.commits.client import Claim, JournalClient
 from node.persistence.commits.transaction import Transaction
@@ -39,7 +38,7 @@ def _ignore_fence(*, for_writes: bool) -> Patches:
 
         return unfenced
 
-    journals = (MemoryJournal, SqliteJournal, PostgresJournal)
+    journals = (SqliteOperations, PostgresJournal)
     return [(journal, "append", patch(journal.append)) for journal in journals]
 
 

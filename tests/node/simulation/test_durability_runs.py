@@ -23,7 +23,6 @@ EVIDENCE_OF = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bug", SABOTAGES)
 def test_an_effect_before_its_commit_is_found(bug):
     def violations(seed):
