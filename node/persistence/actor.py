@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import inspect
-from datetime import datetime, tzinfo
+from datetime import datetime, timedelta, tzinfo
 from typing import Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
@@ -11,6 +11,7 @@ from node.persistence.executor import PersistentExecutor
 from node.persistence.queries import ASYNC_QUERY
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.work import schedules
+from node.persistence.work.delays import seconds
 from node.persistence.work.handles import Handle, Jobs, Outbox
 from node.persistence.work.pending import encode_key
 from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
@@ -167,16 +168,16 @@ class Reminders:
     def __init__(self, executor: PersistentExecutor) -> None:
         self._executor = executor
 
-    def once(self, key: str, delay_s: float, message: object) -> None:
+    def once(self, key: str, delay_s: float | timedelta, message: object) -> None:
         """Deliver `message` after `delay_s` seconds, replacing the reminder under `key`."""
-        self._set(key, delay_s, None, message)
+        self._set(key, seconds(delay_s), None, message)
 
-    def every(self, key: str, interval_s: float, message: object) -> None:
+    def every(self, key: str, interval_s: float | timedelta, message: object) -> None:
         """Deliver `message` every `interval_s` seconds. Runs missed during downtime become one.
 
         Setting the same interval and message again keeps the schedule, so `pre_start` may call it.
         """
-        self._set(key, interval_s, interval_s, message)
+        self._set(key, seconds(interval_s), seconds(interval_s), message)
 
     def at(self, key: str, when: datetime, message: object) -> None:
         """Deliver `message` at `when`, which needs a time zone. A time in the past is due now."""

@@ -135,6 +135,14 @@ def unpack_all(parts: list[bytes]) -> Iterator[Any]:
     return iter(values)
 
 
+def reminder_interval(data: bytes) -> float | None:
+    """Return a reminder's interval without reading its message. Raises `MessageError`."""
+    match unpack(data):
+        case [_, None | float() as interval_s, *_]:
+            return interval_s
+    raise MessageError("the stored data is not a reminder")
+
+
 def decode_reminder(kind: Kind, data: bytes) -> tuple[object, float | None]:
     """Return a reminder's message and interval. Raises `MessageError`."""
     match unpack(data):

@@ -89,7 +89,7 @@ class Persistence:
         self._own_uid = runtime.rng.getrandbits(64) or 1  # for a system that is not a member
         self.working: dict[PendingWork, None] = {}  # with jobs, an outbox or a failing reminder
         self.numbers: Iterator[int] = itertools.count()  # of outbox messages
-        self.threads = JobThreads()
+        self.threads = JobThreads(runtime)
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
         self.recoveries = asyncio.Semaphore(RECOVERIES_MAX)
         self.excluded = ""  # why this member hosts no persistent type until it restarts

@@ -27,6 +27,7 @@ PURE = (
     "node/control/core.py",
     "node/discovery/machine.py",
     "node/discovery/record.py",
+    "node/persistence/work/life_cycle.py",
 )
 
 

@@ -12,6 +12,7 @@ from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.attempts import read_record, record_key
 from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry
 from node.persistence.work.pending import prefix_of
 from node.persistence.work.reminders import ReminderEntry
@@ -33,26 +34,21 @@ def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
     found, now = {}, book.now()
     for name, prefixes in LISTS.items():
         tables = [book.rows(prefix) for prefix in prefixes]
-        keys = [key for key in islice(book.failures, 1000) if prefix_of(key) in prefixes]
+        keys = [key for key in islice(book.failing, 1000) if prefix_of(key) in prefixes]
         keys += [key for table in tables for key in islice(table, rows_max)]
         entries = [entry for key in dict.fromkeys(keys) if (entry := book.get(key, None))]
         rows = []
         for entry in entries[: _fitting([entry.data for entry in entries], rows_max)]:
-            failure = book.failures.get(entry.key)
-            due = max(entry.due, failure.retry_at) if failure else entry.due
-            row = _row(entry.key, Reminder(entry.kind, entry.data, due - now), is_private)
+            row = _row(entry.key, Reminder(entry.kind, entry.data, entry.next_at - now), is_private)
             if isinstance(entry, JobEntry) and entry.run is not None:
                 row["status"] = "running"
-            if failure is not None:
-                row["failures"] = failure.times
-                row["error"] = short(failure.error) if is_private else error_class(failure.error)
-            rows.append(row)
+            rows.append(row | _trouble(entry.status, is_private))
         found[name] = {"count": sum(map(len, tables)), "rows": rows}
     return found
 
 
 async def stored_work(journal: Journal, head: Head, rows_max: int, *, is_private: bool) -> Json:
-    """Like `running_work`, but without errors, which are not stored."""
+    """Like `running_work`, from the journal."""
     prefixes = [prefix for group in LISTS.values() for prefix in group]
     ranges = [(p, p[:1] + bytes([p[1] + 1]) if p else b"\xff") for p in prefixes]
     try:
@@ -66,10 +62,19 @@ async def stored_work(journal: Journal, head: Head, rows_max: int, *, is_private
         keys = keys[: _fitting([stored[key].data for key in keys], rows_max)]
         records = await journal.receipts([(head, record_key(key)) for key in keys]) if keys else []
         rows = [
-            _row(key, stored[key], is_private) | {"failures": sum(read_record(record)[1])}
+            _row(key, stored[key], is_private) | _trouble(read_record(record).status, is_private)
             for key, record in zip(keys, records, strict=True)
         ]
         found[name] = {"count": sum(by_prefix[prefix][0] for prefix in group), "rows": rows}
+    return found
+
+
+def _trouble(status: Status, is_private: bool) -> Json:
+    found: Json = {"failures": status.failures + status.lost}
+    if status.error:
+        found["error"] = short(status.error) if is_private else error_class(status.error)
+    if status.phase is Phase.PARKED:
+        found["status"] = "parked"
     return found
 
 

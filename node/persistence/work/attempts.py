@@ -1,24 +1,33 @@
-"""Record which member is working on a row, so that one that ends its hosts can be noticed.
+"""Store the `Status` of an item, and which member is working on it.
 
-The record is written before an attempt begins and cleared when it ends in any way. One that names
-a member that is gone therefore means that the member was lost during the attempt. It is stored as
-a receipt, which release 0.2 ignores, and is part of the journal's format.
+The record is written before an attempt begins, and again when it ends and its row stays. One that
+names a member that is gone therefore means that the member was lost during the attempt. A record
+counts only while its row exists.
+
+It is a receipt, and part of the journal's format. Its answer is `_COUNTS`, which is all that
+release 0.3 reads and writes. Its digest is empty, or else the msgpack array of `encode_record`.
 """
 
 from __future__ import annotations
 
 import asyncio
 import struct
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from hashlib import blake2b
 from typing import Any, NamedTuple, Protocol
+
+import msgpack
 
 from node.journal.store import Hold, Receipt
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
+from node.persistence.work.life_cycle import NEW, Committed, Phase, Status
 
-_RECORD = struct.Struct(">QIIQ")  # the uid of the working member or 0, and the `Counts`
+RECORD_PREFIX = b"\xffA"
+# With the other fields, these fit the 1,024 bytes of a digest.
+ERROR_BYTES_MAX, NAMED_KEY_BYTES_MAX = 600, 256
+_COUNTS = struct.Struct(">QIIQ")  # the working member's uid or 0, failed, lost, blamed
 
 
 class Member(Protocol):
@@ -31,55 +40,67 @@ class Member(Protocol):
     def is_lost(self, uid: int) -> bool: ...
 
 
-class Counts(NamedTuple):
-    """The consecutive attempts of a job that raised, and those of any row that lost their host."""
+class Record(NamedTuple):
+    """What the journal has on the attempts of one row."""
 
-    failed: int = 0
-    lost: int = 0
-    blamed: int = 0  # the uid of the last lost host
-
-    @property
-    def used(self) -> int:
-        """All of them."""
-        return self.failed + self.lost
+    status: Status = NEW
+    uid: int = 0  # of the member whose attempt is in progress
+    key: bytes = b""  # of the row, if it has a history and the key is short enough
 
 
 def record_key(key: bytes) -> bytes:
     """Return the key of the receipt that is the record of a row."""
-    return b"\xffA" + blake2b(key, digest_size=16).digest()
+    return RECORD_PREFIX + blake2b(key, digest_size=16).digest()
 
 
-def read_record(found: object) -> tuple[int, Counts]:
-    """Return the uid of the working member or 0, and the counts, from the result of a lookup."""
-    if not isinstance(found, Receipt) or len(found.answer) != _RECORD.size:
-        return 0, Counts()
-    uid, *counts = _RECORD.unpack(found.answer)
-    return uid, Counts(*counts)
+def encode_record(key: bytes, status: Status, uid: int) -> Receipt:
+    """Return the record of a row, as the member with this `uid` stores it."""
+    uid = uid if status.phase is Phase.RUNNING else 0
+    if not (status.used or status.lost or status.error):
+        return Receipt(b"", _COUNTS.pack(uid, 0, 0, 0))
+    used = status.attempt - 1
+    lost = min(status.lost, used)  # release 0.3 takes the sum for the attempts that are used
+    error = status.error.encode(errors="replace")[:ERROR_BYTES_MAX].decode(errors="ignore")
+    details = [int(status.phase), status.used, status.failures, status.lost, error, status.since]
+    details += [status.is_postponed, int(status.committed), status.mark]
+    details.append(key if len(key) <= NAMED_KEY_BYTES_MAX else b"")
+    return Receipt(msgpack.packb(details), _COUNTS.pack(uid, used - lost, lost, status.blamed))
+
+
+def read_record(found: object) -> Record:
+    """Return the record in the result of a lookup. A missing or damaged one has no history."""
+    if not isinstance(found, Receipt) or len(found.answer) != _COUNTS.size:
+        return Record()
+    uid, failed, lost, blamed = _COUNTS.unpack(found.answer)
+    if found.digest:
+        try:
+            return _detailed(msgpack.unpackb(found.digest), uid, blamed)
+        except (ValueError, TypeError, msgpack.UnpackException):
+            pass  # a later release wrote it, and the counts still hold
+    phase = Phase.RUNNING if uid else Phase.BACKING_OFF if failed else Phase.WAITING
+    return Record(Status(phase, failed + lost, failed, lost, blamed), uid)
+
+
+def _detailed(details: Any, uid: int, blamed: int) -> Record:
+    phase, used, failures, lost, error, since, is_postponed, committed, mark, key, *_ = details
+    status = Status(Phase(phase), used, failures, lost, blamed, error, since, is_postponed)
+    return Record(status._replace(committed=Committed(committed), mark=mark), uid, key)
 
 
 class Attempts:
     """The records of one stream."""
 
-    __slots__ = ("_persistence", "_writer")
+    __slots__ = ("_member", "_writer")
 
-    def __init__(self, persistence: Member, writer: StreamWriter) -> None:
-        self._persistence = persistence
+    def __init__(self, member: Member, writer: StreamWriter) -> None:
+        self._member = member
         self._writer = writer
 
-    def look_up(self, key: bytes, then: Callable[[Counts, bool], None]) -> None:
-        """Call back with a row's counts, and whether the last loss has only now been noticed."""
-
-        def fetched(lookup: asyncio.Future[list[Any]]) -> None:
-            uid, counts = read_record(lookup.result()[0])
-            # Without downing, the two sides of a partition take each other for lost, in turns.
-            if counts.lost and counts.blamed and not self._persistence.is_lost(counts.blamed):
-                counts = Counts(counts.failed, counts.lost - 1)
-            is_new = bool(uid) and self._persistence.is_lost(uid)
-            then(Counts(counts.failed, counts.lost + 1, uid) if is_new else counts, is_new)
-
-        if (claim := self._writer.claim) is not None:
-            wanted = [(claim.head, record_key(key))]
-            self._persistence.client.receipts.submit_all(wanted).add_done_callback(fetched)
+    def look_up(self, keys: Sequence[bytes]) -> asyncio.Future[list[Any]]:
+        """Request the records of rows, for `read_record`. The instance must have its claim."""
+        assert self._writer.claim is not None
+        head = self._writer.claim.head
+        return self._member.client.receipts.submit_all([(head, record_key(key)) for key in keys])
 
     def confirm(self, key: bytes, then: Callable[[], None]) -> None:
         """Call back if a row still has its record, or else if the claim still holds.
@@ -95,15 +116,16 @@ class Attempts:
                 self._writer.check_claim(then)
 
         if (claim := self._writer.claim) is not None:
-            wanted = [(claim.head, record_key(key))]
-            self._persistence.client.receipts.submit_all(wanted).add_done_callback(fetched)
+            self.look_up([key]).add_done_callback(fetched)
 
-    def write(self, transaction: Transaction, key: bytes, counts: Counts, is_running: bool) -> None:
+    def write(self, transaction: Transaction, key: bytes, status: Status) -> None:
         """Add a row's record to `transaction`."""
-        uid, stored_key = self._persistence.uid if is_running else 0, record_key(key)
+        stored_key, record = record_key(key), encode_record(key, status, self._member.uid)
         if transaction.receipts is None:
             transaction.receipts = {}
-        transaction.receipts[stored_key] = Receipt(b"", _RECORD.pack(uid, *counts))
-        transaction.size += _RECORD.size  # not `reserve`: the message's limit does not include it
-        if key[:1] == b"\xff" and (claim := self._writer.claim) is not None:
-            transaction.hold_receipt(stored_key, Hold(claim.head.id, key))  # it may run for days
+        transaction.receipts[stored_key] = record
+        # Not `reserve`: the message's limit does not include it.
+        transaction.size += len(record.answer) + len(record.digest)
+        may_last = key[:1] == b"\xff" or record.digest  # for longer than receipts are kept
+        if may_last and (claim := self._writer.claim) is not None:
+            transaction.hold_receipt(stored_key, Hold(claim.head.id, key))

@@ -13,6 +13,7 @@ import inspect
 import logging
 from collections.abc import Iterable
 from dataclasses import dataclass
+from hashlib import blake2b
 from typing import Any, cast, get_args
 
 from node.actors.authority import is_loss
@@ -26,10 +27,11 @@ from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES, run_key
+from node.persistence.state_forms import form_of
 from node.persistence.work import payloads
-from node.persistence.work.attempts import Counts
+from node.persistence.work.life_cycle import Phase, Rules
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, encode_key
-from node.persistence.work.runs import Declared, JobEnded, JobOutcome, Run
+from node.persistence.work.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
@@ -44,18 +46,23 @@ class JobEntry(WorkItem):
 
     PREFIX = JOB_PREFIX
     WHAT = "a job"
-    HOSTS_LOST_MAX = 3
 
     name: bytes
     run: Run | None = None  # the attempt that counts
     pipe: Pipe | None = None
+    started_at: float = 0.0  # of that attempt
+    deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
-        """Build the entry of a stored row. Raises `MessageError`."""
-        name, payload = payloads.split(row.data, bytes, bytes)
-        payloads.decode_message(row.kind, payload)
-        return cls(work, key, row.kind, row.data, due, name)
+        """Build the entry of a stored row."""
+        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""))
+
+    def check(self) -> None:
+        """Read the request, and find its method."""
+        request = self.request
+        if self.declared is None:
+            raise MessageError(f"the actor has no @job method for {type(request).__name__}")
 
     @property
     def label(self) -> str:
@@ -84,15 +91,24 @@ class JobEntry(WorkItem):
         return 0.0 if declared is None else declared.drain_s
 
     @property
-    def _is_spent(self) -> bool:
-        used = (self.counts or Counts()).used
-        declared = self.declared if used else None
-        return declared is not None and declared.attempts is not None and used >= declared.attempts
+    def rules(self) -> Rules:
+        """Those of its `@job`."""
+        declared = self.declared
+        return JOB_RULES if declared is None else declared.rules
 
-    @property
-    def is_suspect(self) -> bool:
-        """See `WorkItem`. A job without attempts left fails instead."""
-        return (self.counts or Counts()).lost >= self.HOSTS_LOST_MAX and not self._is_spent
+    def mark(self) -> bytes:
+        """Return a digest of the actor's state, from which the next attempt starts."""
+        actor, claim = self.work.cell.actor, self.work.writer.claim
+        state = getattr(actor, "state", None)
+        cls: type = type(actor)
+        state_type: type = type(state)
+        try:
+            data = b"" if state is None else form_of(cls, state_type).dump(state)
+        except MessageError:
+            data = b""
+        if not data and claim is not None:  # any event may have changed such a state
+            data = str(claim.seq).encode()
+        return blake2b(data, digest_size=8).digest()
 
     def added(self, transaction: Transaction | None) -> None:
         """See `WorkItem`."""
@@ -101,40 +117,58 @@ class JobEntry(WorkItem):
         else:
             self.work.begin_attempt(self, transaction)
 
-    def removed(self, transaction: Transaction) -> None:
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Drop the attempt's messages from now on, and cancel it after the commit."""
-        pipe, self.pipe, self.run = self.pipe, None, None
-        if pipe is not None:
-            transaction.emit(pipe.end)
+        if self.pipe is not None:
+            transaction.emit(self.pipe.end)
+        self._forget_attempt()
+
+    def _forget_attempt(self) -> None:
+        if self.deadline is not None:
+            self.deadline.cancel()
+        self.run = self.pipe = self.deadline = None
 
     def fire(self) -> None:
         """Start an attempt now, or else after `pre_start`."""
-        if self.work.cell.state is State.RUNNING and not self._is_spent:
+        if self.work.cell.state is State.RUNNING and self.has_record:
             self.open()
         else:
             self.work.cell.push(self)
 
     def open(self) -> None:
-        """Start an attempt, unless the job has none left."""
-        cell = self.work.cell
-        if not self.is_current or cell.closed:
+        """Start an attempt, or do what must happen between two messages."""
+        cell, declared = self.work.cell, self.declared
+        if not self.is_current or cell.closed or declared is None:
             return
-        if (declared := self.declared) is None:
-            text = "a stored job has no @job method and stays due; add one, or cancel the job"
-            cell.runtime.log(text, cell.path, key=self.label, type=self.kind.name)
-            self.work.failed(self, "it has no @job method")
-        elif self._is_spent:
-            why = "the member that ran the last attempt of this job was lost"
-            cell.runtime.log(f"a job has failed: {why}", cell.path, level=logging.ERROR)
-            self._end("failed", payloads.encode_error(ActorFailedError("HostLostError", why)))
-        else:
+        if self.run is not None:
+            if self.run._is_timed_out:
+                self._attempt_ended(self.run, None)
+        elif self.has_record:
             cell.variables.copy().run(self._start, declared, self.request)
+        elif self.status.phase is Phase.ENDED:
+            why = self.status.error or "it has no attempts left"
+            error = ActorFailedError("PersistError", why)
+            if self.status.lost:
+                why = "the member that ran the last attempt of this job was lost"
+                error = ActorFailedError("HostLostError", why)
+            text = "a job has failed, because it has no attempts left"
+            cell.runtime.log(text, cell.path, level=logging.ERROR, key=self.label, error=why)
+            # Its `JobEnded` may be what has ended the members, so it needs a record of its own.
+            self._end("failed", payloads.encode_error(error), is_urgent=False)
+
+    def give_up(self, cause: BaseException | None) -> None:
+        """End the job as failed."""
+        if cause is None:
+            self.work.cell.push(self)
+        else:
+            self._end("failed", payloads.encode_error(failure_for_asker(cause)))
 
     def _start(self, declared: Declared, request: object) -> None:
         cell, claim, run_id = self.work.cell, self.work.writer.claim, self.key[len(JOB_PREFIX) :]
         assert claim is not None
-        key, attempt = run_key(claim.head.id, run_id), 1 + (self.counts or Counts()).used
+        key, attempt = run_key(claim.head.id, run_id), self.status.attempt
         run = self.run = Run(self, key, attempt, is_blocking=declared.is_blocking)
+        self.started_at = self.work.now()
         JOB_REQUEST.set(job_request(run_id))
         coroutine: Any = self._attempt(getattr(cell.actor, declared.name), request, run)
         coroutine.__qualname__ = f"{cell.cls.__qualname__}.{declared.name}"
@@ -147,14 +181,21 @@ class JobEntry(WorkItem):
     async def _attempt(self, method: Any, request: object, run: Run) -> None:
         call, persistence = functools.partial(method, request, run), self.work.persistence
         needs_thread = run._is_blocking and not persistence.is_simulated
+        begin = functools.partial(self._limit_time, run)
         try:
-            result = await persistence.threads.run(call) if needs_thread else call()
-            run._outcome = await result if inspect.isawaitable(result) else result, None
+            if needs_thread:
+                result = await persistence.threads.run(call, begin, self.work.cell.path)
+            else:
+                begin()
+                result = call()
+            if inspect.isawaitable(result):
+                result = await result
+            run._outcome = run._outcome or (result, None)
         except (asyncio.CancelledError, KeyboardInterrupt):
             raise
         except BaseException as error:
             cell, pipe = self.work.cell, self.pipe
-            if run is not self.run or pipe is None:
+            if run is not self.run or pipe is None or run._outcome is not None:
                 return
             if pipe.driven is None:  # it ignored its cancellation, and its pipe reports no end
                 if cell.state is State.RUNNING:
@@ -164,6 +205,21 @@ class JobEntry(WorkItem):
             elif cell.authority is None or cell.authority.is_open:
                 run._outcome = None, error
 
+    def _limit_time(self, run: Run) -> None:
+        timeout_s = self.declared and self.declared.timeout_s
+        if timeout_s is not None and run is self.run:
+            loop = self.work.cell.runtime.loop
+            self.deadline = loop.call_later(timeout_s, self._time_out, run, timeout_s)
+
+    def _time_out(self, run: Run, timeout_s: float) -> None:
+        """Give the attempt its outcome now, because it may ignore its cancellation."""
+        if self.pipe is not None and not self.pipe.is_done and run._outcome is None:
+            text = f"the attempt took more than timeout_s={timeout_s:g}"
+            run._outcome = None, TimeoutError(text)
+            run._is_timed_out = True
+            self.pipe.end()
+            self.work.cell.push(self)
+
     def _attempt_ended(self, run: Run, interruption: Exception | None) -> None:
         """Act on the end of an attempt. It runs between two messages."""
         if run is not self.run:
@@ -171,13 +227,14 @@ class JobEntry(WorkItem):
         if run._outcome is None and not isinstance(interruption, AuthorityLostError | None):
             run._outcome = None, interruption
         if run._outcome is None:  # it has lost its authority, which uses no attempt
-            self.run = self.pipe = None
+            self._forget_attempt()
             self.work.arm(self)
         else:
             self._conclude(*run._outcome)
 
     def _conclude(self, result: object, error: BaseException | None) -> None:
-        cell, self.run, self.pipe = self.work.cell, None, None
+        cell = self.work.cell
+        self._forget_attempt()
         if error is None:
             try:
                 self._end("done", _encode_result(result))
@@ -185,33 +242,30 @@ class JobEntry(WorkItem):
             except TenureError as unstorable:  # another attempt would repeat the work in vain
                 error, is_final = unstorable, True
         else:
-            counts = self.counts or Counts()
-            self.counts = counts._replace(failed=counts.failed + 1)
             error = _sole_refusal(error)
-            is_final = isinstance(error, DomainError) or self._is_spent
+            is_final = isinstance(error, DomainError)
         if not isinstance(error, DomainError):
             cell.runtime.actor_failed(cell, error, f"job {self.label}", "resume")
         if is_final:
-            self._end("failed", payloads.encode_error(failure_for_asker(error)))
+            self.give_up(error)
         else:
-            self.work.failed(self, describe(error))
+            self.work.failed(self, describe(error), cause=error)
 
-    def _end(self, outcome: JobOutcome, answer: bytes) -> None:
+    def _end(self, outcome: JobOutcome, answer: bytes, *, is_urgent: bool = True) -> None:
         notice = self.notice(outcome, answer)
+        notice.is_urgent = is_urgent
         self.work.write({self.key: None, notice.key: notice})
 
     def notice(self, outcome: JobOutcome, answer: bytes) -> EndedEntry:
         """Return the row that replaces this one when the job ends."""
         key = EndedEntry.PREFIX + self.key[len(JOB_PREFIX) :]
-        data = payloads.join(self.name, outcome, answer, self.payload)
+        data = payloads.join(self.name, outcome, answer, payloads.last_part(self.data))
         return EndedEntry(self.work, key, self.kind, data, self.work.now(), self.name, outcome)
 
-    def progressed(self, transaction: Transaction) -> None:
-        """Reset the count of attempts, in the transaction of a `Run.commit`."""
-        if self.counts != Counts():
-            self.counts = Counts()
-            self.work.failures.pop(self.key, None)
-            self.work.record(transaction, self, is_running=True)
+    def progressed(self, transaction: Transaction, *, is_certain: bool) -> None:
+        """Note progress, in the transaction of a `Run.commit`."""
+        status = self.status.progressed(self.work.now() - self.started_at, is_certain=is_certain)
+        self.work.progressed(self, transaction, status)
 
     def halt(self) -> None:
         """End the attempt. It counts only if it has an outcome, or has made the instance fail."""
@@ -223,8 +277,8 @@ class JobEntry(WorkItem):
         elif run is not None and run._blame is not None and has_failed:
             self._conclude(None, PersistError(f"a handler of run.commit failed: {run._blame!r}"))
         else:
-            self.run = self.pipe = None
-            self.work.end_attempt(self, self.counts or Counts())
+            self._forget_attempt()
+            self.work.interrupted(self)
 
 
 @dataclass(slots=True, eq=False)
@@ -235,17 +289,22 @@ class EndedEntry(MessageEntry):
     WHAT = "the end of a job"
 
     name: bytes
-    outcome: JobOutcome
+    outcome: str
+    is_urgent: bool = True
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> EndedEntry:
-        """Build the entry of a stored row. Raises `MessageError`."""
-        name, outcome, *_ = payloads.split(row.data, bytes, str, bytes, bytes)
-        if outcome not in get_args(JobOutcome):
-            raise MessageError(f"unknown outcome {outcome!r}")
-        entry = cls(work, key, row.kind, row.data, due, name, outcome)
-        entry.content()
-        return entry
+        """Build the entry of a stored row."""
+        try:
+            outcome = payloads.split(row.data, bytes, str, bytes, bytes)[1]
+        except MessageError:
+            outcome = "unknown"
+        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""), outcome)
+
+    def check(self) -> None:
+        """Read the message, if the actor wants it."""
+        if self.work.cell.handler_for(JobEnded) is not None:
+            self.content()
 
     @property
     def label(self) -> str:
@@ -254,20 +313,22 @@ class EndedEntry(MessageEntry):
 
     def content(self) -> JobEnded:
         """See `MessageEntry`."""
-        _, _, answer, payload = payloads.split(self.data, bytes, str, bytes, bytes)
+        _, outcome, answer, payload = payloads.split(self.data, bytes, str, bytes, bytes)
+        if outcome not in get_args(JobOutcome):
+            raise MessageError(f"unknown outcome {outcome!r}")
         key = self.name.decode("utf-8", "surrogatepass")
         request = payloads.decode_message(self.kind, payload)
-        return JobEnded(key, request, self.outcome, *payloads.decode_outcome(answer))
+        return JobEnded(key, request, outcome, *payloads.decode_outcome(answer))
 
     def added(self, transaction: Transaction | None) -> None:
         """Go ahead of the waiting messages, so that none of them sees the job as inactive before
         the actor knows of its end. If this ends the member, the job's own record counts that."""
         cell = self.work.cell
-        if transaction is None:
+        if transaction is not None:
+            cell.runtime.count(_COUNTERS[self.outcome])
+        if transaction is None or not self.is_urgent:
             self.work.arm(self)
-            return
-        cell.runtime.count(_COUNTERS[self.outcome])
-        if cell.state in (State.RUNNING, State.STARTING):
+        elif cell.state in (State.RUNNING, State.STARTING):
             mailbox = cell.ensure_mailbox()
             others = (at for at, item in enumerate(mailbox) if type(item) is not EndedEntry)
             mailbox.insert(next(others, len(mailbox)), self)
@@ -291,8 +352,12 @@ def start_job(work: PendingWork, transaction: Transaction, key: str, request: ob
         )
     jobs = cast("list[JobEntry]", work.after(JOB_PREFIX, transaction))
     if old := next((each for each in jobs if each.name == name), None):
-        if old.request == payloads.decode_message(kind, payload):
-            return
+        try:
+            if old.request == payloads.decode_message(kind, payload):
+                return
+        except MessageError:  # it is parked
+            if cell.state is State.STARTING:  # an error would keep the actor from answering
+                return
         raise PersistError(
             f"the job {key!r} is active with another request; check jobs.is_active, cancel it "
             f"first, or use another key"

@@ -23,13 +23,13 @@ from node.actors.posts import QUEUE_ID_BYTES, Post
 from node.actors.ref import ActorRef
 from node.actors.retrying import start_ask
 from node.actors.supervision import describe
-from node.errors import ActorFailedError, AskTimeoutError, HostLostError, MessageError, TenureError
+from node.errors import ActorFailedError, AskTimeoutError, HostLostError, TenureError
 from node.journal.store import Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
 from node.persistence.work import payloads
-from node.persistence.work.attempts import Counts
+from node.persistence.work.life_cycle import NEW, Phase, Rules
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.serialization.domain_errors import DomainError
 from node.serialization.schema import ANSWERS
@@ -39,6 +39,7 @@ MESSAGES_MAX, BYTES_MAX = 100_000, 64 << 20  # per sender
 ROUND_MESSAGES, ROUND_BYTES = 128, 1 << 20
 TIMEOUT_S, TIMEOUT_MAX_S = 10.0, 3600.0  # it doubles, so that a slow handler gets to finish
 DIRECT_S = 2.0
+_RULES = Rules(lost_max=3)
 _NUMBER = struct.Struct(">QQ")
 
 
@@ -61,16 +62,24 @@ class OutboxEntry(WorkItem):
 
     PREFIX = b"\xffO"
     WHAT = "an outbox message"
-    HOSTS_LOST_MAX = 3
 
     path: str
     is_durable: bool = False
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> OutboxEntry:
-        """Build the entry of a stored row. Only the recipient has to know its message's class."""
-        path, _, _ = payloads.split(row.data, str, list, bytes)
+        """Build the entry of a stored row."""
+        path = payloads.first_part(row.data, "")
         return cls(work, key, row.kind, row.data, due, path, is_durable=True)
+
+    def check(self) -> None:
+        """Read the envelope. Only the recipient has to know the message's class."""
+        payloads.split(self.data, str, list, bytes)
+
+    @property
+    def rules(self) -> Rules:
+        """Those of all outbox messages."""
+        return _RULES
 
     @property
     def label(self) -> str:
@@ -100,7 +109,7 @@ class OutboxEntry(WorkItem):
         if transaction is None:
             queue = _queues(self.work).append(self)
             if queue.is_busy:
-                self.counts = Counts()  # only a head can have a record
+                self.is_known = self.status is NEW  # only a head can have a record
             else:
                 queue.is_busy = True
                 self.work.arm(self)
@@ -109,10 +118,6 @@ class OutboxEntry(WorkItem):
         """Begin a round after a recovery or a backoff."""
         if self.is_current:
             _queues(self.work).by_path[self.path].start()
-
-    def halt(self) -> None:
-        """See `WorkItem`."""
-        self.work.end_attempt(self, self.counts or Counts())
 
 
 @dataclass(slots=True, eq=False)
@@ -126,10 +131,8 @@ class RefusedEntry(MessageEntry):
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> RefusedEntry:
-        """Build the entry of a stored row. Raises `MessageError`."""
-        return cls(
-            work, key, row.kind, row.data, due, payloads.split(row.data, str, bytes, bytes)[0]
-        )
+        """Build the entry of a stored row."""
+        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, ""))
 
     @property
     def label(self) -> str:
@@ -142,16 +145,6 @@ class RefusedEntry(MessageEntry):
         recipient = self.work.cell.runtime.ref_at(None, self.path)  # type: ignore[attr-defined]
         error = payloads.decode_outcome(answer)[1] or DomainError()
         return Undeliverable(recipient, payloads.decode_message(self.kind, payload), error)
-
-    def open(self) -> object:
-        """Read the message only now. The sender may no longer know its class."""
-        try:
-            return MessageEntry.open(self)
-        except MessageError as error:
-            text = "an undeliverable message cannot be read and stays due"
-            self.work.cell.runtime.log(text, self.work.cell.path, error=str(error))
-            self.work.failed(self, describe(error))
-            return None
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
         """See `StoredMessage`. Without a handler it has become a dead letter."""
@@ -212,6 +205,9 @@ class OutboxQueue:
         self.is_busy = work.queues is self._queues and bool(entries) and entries[0].is_durable
         if not self.is_busy:
             return
+        if entries[0].status.phase is Phase.PARKED:
+            work.arm(entries[0])
+            return
         try:
             ref = self.ref = self.ref or entries[0].recipient()
         except TenureError as error:
@@ -222,7 +218,7 @@ class OutboxQueue:
         cell: Any = self._is_direct and runtime.cell_at(self.path, 0)
         self._is_direct = bool(cell) and cell.executor is not None
         for entry in itertools.islice(entries, self._window):
-            if not entry.is_durable or size >= ROUND_BYTES:
+            if not entry.is_durable or size >= ROUND_BYTES or entry.status.phase is Phase.PARKED:
                 break
             post = Post(self._id, entry.number, after, *entry.kind, entry.payload)
             if self._is_direct:
@@ -296,17 +292,15 @@ class OutboxQueue:
 
     def _failed(self, head: OutboxEntry, error: Exception) -> None:
         work, waited_s = self._queues.work, 0.0
-        cell, lost = work.cell, (head.counts or Counts()).lost
+        cell = work.cell
         cell.runtime.count("outbox: failed attempts")
         text = "an outbox message was not handled and will be sent again"
         cell.runtime.log(text, cell.path, recipient=head.path, error=describe(error))
         if isinstance(error, AskTimeoutError):
             waited_s, self._timeout_s = self._timeout_s, min(2 * self._timeout_s, TIMEOUT_MAX_S)
         elif isinstance(error, HostLostError):  # two members were lost while they had it
-            head.counts = Counts(0, lost + 2)
-            if head.is_suspect:
-                work.postpone(head)
-                return
+            work.lost(head, 0, count=2)
+            return
         work.failed(head, describe(error), waited_s=waited_s)
 
 

@@ -7,7 +7,7 @@ such a row, so it never delivers one as a reminder. An outcome is stored like a 
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, TypeVar
 
 import msgpack
 
@@ -16,6 +16,9 @@ from node.journal.store import Kind
 from node.persistence import records
 from node.serialization.domain_errors import DomainError
 
+T = TypeVar("T")
+
+_UNKNOWN_FORM = "the stored data has an unknown form; a later release may have written it"
 _pack = msgpack.Packer().pack
 
 
@@ -38,10 +41,18 @@ def split(data: bytes, *types: type) -> list[Any]:
     """Reverse `join`. Raises `MessageError` unless the parts have these types."""
     parts = records.unpack(data)
     if type(parts) is not list or tuple(map(type, parts)) != types:
-        raise MessageError(
-            "the stored data has an unknown form; a later release may have written it"
-        )
+        raise MessageError(_UNKNOWN_FORM)
     return parts
+
+
+def first_part(data: bytes, default: T) -> T:
+    """Return the name or path that a row's data starts with, even if the rest is unknown."""
+    try:
+        parts = records.unpack(data)
+    except MessageError:
+        return default
+    first: T = parts[0] if type(parts) is list and parts else default
+    return first if type(first) is type(default) else default
 
 
 def encode_result(value: object) -> bytes:
@@ -71,6 +82,8 @@ def decode_outcome(data: bytes) -> tuple[Any, TenureError | None]:
 
 
 def last_part(data: bytes) -> bytes:
-    """Return the serialized message of a row that `split` has accepted."""
-    payload: bytes = records.unpack(data)[-1]
-    return payload
+    """Return the serialized message of a row. Raises `MessageError`."""
+    parts = records.unpack(data)
+    if type(parts) is not list or not parts or type(parts[-1]) is not bytes:
+        raise MessageError(_UNKNOWN_FORM)
+    return parts[-1]

@@ -1,8 +1,8 @@
 """Work that a commit stores and a host must finish: reminders, jobs and outbox entries.
 
 All are rows of the journal's reminders table. A running actor has a copy of its rows in a
-`PendingWork`, which applies the changes of its commits, starts each row when it is due, repeats it
-after a failure, and postpones it if it ends its hosts. A `WorkItem` says what a row does.
+`PendingWork`, which applies the changes of its commits, and drives each row through the life cycle
+of `life_cycle.py`. A subclass of `WorkItem` says what a row does.
 """
 
 from __future__ import annotations
@@ -11,25 +11,26 @@ import asyncio
 import functools
 import logging
 import zlib
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import ClassVar, NamedTuple, Protocol
+from typing import Any, ClassVar, Protocol
 
-from lease.backoff import doubled_s
 from node.actors.cell import Cell
+from node.actors.supervision import describe
+from node.errors import MessageError
 from node.journal.store import DELAY_MAX_S, Kind, Name, Reminder
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.commits.writer import StreamWriter
-from node.persistence.work.attempts import Attempts, Counts, Member
+from node.persistence.work.attempts import Attempts, Member, Record, read_record
 from node.persistence.work.inbox import Inbox
+from node.persistence.work.life_cycle import NEW, Phase, Rules, Status
 from node.persistence.work.threads import JobThreads
 
 KEY_MAX = 256
-BACKOFF_S, BACKOFF_MAX_S = 1.0, 60.0
-POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
 DELETE_AFTER_S = 0.25  # unless a commit that changes other rows comes sooner
 WATCH_S = 10.0
 _TIMER_MAX_S = 86_400.0  # a longer wait is made of several timers
+_RULES = Rules()
 _NO_ROWS: Mapping[bytes, WorkItem] = {}
 
 
@@ -72,16 +73,16 @@ class WorkItem(StoredMessage):
 
     PREFIX: ClassVar[bytes]
     WHAT: ClassVar[str]
-    HOSTS_LOST_MAX: ClassVar[int] = 2  # it is postponed once it has lost this many in a row
 
     work: PendingWork
     key: bytes
     kind: Kind
     data: bytes
     due: float
+    status: Status = field(default=NEW, kw_only=True)
+    is_known: bool = field(default=True, kw_only=True)  # `status` is not behind the stored record
+    retry_at: float = field(default=0.0, kw_only=True)  # the end of a backoff
     timer: asyncio.TimerHandle | None = field(default=None, kw_only=True)
-    counts: Counts | None = field(default=Counts(), kw_only=True)  # None until looked up
-    has_record: bool = field(default=False, kw_only=True)  # of an attempt in progress
 
     @property
     def label(self) -> str:
@@ -89,20 +90,38 @@ class WorkItem(StoredMessage):
         raise NotImplementedError
 
     @property
-    def is_current(self) -> bool:
-        """Whether it has not been replaced or deleted, and its instance has not ended."""
-        return self.work.rows(self.PREFIX).get(self.key) is self
+    def rules(self) -> Rules:
+        """Its limits."""
+        return _RULES
 
     @property
-    def is_suspect(self) -> bool:
-        """Whether it has lost so many members that it must not run again soon."""
-        return self.counts is not None and self.counts.lost >= self.HOSTS_LOST_MAX
+    def is_current(self) -> bool:
+        """Whether it has not been replaced or deleted, and its instance has not ended."""
+        return self.work.rows(prefix_of(self.key)).get(self.key) is self
+
+    @property
+    def has_record(self) -> bool:
+        """Whether this member has recorded an attempt that has not ended."""
+        return self.status.phase is Phase.RUNNING
+
+    @property
+    def next_at(self) -> float:
+        """The loop time of its next attempt."""
+        return max(self.due, self.retry_at)
+
+    def check(self) -> None:
+        """Raise `MessageError` unless this code can read and run it."""
+        raise NotImplementedError
+
+    def mark(self) -> bytes:
+        """Return a digest of what its attempts have achieved, if they can make progress."""
+        return b""
 
     def added(self, transaction: Transaction | None) -> None:
         """React to entering the pending work, by a transaction or else by a recovery."""
         self.work.arm(self)
 
-    def removed(self, transaction: Transaction) -> None:
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """React to being replaced or deleted."""
 
     def fire(self) -> None:
@@ -110,16 +129,12 @@ class WorkItem(StoredMessage):
         self.work.cell.push(self)
 
     def halt(self) -> None:
-        """End the attempt in progress, which this member has survived."""
-        self.work.end_attempt(self, Counts())
+        """End the attempt in progress, because the instance ends."""
+        self.work.interrupted(self)
 
-
-class Failure(NamedTuple):
-    """The consecutive failures of a row in this process, and the time of its next attempt."""
-
-    times: int
-    retry_at: float
-    error: str
+    def give_up(self, cause: BaseException | None) -> None:
+        """End an item that has used its attempts. Without `cause`, the last one has not raised."""
+        raise NotImplementedError
 
 
 class PendingWork:
@@ -129,7 +144,7 @@ class PendingWork:
         "_attempts",
         "_deleted",
         "_rows",
-        "failures",
+        "failing",
         "inbox",
         "name",
         "persistence",
@@ -141,7 +156,7 @@ class PendingWork:
         self.persistence = persistence
         self.name = name
         self.writer = writer
-        self.failures: dict[bytes, Failure] = {}
+        self.failing: dict[bytes, WorkItem] = {}  # those whose status has an error
         self.queues: Queues | None = None  # of the outbox, while it has entries
         self.inbox: Inbox | None = None  # from the instance's first post
         self._attempts = Attempts(persistence, writer)
@@ -171,7 +186,9 @@ class PendingWork:
     def after(self, prefix: bytes, transaction: Transaction | None) -> list[WorkItem]:
         """Return the rows of one kind, as they will be after the transaction."""
         rows = {**self.rows(prefix), **((transaction and transaction.work_changes) or {})}
-        return [each for each in rows.values() if each is not None and prefix == each.PREFIX]
+        return [
+            each for each in rows.values() if each is not None and prefix == prefix_of(each.key)
+        ]
 
     def has_due(self, within_s: float) -> bool:
         """Return whether any row is due now or within `within_s`."""
@@ -182,14 +199,25 @@ class PendingWork:
 
     def load(self, entries: list[WorkItem]) -> None:
         """Take over the rows that a recovery has read."""
+        earlier, self.failing = self.failing, {}
         for entry in entries:
-            entry.counts = None
-            self._rows.setdefault(entry.PREFIX, {})[entry.key] = entry
+            entry.is_known = False
+            self._rows.setdefault(prefix_of(entry.key), {})[entry.key] = entry
+            old = earlier.get(entry.key)
+            if old is not None and old.status.phase is Phase.BACKING_OFF and old.data == entry.data:
+                entry.retry_at = old.retry_at
+                self._set(entry, old.status)
+            if why := _why_unreadable(entry):
+                self._set(entry, self._parked(entry, why))
         # The keys of jobs and outbox entries decide their order, and the due time that of others.
-        for entry in sorted(entries, key=lambda each: (0 if each.PREFIX else each.due, each.key)):
+        for entry in sorted(entries, key=lambda e: (0 if prefix_of(e.key) else e.due, e.key)):
             entry.added(None)
-        self.failures = {key: each for key, each in self.failures.items() if self.get(key, None)}
         self._list()
+        # The due time of a job or outbox row moves only for a stored wait, which should be shown.
+        now = self.now()
+        waits = [e for e in entries if e.due > now and prefix_of(e.key) and not e.is_known]
+        if waits := [each for each in waits if each.timer and not each.status.error]:
+            self.look_up(waits)
 
     def clear(self) -> None:
         """Forget the rows of an instance that ends, and leave those that are due to the poller."""
@@ -212,7 +240,7 @@ class PendingWork:
 
     def _list(self) -> None:
         """Be listed for metrics and for a leave, except with nothing but healthy reminders."""
-        if len(self._rows) > (b"" in self._rows) or (self._rows and self.failures):
+        if len(self._rows) > (b"" in self._rows) or (self._rows and self.failing):
             self.persistence.working[self] = None
         else:
             self.persistence.working.pop(self, None)
@@ -246,7 +274,7 @@ class PendingWork:
         """Forget a row whose repetition is harmless, and let a later commit delete it."""
         rows = self._rows[entry.PREFIX]
         del rows[entry.key]
-        self.failures.pop(entry.key, None)
+        self.failing.pop(entry.key, None)
         _disarm(entry)
         if not rows:
             del self._rows[entry.PREFIX]
@@ -280,57 +308,94 @@ class PendingWork:
             rows = self._rows.setdefault(prefix, {})
             old, stored[key] = rows.pop(key, None), None
             if old is not None and old is not entry:
-                self.failures.pop(key, None)
+                self.failing.pop(key, None)
                 _disarm(old)
-                old.removed(transaction)
+                old.removed(transaction, entry)
             if entry is not None:
                 delay_s = min(max(0.0, entry.due - now), DELAY_MAX_S)
                 stored[key] = Reminder(entry.kind, entry.data, delay_s, shard)
                 rows[key] = entry
                 if old is not entry:
+                    if entry.status.error:
+                        self.failing[key] = entry
                     entry.added(transaction)
             elif not rows:
                 del self._rows[prefix]
         self._list()
 
-    # Attempts
+    # The life cycle
 
     def arm(self, entry: WorkItem) -> None:
         """Make an attempt when the row is due and its backoff is over."""
         _disarm(entry)
-        failure, loop = self.failures.get(entry.key), self.cell.runtime.loop
-        due = entry.due if failure is None else max(entry.due, failure.retry_at)
-        delay_s = max(0.0, due - loop.time())
+        loop = self.cell.runtime.loop
+        delay_s = max(0.0, entry.next_at - loop.time())
         if delay_s > _TIMER_MAX_S:
             entry.timer = loop.call_later(_TIMER_MAX_S, self.arm, entry)
         else:
-            entry.timer = loop.call_later(delay_s, self._attempt, entry)
+            entry.timer = loop.call_later(delay_s, self._become_due, entry)
+
+    def _become_due(self, entry: WorkItem) -> None:
+        entry.timer = None
+        if not entry.is_known:
+            self.look_up([entry])
+        elif entry.status is NEW:  # this code has made it
+            self._begin(entry)
+        else:
+            self._attempt(entry)
+
+    def look_up(self, entries: Sequence[WorkItem]) -> asyncio.Future[list[Any]]:
+        """Read the records of loaded rows, and then start those that are due."""
+        lookup = self._attempts.look_up([entry.key for entry in entries])
+        lookup.add_done_callback(functools.partial(self._looked_up, entries))
+        return lookup
+
+    def _looked_up(self, entries: Sequence[WorkItem], lookup: asyncio.Future[list[Any]]) -> None:
+        if lookup.cancelled():
+            return
+        for entry, found in zip(entries, lookup.result(), strict=True):
+            if entry.is_current and not entry.is_known:
+                entry.is_known = True
+                _disarm(entry)
+                self._resume(entry, read_record(found))
+
+    def _resume(self, entry: WorkItem, record: Record) -> None:
+        """Go on from the record that an earlier instance has left."""
+        status, is_lost = record.status, self.persistence.is_lost
+        # Without downing, the two sides of a partition take each other for lost, in turns.
+        if status.lost and status.blamed and not is_lost(status.blamed):
+            status = status.acquitted()
+        if status.phase is Phase.RUNNING:
+            status = status.interrupted()
+        self._set(entry, status)
+        if record.uid and is_lost(record.uid):
+            self.lost(entry, record.uid)
+        elif entry.next_at > self.now():
+            self.arm(entry)
+        else:
+            self._attempt(entry)
 
     def _attempt(self, entry: WorkItem) -> None:
-        if entry.counts is None:
-            self._attempts.look_up(entry.key, functools.partial(self._looked_up, entry))
+        if why := _why_unreadable(entry):
+            self.park(entry, why)
         else:
-            transaction = Transaction(self.cell)
-            self.begin_attempt(entry, transaction)
-            self.writer.submit(transaction)
+            self._begin(entry)
 
-    def _looked_up(self, entry: WorkItem, counts: Counts, is_new: bool) -> None:
-        if entry.is_current:
-            entry.counts = counts
-            if is_new and entry.is_suspect:
-                self.postpone(entry)
-            else:
-                self._attempt(entry)
+    def _begin(self, entry: WorkItem) -> None:
+        self._set(entry, entry.status.due())
+        transaction = Transaction(self.cell)
+        self.begin_attempt(entry, transaction)
+        self.writer.submit(transaction)
 
     def begin_attempt(self, entry: WorkItem, transaction: Transaction) -> None:
         """Fire a row once the transaction, with the record of this attempt, is durable."""
-        self.record(transaction, entry, is_running=True)
+        self._set(entry, entry.status.started(entry.rules))
+        self.record(transaction, entry)
         transaction.emit(entry.fire)
 
-    def record(self, transaction: Transaction, entry: WorkItem, *, is_running: bool) -> None:
-        """Store a row's counts, and whether this member is making an attempt."""
-        entry.has_record = is_running
-        self._attempts.write(transaction, entry.key, entry.counts or Counts(), is_running)
+    def record(self, transaction: Transaction, entry: WorkItem) -> None:
+        """Store a row's status, and whether this member is making an attempt."""
+        self._attempts.write(transaction, entry.key, entry.status)
 
     def watch(self, entry: WorkItem) -> None:
         """Notice an erasure by another process during an attempt, which may never commit."""
@@ -342,46 +407,105 @@ class PendingWork:
         loop = self.cell.runtime.loop
         timer = entry.timer = loop.call_later(WATCH_S, self._attempts.confirm, entry.key, again)
 
-    def end_attempt(self, entry: WorkItem, counts: Counts) -> None:
-        """Record that an attempt has ended and the row stays."""
-        if entry.has_record:
-            entry.counts, transaction = counts, Transaction(self.cell)
-            self.record(transaction, entry, is_running=False)
-            self.writer.submit(transaction)
+    def progressed(self, entry: WorkItem, transaction: Transaction, status: Status) -> None:
+        """Store the status of a running attempt with a commit of its progress."""
+        if status != entry.status:
+            self._set(entry, status)
+            self.record(transaction, entry)
 
-    def failed(self, entry: WorkItem, error: str, *, waited_s: float = 0.0) -> None:
-        """Try a row again after a backoff, of which `waited_s` have passed."""
-        failure = self.failures.get(entry.key)
-        times = 0 if failure is None else failure.times
-        retry_at = self.now() + doubled_s(BACKOFF_S, times, BACKOFF_MAX_S) - waited_s
-        self.failures[entry.key] = Failure(times + 1, retry_at, error)
-        self._list()
+    def interrupted(self, entry: WorkItem) -> None:
+        """Record that an attempt has ended without counting."""
+        if entry.has_record:
+            self._store(entry, entry.status.interrupted())
+
+    def failed(
+        self,
+        entry: WorkItem,
+        error: str,
+        *,
+        cause: BaseException | None = None,
+        waited_s: float = 0.0,
+    ) -> None:
+        """Try a row again after a backoff, of which `waited_s` have passed, or give it up."""
         if entry.is_current:
-            entry.halt()
+            runtime = self.cell.runtime
+            now, spread = runtime.wall_clock(), runtime.rng.random()
+            status = entry.status.failed(entry.rules, error, now, spread, entry.mark())
+            self._enter(entry, status._replace(wait_s=status.wait_s - waited_s), cause)
+
+    def lost(self, entry: WorkItem, uid: int, count: int = 1) -> None:
+        """Count the members that were lost during an attempt, and go on."""
+        runtime = self.cell.runtime
+        status = entry.status.was_lost(entry.rules, uid, runtime.wall_clock(), entry.mark(), count)
+        self._enter(entry, status)
+        if status.phase is Phase.BACKING_OFF:
+            runtime.count("journal: reminders postponed")
+            runtime.log(
+                f"{entry.WHAT} is postponed, because the members that delivered it were lost; "
+                f"check whether its handler or pre_start blocks the event loop or ends the process",
+                str(self.name),
+                level=logging.ERROR,
+                key=entry.label,
+                type=entry.kind.name,
+                members_lost=status.lost,
+                delay_s=status.wait_s,
+            )
+
+    def park(self, entry: WorkItem, why: str) -> None:
+        """Keep a due row that this code cannot read, and check it again from time to time."""
+        self._enter(entry, self._parked(entry, why))
+
+    def _parked(self, entry: WorkItem, why: str) -> Status:
+        runtime = self.cell.runtime
+        if entry.status.phase is not Phase.PARKED:
+            runtime.count("journal: work parked")
+            text = "stored work is parked, because this code cannot read it"
+            runtime.log(text, self.cell.path, key=entry.label, type=entry.kind.name, error=why)
+        return entry.status.parked(why, runtime.wall_clock())
+
+    def _enter(self, entry: WorkItem, status: Status, cause: BaseException | None = None) -> None:
+        """Perform the effects of a status that follows an attempt."""
+        if status.phase is Phase.ENDED:
+            self._set(entry, status)
+            entry.give_up(cause)
+        elif status.phase is Phase.DUE:
+            self._set(entry, status)
+            self._attempt(entry)
+        else:
+            entry.retry_at = self.now() + status.wait_s
+            self._store(entry, status)
             self.arm(entry)
 
-    def postpone(self, entry: WorkItem) -> None:
-        """Move a row's due time in the journal, so that the wait survives this instance."""
-        assert entry.counts is not None
-        lost, runtime = entry.counts.lost, self.cell.runtime
-        delay_s = doubled_s(POSTPONED_S, lost - entry.HOSTS_LOST_MAX, POSTPONED_MAX_S)
-        entry.due = self.now() + delay_s
-        self.failures[entry.key] = Failure(lost, entry.due, f"postponed: it lost {lost} members")
-        transaction = self._own_transaction({entry.key: entry})
-        self.record(transaction, entry, is_running=False)
+    def _store(self, entry: WorkItem, status: Status) -> None:
+        # All but `wait_s`. Checking a parked row again must not cost a commit.
+        is_stored = status.phase is Phase.PARKED and status[:-1] == entry.status[:-1]
+        self._set(entry, status)
+        if is_stored:
+            return
+        if status.is_wait_stored(entry.rules):
+            entry.due = entry.retry_at
+            transaction = self._own_transaction({entry.key: entry})
+        else:
+            transaction = Transaction(self.cell)
+        self.record(transaction, entry)
         self.writer.submit(transaction)
-        self.arm(entry)
-        runtime.count("journal: reminders postponed")
-        runtime.log(
-            f"{entry.WHAT} is postponed, because the members that delivered it were lost; check "
-            f"whether its handler blocks the event loop or ends the process",
-            str(self.name),
-            level=logging.ERROR,
-            key=entry.label,
-            type=entry.kind.name,
-            members_lost=lost,
-            delay_s=delay_s,
-        )
+
+    def _set(self, entry: WorkItem, status: Status) -> None:
+        entry.status = status
+        if status.error:
+            self.failing[entry.key] = entry
+            self._list()
+        elif entry.key in self.failing:
+            del self.failing[entry.key]
+            self._list()
+
+
+def _why_unreadable(entry: WorkItem) -> str:
+    try:
+        entry.check()
+    except MessageError as error:
+        return describe(error)
+    return ""
 
 
 def _disarm(entry: WorkItem) -> None:
@@ -397,13 +521,21 @@ class MessageEntry(WorkItem):
         """Return its message. Raises `MessageError`."""
         raise NotImplementedError
 
+    def check(self) -> None:
+        """Read its message."""
+        self.content()
+
     def following(self) -> WorkItem | None:
         """Return the row that replaces this one once it has been delivered."""
         return None
 
     def open(self) -> object:
-        """See `StoredMessage`."""
-        return self.content() if self.is_current else None
+        """Return its message, unless it has been replaced or has to be parked."""
+        try:
+            return self.content() if self.is_current else None
+        except MessageError as error:
+            self.work.park(self, describe(error))
+            return None
 
     def begin(self, transaction: Transaction) -> None:
         """See `StoredMessage`."""

@@ -5,10 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
+from node.errors import MessageError
 from node.journal.store import DELAY_MAX_S, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
+from node.persistence.work.life_cycle import NEW
 from node.persistence.work.pending import KEY_MAX as KEY_MAX
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.persistence.work.schedules import Schedule, stored_schedule
@@ -29,9 +31,18 @@ class ReminderEntry(MessageEntry):
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> ReminderEntry:
-        """Build the entry of a stored row. Raises `MessageError`."""
-        _, interval_s = records.decode_reminder(row.kind, row.data)
-        return cls(work, key, row.kind, row.data, due, interval_s, stored_schedule(row.data))
+        """Build the entry of a stored row. One without a readable timing fails its `check`."""
+        try:
+            interval_s, schedule = records.reminder_interval(row.data), stored_schedule(row.data)
+        except MessageError:
+            return cls(work, key, row.kind, row.data, due, None)
+        return cls(work, key, row.kind, row.data, due, interval_s, schedule)
+
+    def check(self) -> None:
+        """Read the message, and find the time zone."""
+        self.content()
+        if (schedule := stored_schedule(self.data)) is not None:
+            schedule.check()
 
     @property
     def label(self) -> str:
@@ -41,6 +52,13 @@ class ReminderEntry(MessageEntry):
     def content(self) -> object:
         """See `MessageEntry`."""
         return records.decode_reminder(self.kind, self.data)[0]
+
+    def has(self, message: object) -> bool:
+        """Return whether its message can be read, and is equal to this one."""
+        try:
+            return self.content() == message
+        except MessageError:
+            return False
 
     def following(self) -> WorkItem | None:
         """Return the next run. Runs that were missed become one."""
@@ -53,11 +71,12 @@ class ReminderEntry(MessageEntry):
         due = self.due + interval_s if self.due + interval_s > now else now + interval_s
         return ReminderEntry(self.work, self.key, self.kind, self.data, due, interval_s)
 
-    def removed(self, transaction: Transaction) -> None:
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Clear its record, which would count against the next reminder under this key."""
-        if self.has_record or self.counts is None or self.counts.lost:
-            self.counts = None
-            self.work.record(transaction, self, is_running=False)
+        is_continued = successor is not None and not successor.is_known
+        if not is_continued and (self.status is not NEW or not self.is_known):
+            self.status = NEW
+            self.work.record(transaction, self)
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
         """See `StoredMessage`."""
@@ -87,7 +106,7 @@ def set_reminder(
     old = work.get(key, transaction)
     if not isinstance(old, ReminderEntry):
         _check_count(work, transaction)
-    elif old.interval_s == interval_s is not None and old.content() == message:
+    elif old.interval_s == interval_s is not None and old.has(message):
         return
     due = work.now() + delay_s
     work.stage(transaction, key, ReminderEntry(work, key, kind, data, due, interval_s))
@@ -100,7 +119,7 @@ def schedule_reminder(
     entry, old = _scheduled(work, key, schedule, message), work.get(key, transaction)
     if not isinstance(old, ReminderEntry):
         _check_count(work, transaction)
-    elif schedule.repeats_like(old.schedule) and old.content() == message:
+    elif schedule.repeats_like(old.schedule) and old.has(message):
         return
     work.stage(transaction, key, entry)
 

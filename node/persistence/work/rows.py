@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import Any, cast
 
 from node.errors import MessageError
 from node.journal.store import Reminder
-from node.persistence.errors import RecoveryError
 from node.persistence.work import payloads
 from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
-from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, prefix_of
+from node.persistence.work.pending import PendingWork, WorkItem, prefix_of
 from node.persistence.work.reminders import ReminderEntry
 
 KINDS = ("reminder", "job", "outbox")
@@ -25,23 +26,41 @@ _CLASSES: dict[bytes, tuple[Any, str]] = {
 }
 
 
+@dataclass(slots=True, eq=False)
+class UnknownItem(WorkItem):
+    """A row of a kind that a later release has added. It stays parked."""
+
+    WHAT = "stored work"
+
+    @property
+    def label(self) -> str:
+        """Its key, in hexadecimal."""
+        return self.key.hex()
+
+    def check(self) -> None:
+        """Always raise."""
+        raise MessageError("its kind is unknown; a later release may have written it")
+
+
+def kind_of(key: bytes) -> str:
+    """Return which of `KINDS` a row is, or "unknown"."""
+    return _CLASSES.get(prefix_of(key), (None, "unknown"))[1]
+
+
+def status_name(status: Status) -> str:
+    """Return the word for a status that operators see."""
+    return "postponed" if status.is_postponed else status.phase.name.lower().replace("_", " ")
+
+
 def _read(work: PendingWork, key: bytes, row: Reminder, due: float) -> WorkItem:
     if prefix_of(key) not in _CLASSES:
-        raise MessageError("its kind is unknown; a later release may have written it")
+        return UnknownItem(work, key, row.kind, row.data, due)
     return cast(WorkItem, _CLASSES[prefix_of(key)][0].read(work, key, row, due))
 
 
 def load_work(work: PendingWork, rows: Mapping[bytes, Reminder], loaded_at: float) -> None:
-    """Load the stored rows. Raises `RecoveryError` if one cannot be read."""
-    entries = []
-    for key, row in rows.items():
-        try:
-            entries.append(_read(work, key, row, loaded_at + row.delay_s))
-        except MessageError as error:
-            what = f"reminder {key.decode(errors='replace')!r}"
-            what = f"stored work {row.kind.name!r}" if prefix_of(key) else what
-            raise RecoveryError(work.name, None, f"its {what}: {error}") from None
-    work.load(entries)
+    """Load the stored rows. Those that this code cannot read are parked."""
+    work.load([_read(work, key, row, loaded_at + row.delay_s) for key, row in rows.items()])
 
 
 def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
@@ -50,15 +69,15 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     `kind` is one of `KINDS`, `key` the user's key or the recipient's path, and `state` "pending",
     a job's outcome or "refused". `message` is None if `error` says why it cannot be read.
     """
-    kind = _CLASSES.get(prefix_of(key), (None, "unknown"))[1]
-    found: dict[str, Any] = {"kind": kind, "key": key.decode(errors="replace"), "state": "pending"}
+    entry = _read(cast(PendingWork, None), key, row, 0.0)
+    found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
     found |= {"type": row.kind.name, "due_in_s": row.delay_s, "message": None, "error": ""}
     try:
-        entry = _read(cast(PendingWork, None), key, row, 0.0)
-        found["key"] = entry.label
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
-        if isinstance(entry, MessageEntry) and not entry.PREFIX:
+        if isinstance(entry, ReminderEntry | UnknownItem):
+            entry.check()
+        if isinstance(entry, ReminderEntry):
             found["message"] = entry.content()
         else:
             found["message"] = payloads.decode_message(row.kind, payloads.last_part(row.data))
@@ -70,29 +89,38 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
 def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
     """Return the totals of a member's running actors by kind, and some of the failing rows.
 
-    A reminder counts as pending only while it fails. `oldest_s` is the time since a row was due.
+    A reminder counts as pending only while it fails. Parked work counts as failing. `oldest_s` is
+    the time since a row was due, or began to fail.
     """
     totals = {kind: {"pending": 0, "failing": 0, "oldest_s": 0.0} for kind in KINDS}
     failing: list[dict[str, Any]] = []
     for work in works:
-        failed = [entry for key in work.failures if (entry := work.get(key, None))]
+        failed = list(work.failing.values())
         outbox, now = queues_of(work), work.now()
         queues = {} if outbox is None else outbox.by_path
         for prefix, (_, kind) in _CLASSES.items():
-            rows = work.rows(prefix).values() if prefix else [e for e in failed if not e.PREFIX]
+            rows = (
+                work.rows(prefix).values()
+                if prefix
+                else [e for e in failed if not prefix_of(e.key)]
+            )
             total = totals[kind]
             total["pending"] += len(rows)
             if prefix == OutboxEntry.PREFIX:
                 rows = [queue.entries[0] for queue in queues.values() if queue.entries]
             total["oldest_s"] = max([total["oldest_s"], *(now - each.due for each in rows)])
         for entry in failed:
-            kind, failure = _CLASSES[entry.PREFIX][1], work.failures[entry.key]
-            totals[kind]["failing"] += 1
+            kind, status = kind_of(entry.key), entry.status
+            if kind in totals:
+                failing_s = work.cell.runtime.wall_clock() - status.since
+                totals[kind]["failing"] += 1
+                totals[kind]["oldest_s"] = max(totals[kind]["oldest_s"], failing_s)
             if len(failing) < FAILING_LISTED_MAX:
                 queue = queues.get(entry.label) if isinstance(entry, OutboxEntry) else None
                 failing.append(
                     {"path": work.cell.path, "kind": kind, "key": entry.label}
                     | {"pending": len(queue.entries) if queue else 1}
-                    | {"failures": failure.times, "error": failure.error}
+                    | {"failures": status.failures + status.lost, "error": status.error}
+                    | {"status": status_name(status)}
                 )
     return {"totals": totals, "failing": failing}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 import math
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from typing import Any, Literal, NamedTuple, Protocol, TypeVar, overload
 
@@ -14,6 +14,8 @@ from node.actors.mailbox import Signal
 from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import PersistError
+from node.persistence.work.delays import Delay, seconds
+from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask
 from node.serialization.schema import ANSWERS, CHECKS
@@ -24,6 +26,8 @@ R = TypeVar("R")
 T = TypeVar("T")
 
 JobOutcome = Literal["done", "cancelled", "failed"]
+JOB_RULES = Rules(lost_max=3, stored_from_s=10.0)
+SECONDS_MAX = 1e9
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,14 +49,20 @@ class Declared(NamedTuple):
     """The arguments of `@job`, and the method that it decorates."""
 
     request: type
-    attempts: int | None
+    rules: Rules
     drain_s: float
+    timeout_s: float | None
     is_blocking: bool
     name: str = ""
 
 
 def job(
-    request: type[M], *, attempts: int | None = 3, drain_s: float = 5.0
+    request: type[M],
+    *,
+    attempts: int | None = 3,
+    drain_s: Delay = 5.0,
+    backoff_s: Delay | Sequence[Delay] = 1.0,
+    timeout_s: Delay | None = None,
 ) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]:
     """Register a method `(self, request, run)` as the job for a `@message` class.
 
@@ -60,16 +70,22 @@ def job(
     runs in a thread, and must not touch the actor.
 
     Args:
-        attempts: The job fails after this many exceptions and crashes of its host without a
-            `run.commit` between them. None repeats it until it returns or raises a `DomainError`.
+        attempts: The job fails after this many exceptions and crashes of its host without
+            progress between them. None repeats it until it returns or raises a `DomainError`.
         drain_s: How long a leaving member waits for the job before it moves it.
+        backoff_s: The delay after the first failure, which doubles up to 60 times its value, or a
+            list of delays whose last one repeats. Jitter shortens each by up to a quarter.
+        timeout_s: An attempt that takes longer is cancelled, and fails with `TimeoutError`.
     """
     if not isinstance(request, type):
         raise TypeError("@job takes the class of its request, as in @job(Generate)")
     if attempts is not None and (type(attempts) is not int or attempts < 1):
         raise ValueError(f"invalid attempts={attempts!r}: expected 1 or more, or None for no limit")
+    drain_s = seconds(drain_s)
     if type(drain_s) not in (int, float) or not 0 <= drain_s <= math.inf:
         raise ValueError(f"invalid drain_s={drain_s!r}: expected 0 or more seconds")
+    rules = JOB_RULES._replace(attempts=attempts, delays_s=_delays_s(backoff_s))
+    limit_s = None if timeout_s is None else _positive_s("timeout_s", timeout_s)
 
     def mark(method: Callable[[A, M, Run], R]) -> Callable[[A, M, Run], R]:
         layers = method, inspect.unwrap(method)
@@ -85,10 +101,27 @@ def job(
                 f"def {method.__name__}(self, request, run)"
             ) from None
         is_blocking = not any(map(inspect.iscoroutinefunction, layers))
-        vars(method)["__job__"] = Declared(request, attempts, drain_s, is_blocking)
+        vars(method)["__job__"] = Declared(request, rules, drain_s, limit_s, is_blocking)
         return method
 
     return mark
+
+
+def _delays_s(backoff_s: Delay | Sequence[Delay]) -> tuple[float, ...]:
+    if isinstance(backoff_s, list | tuple) and backoff_s:
+        return tuple(_positive_s("backoff_s", each) for each in backoff_s)
+    first_s = _positive_s("backoff_s", backoff_s)
+    return tuple(first_s * factor for factor in DELAYS_S)
+
+
+def _positive_s(name: str, given: Any) -> float:
+    value_s = seconds(given)
+    if type(value_s) not in (int, float) or not 0 < value_s <= SECONDS_MAX:
+        raise ValueError(
+            f"invalid {name}={given!r:.80}: expected more than 0 and at most {SECONDS_MAX:g} "
+            f"seconds, as a number or a timedelta"
+        )
+    return float(value_s)
 
 
 def collect_jobs(cls: type) -> dict[type, Declared]:
@@ -116,7 +149,7 @@ class RunningJob(Protocol):
     work: PendingWork
     run: Run | None
 
-    def progressed(self, transaction: Transaction) -> None: ...
+    def progressed(self, transaction: Transaction, *, is_certain: bool) -> None: ...
 
 
 class Run:
@@ -126,30 +159,38 @@ class Run:
     idempotency keys of external calls and of asks. `attempt` is 1 plus the attempts used so far.
     """
 
-    __slots__ = ("_blame", "_entry", "_is_blocking", "_outcome", "attempt", "key")
+    __slots__ = ("_blame", "_entry", "_is_blocking", "_is_timed_out", "_outcome", "attempt", "key")
 
     def __init__(self, entry: RunningJob, key: str, attempt: int, *, is_blocking: bool) -> None:
         self.key = key
         self.attempt = attempt
         self._entry = entry
         self._is_blocking = is_blocking
+        self._is_timed_out = False
         self._outcome: tuple[object, BaseException | None] | None = None  # the result or error
         self._blame: TenureError | None = None  # a handler's failure that the job has yet to get
 
     @property
     def is_cancelled(self) -> bool:
         """Whether this attempt no longer counts. A thread should then return soon."""
-        return self._entry.run is not self
+        return self._entry.run is not self or self._is_timed_out
 
     @overload
-    def commit(self, message: Ask[T]) -> Coroutine[Any, Any, T]: ...
+    def commit(
+        self, message: Ask[T], *, progress: bool | None = None
+    ) -> Coroutine[Any, Any, T]: ...
     @overload
-    def commit(self, message: object) -> Coroutine[Any, Any, Any]: ...
-    def commit(self, message: object) -> Coroutine[Any, Any, Any]:
+    def commit(
+        self, message: object, *, progress: bool | None = None
+    ) -> Coroutine[Any, Any, Any]: ...
+    def commit(self, message: object, *, progress: bool | None = None) -> Coroutine[Any, Any, Any]:
         """Pass `message` to the actor's handler, and return its result once its commit is durable.
 
         Raises what an ask would raise, but has no timeout. In an attempt that no longer counts, it
         drops the message and raises `asyncio.CancelledError`.
+
+        `progress` tells whether this commit brings the job nearer to its end, which gives it its
+        attempts back. By default it does if the attempt leaves another state than the last one.
         """
         if self._is_blocking:
             raise PersistError(
@@ -157,15 +198,15 @@ class Run:
                 "delivers, or declare the job with async def"
             )
         CHECKS[type(message)](message)
-        return self._commit(message)
+        return self._commit(message, progress)
 
-    async def _commit(self, message: object) -> Any:
+    async def _commit(self, message: object, is_progress: bool | None) -> Any:
         cell = self._entry.work.cell
         cell.runtime.check_thread()
         if self.is_cancelled:
             await asyncio.sleep(0)  # a job that retries must not block the loop
             raise asyncio.CancelledError
-        progress = Progress(self, message)
+        progress = Progress(self, message, is_progress)
         cell.push(progress)
         try:
             await progress.asker.future
@@ -183,9 +224,10 @@ class Run:
 class Progress(StoredMessage):
     """The message of a `Run.commit`."""
 
-    __slots__ = ("_run", "asker", "message")
+    __slots__ = ("_is_progress", "_run", "asker", "message")
 
-    def __init__(self, run: Run, message: object) -> None:
+    def __init__(self, run: Run, message: object, is_progress: bool | None) -> None:
+        self._is_progress = is_progress
         self._run = run
         self.message = message
         loop = run._entry.work.cell.runtime.loop
@@ -203,11 +245,11 @@ class Progress(StoredMessage):
         transaction.asker = self.asker
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:
-        """Reset the job's attempts, unless the handler has failed."""
-        if transaction.failure is None:
-            self._run._entry.progressed(transaction)
-        else:
+        """Tell the job of its progress, unless the handler has failed."""
+        if transaction.failure is not None:
             self._run._blame = transaction.failure
+        elif self._is_progress or (self._is_progress is None and transaction.events):
+            self._run._entry.progressed(transaction, is_certain=bool(self._is_progress))
         if not transaction.has_reply:  # it was forwarded
             transaction.emit(lambda: self.asker.complete(None))
 

@@ -30,6 +30,13 @@ class Schedule(NamedTuple):
         """The time of the run, in the schedule's zone."""
         return datetime.fromtimestamp(self.at, _zone_of(self.zone))
 
+    def check(self) -> None:
+        """Raise `MessageError` if this member does not know the zone."""
+        try:
+            _zone_of(self.zone)
+        except ValueError as error:
+            raise MessageError(str(error)) from None
+
     def repeats_like(self, other: Schedule | None) -> bool:
         """Return whether both have the same cron expression and zone."""
         return self.expression is not None and other is not None and self[1:] == other[1:]
@@ -48,10 +55,6 @@ def stored_schedule(data: bytes) -> Schedule | None:
         case []:
             return None
         case [[float(at), str() | float() as zone, str() | None as expression, *_], *_]:
-            try:
-                _zone_of(zone)
-            except ValueError as error:
-                raise MessageError(str(error)) from None
             return Schedule(at, zone, expression)
     raise MessageError("the stored data is not a schedule")
 

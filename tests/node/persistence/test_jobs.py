@@ -32,6 +32,7 @@ from tests.node.persistence.workers import (
     Script,
     Sourced,
     Task,
+    assert_backoff,
     do,
     stop,
     texts,
@@ -158,7 +159,7 @@ def test_exceptions_use_attempts_with_a_backoff_and_a_commit_resets_them(world):
     runs = []
 
     async def work(_actor, _request, run):
-        runs.append((round(world.now), run.attempt, run.key))
+        runs.append((world.now, run.attempt, run.key))
         if len(runs) == 3:
             await run.commit(Note("progress"))
         raise OSError("down")
@@ -170,7 +171,8 @@ def test_exceptions_use_attempts_with_a_backoff_and_a_commit_resets_them(world):
     assert work_now["totals"]["job"]["failing"] == 1
     assert "down" in work_now["failing"][0]["error"]
     world.run_for(s=60.0)
-    assert [each[:2] for each in runs] == [(0, 1), (1, 2), (3, 3), (4, 2), (6, 3)]
+    assert [attempt for _, attempt, _ in runs] == [1, 2, 3, 2, 3]
+    assert_backoff([at for at, *_ in runs], [1, 2, 1, 2])
     assert len({key for *_, key in runs}) == 1
     [ended] = script.ended
     assert (ended.outcome, ended.error.type_name) == ("failed", "OSError")

@@ -17,6 +17,7 @@ from tests.node.persistence.accounts import (
     ask,
     restart,
 )
+from tests.node.persistence.workers import assert_backoff
 
 NAME = Name("tenure", "account", b"1")
 
@@ -92,7 +93,7 @@ def test_a_reminder_that_is_not_handled_stays_and_backs_off(world, supervision, 
     ref = account(world, cls=Flaky, supervision=supervision)
     ask(world, ref, Remind("a", 0.0))
     world.run_for(s=60.0)
-    assert [round(at - times[0]) for at in times] == [0, 1, 3, 7]
+    assert_backoff(times, [1, 2, 4])
     assert ask(world, ref, GetState()).rings == 1
 
 

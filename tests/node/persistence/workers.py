@@ -1,5 +1,6 @@
 """Actors whose jobs and handlers are supplied by each test."""
 
+import itertools
 from dataclasses import dataclass, field
 
 from node import (
@@ -133,6 +134,13 @@ def do(world, ref, work, node=0):
 
 def texts(world, ref, node=0):
     return do(world, ref, lambda actor: list(actor.state.texts), node)
+
+
+def assert_backoff(times, delays_s):
+    """Check the gaps between attempts. Jitter shortens each by up to a quarter."""
+    gaps_s = [later - earlier for earlier, later in itertools.pairwise(times)]
+    assert len(gaps_s) == len(delays_s), gaps_s
+    assert all(0.75 * d <= gap <= d + 0.1 for gap, d in zip(gaps_s, delays_s, strict=True)), gaps_s
 
 
 def stop(world, ref):

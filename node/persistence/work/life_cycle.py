@@ -1,0 +1,166 @@
+"""The life cycle of one item of stored work, as a pure state machine.
+
+    From          On                                                 To
+    WAITING       its time has come                                  DUE
+    DUE           `started`                                          RUNNING
+    RUNNING       it succeeds, or a handler cancels it               its row is deleted
+                  `interrupted` by a move or a restart               DUE
+                  `failed`                                           BACKING_OFF
+                  `lost` with its member                             DUE, or BACKING_OFF (postponed)
+                  either of these, without attempts left             ENDED
+    BACKING_OFF   `wait_s` has passed                                DUE
+    any above     `parked`, because this code cannot read it         PARKED
+    PARKED        the code can read it                               DUE
+
+A `Status` is immutable, and each event returns the next one. `PendingWork` is the driver.
+
+Progress is judged when an attempt fails, because only then can it be compared with the previous
+one. The attempt has advanced if it has committed and has left another state behind. Some jobs
+change the state in every attempt without getting anywhere, so advancing gives back the attempts,
+but only a steady attempt also gives back the backoff and the lost members.
+"""
+
+from __future__ import annotations
+
+import enum
+import math
+from typing import NamedTuple
+
+from lease.backoff import doubled_s
+
+DELAYS_S = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 60.0)
+JITTER = 0.25  # the largest part of a delay that is left out
+FAILURES_PER_DELAY = 4  # while the attempts advance
+STEADY_S = 60.0
+POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
+PARKED_S = 60.0  # between two checks: a class may be imported late
+
+
+class Phase(enum.IntEnum):
+    """Where an item is in its life cycle. The numbers are stored."""
+
+    WAITING = 0
+    DUE = 1
+    RUNNING = 2
+    BACKING_OFF = 3
+    PARKED = 4
+    ENDED = 5
+
+
+class Committed(enum.IntEnum):
+    """Whether a job has committed progress since its last failure. The numbers are stored."""
+
+    NO = 0
+    EARLY = 1
+    STEADY = 2  # after its attempt had run for `STEADY_S`
+
+
+class Rules(NamedTuple):
+    """The limits of one kind of work."""
+
+    lost_max: int = 2  # it is postponed once it has lost this many members
+    attempts: int | None = None
+    delays_s: tuple[float, ...] = DELAYS_S  # after each failure; the last one repeats
+    stored_from_s: float = math.inf  # a backoff of this length moves the row's due time
+
+
+class Status(NamedTuple):
+    """The phase of an item, and the history that decides its next ones."""
+
+    phase: Phase = Phase.WAITING
+    used: int = 0  # the attempts that count towards `Rules.attempts`
+    failures: int = 0  # attempts that raised
+    lost: int = 0  # attempts that lost their member
+    blamed: int = 0  # the uid of the last of those members
+    error: str = ""  # why it is failing, postponed or parked; empty if it is none of these
+    since: float = 0.0  # the Unix time from which it has had an `error`
+    is_postponed: bool = False
+    committed: Committed = Committed.NO
+    mark: bytes = b""  # a digest of the actor's state after the last attempt that counted
+    wait_s: float = 0.0  # from the event that led here until it is due again; not stored
+
+    @property
+    def attempt(self) -> int:
+        """The number of the next or running attempt."""
+        return 1 if self.committed else self.used + 1
+
+    def is_wait_stored(self, rules: Rules) -> bool:
+        """Return whether `wait_s` must outlast the instance, so that its entity may rest."""
+        is_long = self.is_postponed or self.wait_s >= rules.stored_from_s
+        return self.phase is Phase.BACKING_OFF and is_long
+
+    def due(self) -> Status:
+        """It can be read, and its time has come."""
+        if self is NEW:
+            return _DUE
+        error = "" if self.phase is Phase.PARKED else self.error
+        return self._replace(phase=Phase.DUE, error=error, is_postponed=False, wait_s=0.0)
+
+    def started(self, rules: Rules) -> Status:
+        """An attempt begins, unless a deploy has lowered the limit to what it has used."""
+        if self is NEW or self is _DUE:
+            return _RUNNING
+        return self._replace(phase=Phase.ENDED if self._is_spent(rules) else Phase.RUNNING)
+
+    def interrupted(self) -> Status:
+        """The attempt has ended for a reason that is not its own."""
+        return self._replace(phase=Phase.DUE)
+
+    def progressed(self, ran_s: float, *, is_certain: bool = False) -> Status:
+        """The attempt has committed a change. With `is_certain`, the job vouches for it."""
+        if not self.used:
+            return self
+        committed = Committed.STEADY if ran_s >= STEADY_S else Committed.EARLY
+        mark = b"" if is_certain else self.mark
+        return self._replace(committed=max(committed, self.committed), mark=mark, error="")
+
+    def failed(self, rules: Rules, error: str, now: float, spread: float, mark: bytes) -> Status:
+        """The attempt has raised. `now` is the Unix time, and `spread` is random in [0, 1)."""
+        status = self._judged(mark)._with_error(error, now)
+        status = status._replace(used=status.used + 1, failures=status.failures + 1)
+        if status._is_spent(rules):
+            return status._replace(phase=Phase.ENDED)
+        step = max(min(status.used, status.failures) - 1, status.failures // FAILURES_PER_DELAY)
+        delay_s = rules.delays_s[min(step, len(rules.delays_s) - 1)]
+        return status._replace(phase=Phase.BACKING_OFF, wait_s=delay_s * (1 - JITTER * spread))
+
+    def was_lost(self, rules: Rules, uid: int, now: float, mark: bytes, count: int = 1) -> Status:
+        """`count` members were lost during the attempt. `uid` is the last one, or 0 if unknown."""
+        status = self._judged(mark)
+        status = status._replace(used=status.used + count, lost=status.lost + count, blamed=uid)
+        if status._is_spent(rules):
+            return status._replace(phase=Phase.ENDED)
+        if status.lost < rules.lost_max:
+            return status._replace(phase=Phase.DUE)
+        wait_s = doubled_s(POSTPONED_S, status.lost - rules.lost_max, POSTPONED_MAX_S)
+        status = status._with_error(f"postponed: it lost {status.lost} members", now)
+        return status._replace(phase=Phase.BACKING_OFF, is_postponed=True, wait_s=wait_s)
+
+    def acquitted(self) -> Status:
+        """The member that was last taken for lost is alive."""
+        return self._replace(used=max(0, self.used - 1), lost=self.lost - 1, blamed=0)
+
+    def parked(self, why: str, now: float) -> Status:
+        """This code cannot read or run it. That uses no attempt."""
+        status = self._with_error(why, now)
+        return status._replace(phase=Phase.PARKED, is_postponed=False, wait_s=PARKED_S)
+
+    def _judged(self, mark: bytes) -> Status:
+        status = self._replace(committed=Committed.NO, mark=mark)
+        if not self.committed or mark == self.mark:
+            return status
+        if self.committed is Committed.STEADY:
+            return status._replace(used=0, failures=0, lost=0, blamed=0)
+        return status._replace(used=0)
+
+    def _is_spent(self, rules: Rules) -> bool:
+        return rules.attempts is not None and self.attempt > rules.attempts
+
+    def _with_error(self, error: str, now: float) -> Status:
+        return self._replace(error=error, since=self.since if self.error else now)
+
+
+# Nearly all items only ever have these.
+NEW = Status()
+_DUE = Status(Phase.DUE)
+_RUNNING = Status(Phase.RUNNING)
