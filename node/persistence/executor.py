@@ -261,9 +261,9 @@ class PersistentExecutor:
                 self,
                 is_simulated=self._persistence.is_simulated,
             )
+        self.writer.open(found.head)
         if found.reminders:
             load_work(self.work, found.reminders, found.loaded_at)
-        self.writer.open(found.head)
         self._is_unreliable = False
         self._state = found.state
         self.sequence_number = found.head.seq
