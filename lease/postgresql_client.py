@@ -37,6 +37,8 @@ REJECTED_INTERVAL_S = 1.0
 CLOSE_TIMEOUT_S = 1.0
 IDLE_MAX_S = 60.0
 """A connection unused for this long is replaced, because a firewall may have dropped it."""
+SETUP_FAILED = "the setup script failed: "
+"""Starts the reason of an error that the server raised while it created or upgraded tables."""
 
 _MISSING = ("42883", "42P01", "3F000")  # undefined procedure, table, schema
 _REJECTED = ("28", "3D", "53")  # error classes: credentials, database name, too many connections
@@ -44,6 +46,14 @@ _LOGIN_REFUSED = ("28", "08P01")  # PgBouncer uses the second
 _NOT_ALLOWED = ("42", "0A", "55")  # error classes: privileges and names, features, server state
 _READ_ONLY = "25006"
 _NO_PRIVILEGE = "42501"
+
+
+class _SetupError(Exception):
+    """The server's error during the setup script. Its text is the reason."""
+
+    def __init__(self, cause: Any) -> None:
+        super().__init__(SETUP_FAILED + _describe(cause))
+        self.sqlstate = cause.sqlstate
 
 
 class PostgresqlClient:
@@ -151,7 +161,7 @@ class PostgresqlClient:
             is_lost = state in (None, _READ_ONLY) or connection.is_closed()
             if connection is self._connection and (is_lost or connection.is_in_transaction()):
                 self._disconnect(is_lost=is_lost)
-            reason = _describe(error)
+            reason = str(error) if isinstance(error, _SetupError) else _describe(error)
             if state == _NO_PRIVILEGE:
                 reason += (
                     f"; role {self._dsn.user!r} needs CREATE on schema {self._dsn.schema!r} until "
@@ -176,7 +186,10 @@ class PostgresqlClient:
         except self._asyncpg.PostgresError as error:
             if error.sqlstate not in _MISSING or self._classify(error.sqlstate, str(error)):
                 raise
-        await connection.execute(comment + self._schema.script(self._dsn.schema))
+        try:
+            await connection.execute(comment + self._schema.script(self._dsn.schema))
+        except self._asyncpg.PostgresError as error:
+            raise _SetupError(error) from None
         return await self._execute(connection, query, arguments)
 
     async def _execute(self, connection: Any, query: str, arguments: tuple[object, ...]) -> Any:

@@ -66,7 +66,7 @@ BEGIN
         ON CONFLICT DO NOTHING;{check_format}
 END $$;
 {tables}
-{procedures}
+{procedures}{grants}
 COMMIT;
 """
 
@@ -96,6 +96,8 @@ class Schema:
     version: int
     tables: str
     procedures: Mapping[str, Procedure]
+    grants: str = ""
+    """SQL that runs last, when the procedures exist."""
 
     def script(self, schema: str = "public") -> str:
         """Return an idempotent script that creates everything in one transaction."""
@@ -104,7 +106,11 @@ class Schema:
             for name, each in self.procedures.items()
         )
         script = _SETUP.format(
-            lock=_SETUP_LOCK, check_format=_CHECK_FORMAT, tables=self.tables, procedures=procedures
+            lock=_SETUP_LOCK,
+            check_format=_CHECK_FORMAT,
+            tables=self.tables,
+            procedures=procedures,
+            grants=self.grants,
         )
         return script.format(schema=f'"{schema}"', component=self.component, version=self.version)
 

@@ -28,6 +28,7 @@ from node.journal.store import (
     Kind,
     Loaded,
     Name,
+    OldestSnapshot,
     Outcome,
     Page,
     Range,
@@ -306,6 +307,10 @@ class PostgresJournal(Journal):
     async def close(self) -> None:
         """See `Journal`."""
         await asyncio.gather(*(client.close() for client in self._calls.clients))
+
+    async def _oldest_snapshot(self) -> OldestSnapshot:
+        found = await self._call(self._background, "oldest_snapshot")
+        return OldestSnapshot(*found[0]) if found else OldestSnapshot(0, 0, 0)
 
     async def _explain(self, fenced: Sequence[Commit]) -> dict[int, Outcome]:
         """Tell which of these commits were refused because the journal went back."""

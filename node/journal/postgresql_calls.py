@@ -9,35 +9,42 @@ import re
 from typing import Any
 
 from lease.host_clock import boot_time_s
-from lease.postgresql_client import PostgresqlClient
+from lease.postgresql_client import SETUP_FAILED, PostgresqlClient
 from lease.postgresql_dsn import parse_dsn
 from node.journal import errors
 from node.journal.errors import JournalUnavailableError
 from node.journal.postgresql_procedures import OTHER_JOURNAL
 from node.journal.postgresql_rows import unpack_reply
 from node.journal.postgresql_tables import SCHEMA
+from node.journal.postgresql_upgrade import PREDECESSORS
+from node.journal.stored_format import format_error
 
 UPGRADE_EVERY_S = 10.0
 """The shortest time between attempts to upgrade the tables after one was refused."""
 
 _MISSING = ("42883", "42P01", "3F000")  # undefined procedure, table, schema
 _CORRUPT = ("XX001", "XX002", "23505")  # data, index, a second event with one sequence number
+_NAMING = ("42883", "42P01", "23505")  # those whose text names a procedure, table or index
 _DISK_FULL = "53100"
 _NO_PRIVILEGE = "42501"
-_OTHER_FORMAT = "P0001"  # the only RAISE without an SQLSTATE is the format check
-_OF_RELEASE_0_2 = "identity claim append load kinds receipts expire due read erase streams"
-_ADDED = SCHEMA.procedures.keys() - _OF_RELEASE_0_2.split()
+_PASSING = ("08", "25006", "55P03", "57P")  # connection, standby, lock timeout, shutdown
+# The format check has the SQLSTATE of any plain RAISE, such as that of a user's trigger.
+_OTHER_FORMAT = re.compile(r"the journal tables have format (-?\d+), and this release")
 _UPGRADE = "run the setup script as their owner (docs/journal-stores.md#postgresql-privileges)"
 
 _log = logging.getLogger(__name__)
 
 
 class NotUpgradedError(JournalUnavailableError):
-    """The tables are those of release 0.2, and this connection may not add to them."""
+    """The tables are those of an earlier release, and this connection may not add to them."""
 
 
 class _NoPrivilegeError(JournalUnavailableError):
     """The server refused a request for lack of a privilege."""
+
+
+class _SetupRefusedError(JournalUnavailableError):
+    """The server refused the setup script, for example by a privilege or an event trigger."""
 
 
 class Calls:
@@ -50,6 +57,7 @@ class Calls:
         self._timeout_s = timeout_s
         self._identity: str | None = None
         self._is_open = False
+        self._is_first_open = True
         self._replaced: str | None = None
         self._upgrade_at = -math.inf  # in the future while the tables are not upgraded
         self._warned: set[str] = set()
@@ -65,17 +73,7 @@ class Calls:
             self._check_not_replaced()
         self._identity = found
         if not self._read_only and boot_time_s() >= self._upgrade_at:
-            try:
-                ((unchecked,),) = await self._send(client, "open", True)
-            except _NoPrivilegeError as error:
-                if "_id_seq" in str(error):  # the server names the refused object only in its text
-                    raise
-                self._upgrade_at = boot_time_s() + UPGRADE_EVERY_S
-                self._warn("cannot upgrade the journal's tables", _UPGRADE)
-            else:
-                if unchecked:
-                    fix = "grant SELECT and UPDATE on them"
-                    self._warn("cannot check the journal's sequences", fix)
+            await self._open_for_writing(client)
         self._is_open = True
         return found
 
@@ -111,16 +109,34 @@ class Calls:
         if self._read_only:
             raise errors.read_only_error(self.location)
 
+    async def _open_for_writing(self, client: PostgresqlClient) -> None:
+        unchecked = 0
+        try:
+            ((unchecked,),) = await self._send(client, "open2", True, self._is_first_open)
+            self._is_first_open = False
+        except (_NoPrivilegeError, _SetupRefusedError) as refusal:
+            _raise_if_sequence(refusal)
+            try:
+                ((unchecked,),) = await self._send(client, "open", True)
+            except (_NoPrivilegeError, NotUpgradedError) as error:
+                _raise_if_sequence(error)
+            self._upgrade_at = boot_time_s() + UPGRADE_EVERY_S
+            self._warn("cannot upgrade the journal's tables", fix=_UPGRADE, error=str(refusal))
+        if unchecked:
+            self._warn(
+                "cannot check the journal's sequences", fix="grant SELECT and UPDATE on them"
+            )
+
     async def _send(
         self, client: PostgresqlClient, procedure: str, *arguments: object
     ) -> list[Any]:
         reply = await client.call(procedure, self._identity, *arguments, timeout_s=self._timeout_s)
         return unpack_reply(reply)
 
-    def _warn(self, text: str, fix: str) -> None:
+    def _warn(self, text: str, **fields: str) -> None:
         if text not in self._warned:
             self._warned.add(text)
-            _log.warning(text, extra={"journal": self.location, "fix": fix})
+            _log.warning(text, extra={"journal": self.location, **fields})
 
     def _check_not_replaced(self) -> None:
         if self._replaced is not None:
@@ -128,22 +144,34 @@ class Calls:
 
     def _classify(self, state: str | None, reason: str) -> Exception | None:
         """Return None if the outcome is unknown, or if the client should run the setup script."""
+        if found := _OTHER_FORMAT.search(reason):
+            return format_error(self.location, int(found[1]))
+        unavailable = errors.unavailable_error(self.location, reason)
+        if reason.startswith(SETUP_FAILED) and state != _DISK_FULL:
+            is_passing = state is None or state.startswith(_PASSING)
+            return unavailable if is_passing else _SetupRefusedError(str(unavailable))
         if state in _MISSING and self._identity is None:
             return errors.not_found_error(self.location) if self._read_only else None
-        # The server names a missing procedure only in its text.
+        # The server names the object of an error only in its text.
+        if state in _NAMING and "tenure_" not in reason:
+            return unavailable  # a user's trigger has raised it
         named = re.search(r"tenure_journal_(\w+)_v\d", reason)
-        if state in _MISSING and named and named[1] in _ADDED:
-            text = f"the journal {self.location} has the tables of release 0.2: {_UPGRADE}"
-            return None if named[1] == "open" else NotUpgradedError(text)
+        if state in _MISSING and named and named[1] in PREDECESSORS:
+            text = f"the journal {self.location} has the tables of an earlier release: {_UPGRADE}"
+            return None if named[1] == "open2" else NotUpgradedError(text)
         if state in _MISSING or state == OTHER_JOURNAL:
             self._replaced = reason
             return errors.replaced_error(self.location, reason)
         if state == _NO_PRIVILEGE:
-            return _NoPrivilegeError(str(errors.unavailable_error(self.location, reason)))
+            return _NoPrivilegeError(str(unavailable))
         if state == _DISK_FULL:
             return errors.full_error(self.location, reason)
         if state in _CORRUPT and self._identity is not None:
             return errors.corrupt_error(self.location, reason)
-        if state == _OTHER_FORMAT:
-            return errors.JournalFormatError(f"{self.location}: {reason.partition(': ')[2]}")
         return None
+
+
+def _raise_if_sequence(error: JournalUnavailableError) -> None:
+    """A sequence that is behind its rows and may not be repaired would corrupt the journal."""
+    if isinstance(error, _NoPrivilegeError) and "_id_seq" in str(error):
+        raise error

@@ -227,7 +227,22 @@ _DISCARD = f"""
         INSERT INTO {T}_claims SELECT id, epoch + 1, epoch, 0 FROM discarded
         ON CONFLICT DO NOTHING;"""
 
+# Vacuum keeps the row versions that a snapshot of this database, a standby or a replication slot
+# can see. A transaction with an id counts in any database, because it holds back all new snapshots.
+# Any role may see these columns. The reply is the oldest such id, its age and its process or 0.
+_OLDEST_SNAPSHOT = f"""
+        SELECT {sql_row("xid::text::bigint age(xid)::bigint coalesce(pid,0)::bigint")}
+        INTO reply FROM (
+            SELECT backend_xid, pid, true FROM pg_stat_activity
+            UNION ALL SELECT backend_xmin, pid, false FROM pg_stat_activity
+            WHERE coalesce(datname = current_database(), true)
+                AND pid NOT IN (SELECT pid FROM pg_stat_progress_vacuum)
+            UNION ALL SELECT xmin, active_pid, true FROM pg_replication_slots
+            UNION ALL SELECT transaction, NULL, true FROM pg_prepared_xacts) s (xid, pid, is_cause)
+        WHERE xid IS NOT NULL ORDER BY age(xid) DESC, is_cause DESC LIMIT 1;"""
+
 PROCEDURES = {
+    "oldest_snapshot": procedure(_OLDEST_SNAPSHOT),
     "erase": procedure(
         _ERASE,
         scalars="stream_id bigint, claimed bigint",

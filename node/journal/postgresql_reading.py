@@ -4,9 +4,8 @@ Transactions do not commit in the order in which they draw numbers, so a positio
 assigned could appear behind a reader. Writers only record which events a batch contains. Readers
 give positions to committed batches, under a lock that no writer takes.
 
-A journal can go back only by coming from another server, a restart or a restore. After each of
-these, positions jump to the clock and so pass those of any lost history. A reader whose position
-lies in such a gap has read that history.
+Whenever the journal may have gone back, positions jump to the clock and so pass those of any lost
+history. A reader whose position lies in such a gap has read that history.
 """
 
 from __future__ import annotations
@@ -16,9 +15,13 @@ from node.journal.postgresql_procedures import T, procedure
 from node.journal.postgresql_rows import sql_row, sql_rows
 from node.journal.store import PAGE_BYTES, PAGE_EVENTS
 
-SERVER = f"""extract(epoch FROM pg_postmaster_start_time()) || ' '
-            || pg_relation_filenode('{T}_types')"""
-"""Changes whenever the journal may have gone back."""
+SERVER = f"""concat_ws(' ', extract(epoch FROM pg_postmaster_start_time()),
+            (SELECT oid FROM pg_database WHERE datname = current_database()),
+            pg_relation_filenode('{T}_types'), (SELECT xmin FROM {T}_meta))"""
+"""Changes whenever the journal may have gone back: on another or a restarted server, in a copy of
+the database, in recreated or truncated tables, and when the row of `meta` is rewritten. A restore
+of all rows does that, and so does each writer that opens the journal, which covers a restore by any
+other means while the members were stopped."""
 
 # Compaction replaces the deleted parts of a batch by parts of stream 0, which keep their positions.
 LIVE_COUNT = """CASE WHEN 0 = ANY (streams) THEN (SELECT sum(last - first + 1)::bigint

@@ -5,9 +5,9 @@ same lock, so a claim sees every commit of the previous writer. Neither waits fo
 stream is busy, so batches cannot deadlock. A repeated commit updates its stream's row again, and
 therefore waits for synchronous standbys as the original did.
 
-A missing `identity` or `open` procedure makes the client run the setup script. Anything else that
-is missing means that the journal was dropped. A release that adds a procedure must rename `open`.
-A procedure whose name ends in 2 is for revision 2, and its namesake is for members of release 0.2.
+A missing `identity` or `open2` procedure makes the client run the setup script. Anything else that
+is missing means that the journal was dropped. A release that adds or changes a procedure must add a
+successor of `open2`. Where a name ends in 2, its namesake is for members of earlier releases.
 """
 
 from __future__ import annotations
@@ -415,10 +415,11 @@ SCHEMA = Schema(
     component="journal",
     version=FORMAT,
     tables=_TABLES + postgresql_upgrade.TABLES,
+    grants=postgresql_upgrade.GRANTS,
     procedures={
         "identity": Procedure("unused boolean", _IDENTITY),
         "claim": procedure(_CLAIM, tables="types names"),
-        "open": postgresql_upgrade.OPEN,
+        **postgresql_upgrade.PROCEDURES,
         "append": procedure(_APPEND, tables=_APPENDED, declare=_APPEND_VARIABLES),
         "append2": procedure(
             _APPEND + _APPEND_ADDITIONS,

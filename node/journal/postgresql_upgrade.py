@@ -1,7 +1,7 @@
-"""The tables that revision 2 adds to the PostgreSQL journal, and the procedure that opens it.
+"""What an upgrade adds to the PostgreSQL journal, and the procedures that open it.
 
-Members of release 0.2 may be running. No table of theirs is changed or locked, and the procedures
-that they call are replaced by ones with the same parameters and replies.
+Members of earlier releases may be running. No table of theirs is changed or locked, and the
+procedures that they call are replaced by ones with the same parameters and replies.
 """
 
 from __future__ import annotations
@@ -118,15 +118,82 @@ BEGIN
     END LOOP;
 END $$;"""
 
-# Logical replication copies rows but not sequences. The ids of batches order only those without a
-# position. The reply is the number of sequences that this role may not check.
-_OPEN = f"""
+PREDECESSORS = {
+    "open": "identity",
+    "open2": "identity",
+    "append2": "append",
+    "endings": "append",
+    "load2": "load",
+    "values": "load",
+    "reminders": "load",
+    "receipt_keys": "receipts",
+    "read2": "read",
+    "number": "read",
+    "backlog": "read",
+    "readers": "read",
+    "set_reader": "read",
+    "erase2": "erase",
+    "discard": "claim",
+    "purge": "expire",
+    "sweep": "expire",
+    "oldest_snapshot": "identity",
+}
+"""For each procedure that release 0.2 lacks, the one whose callers need it."""
+
+_EXECUTORS = """SELECT grantee, is_grantable
+                FROM pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) WHERE oid ="""
+
+# New procedures get the default privileges, which may be wider or narrower than those that the
+# owner has chosen for the old ones.
+GRANTS = f"""
+DO $$
+DECLARE
+    new regproc;
+    old regproc;
+    its record;
+BEGIN
+    FOR new, old IN SELECT '{T}_' || a || '_v{{version}}', '{T}_' || b || '_v{{version}}'
+        FROM (VALUES {", ".join(map(str, PREDECESSORS.items()))}) p (a, b)
+    LOOP
+        FOR its IN {_EXECUTORS} old
+            EXCEPT {_EXECUTORS} new
+        LOOP
+            EXECUTE format('GRANT EXECUTE ON PROCEDURE %s TO %s %s', new::regprocedure,
+                CASE its.grantee WHEN 0 THEN 'PUBLIC' ELSE its.grantee::regrole::text END,
+                CASE WHEN its.is_grantable THEN 'WITH GRANT OPTION' END);
+        END LOOP;
+        IF has_function_privilege('public', new, 'EXECUTE')
+            AND NOT has_function_privilege('public', old, 'EXECUTE')
+        THEN
+            EXECUTE format('REVOKE EXECUTE ON PROCEDURE %s FROM PUBLIC', new::regprocedure);
+        END IF;
+    END LOOP;
+END $$;"""
+
+
+def _require(text: str, caller: str) -> str:
+    """Return a check that the setup script of an earlier release has not replaced `read`."""
+    return f"""
         IF may_write AND NOT EXISTS (SELECT FROM pg_proc WHERE proname = 'tenure_journal_read_v1'
-            AND pronamespace = '{{schema}}'::regnamespace AND strpos(prosrc, '_gaps') > 0)
+            AND pronamespace = '{{schema}}'::regnamespace AND strpos(prosrc, '{text}') > 0)
         THEN
             RAISE undefined_function USING MESSAGE =
-                'tenure_journal_open_v1 found the procedures of release 0.2';
-        END IF;
+                'tenure_journal_{caller}_v1 found the procedures of an earlier release';
+        END IF;"""
+
+
+# See `SERVER`. If the row is locked, another writer is opening the journal.
+_ANNOUNCE = f"""
+        IF is_first AND has_table_privilege('{T}_meta', 'UPDATE')
+            AND EXISTS (SELECT FROM {T}_types)
+        THEN
+            UPDATE {T}_meta SET journal_id = journal_id
+            WHERE one = (SELECT one FROM {T}_meta FOR NO KEY UPDATE SKIP LOCKED);
+        END IF;"""
+
+# Logical replication copies rows but not sequences. The ids of batches order only those without a
+# position. The reply is the number of sequences that this role may not check.
+_REPAIR_SEQUENCES = f"""
         FOR its IN SELECT pg_get_serial_sequence(name, 'id') AS name, highest FROM (VALUES
             ('{T}_streams', (SELECT max(id) FROM {T}_streams)),
             ('{T}_batches', (SELECT max((SELECT max(id) FROM {T}_batches
@@ -143,4 +210,17 @@ _OPEN = f"""
         END LOOP;
         reply := {sql_row("unchecked")};"""
 
-OPEN = procedure(_OPEN, scalars="may_write boolean", declare="its record; unchecked bigint := 0;")
+_VARIABLES = "its record; unchecked bigint := 0;"
+
+PROCEDURES = {
+    "open": procedure(
+        _require("_gaps", "open") + _REPAIR_SEQUENCES,
+        scalars="may_write boolean",
+        declare=_VARIABLES,
+    ),
+    "open2": procedure(
+        _require("pg_database", "open2") + _ANNOUNCE + _REPAIR_SEQUENCES,
+        scalars="may_write boolean, is_first boolean",
+        declare=_VARIABLES,
+    ),
+}

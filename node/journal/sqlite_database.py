@@ -24,6 +24,7 @@ from node.journal import sqlite_statements as sql
 from node.journal import sqlite_tables as tables
 from node.journal.rows import Row
 from node.journal.store import FORMAT
+from node.journal.stored_format import format_error
 
 T = TypeVar("T")
 
@@ -202,10 +203,7 @@ class FileDatabase(Database):
         self._may_have_gone_back |= (newest or 0) < self.newest
         self.newest = newest or 0
         if stored_format != FORMAT:
-            raise errors.JournalFormatError(
-                f"the journal {self._location} has format {stored_format}, and this release "
-                f"supports format {FORMAT}: upgrade tenure or use another file"
-            )
+            raise format_error(self._location, stored_format)
         return str(identity)
 
     def _check_files(self) -> None:

@@ -265,6 +265,17 @@ class Page(_Page):
         return page
 
 
+class OldestSnapshot(NamedTuple):
+    """What keeps a database from removing the old versions of rows. It is not a `Snapshot`."""
+
+    transaction: int
+    """The oldest transaction whose effects it does not see."""
+    age: int
+    """The number of transactions that have started since."""
+    process: int
+    """The server process that holds it, or 0."""
+
+
 class Journal(ABC):
     """A store of event streams, used from one event loop. Calls may overlap.
 
@@ -464,6 +475,10 @@ class Journal(ABC):
         again at once while that number is at least `limit`.
         """
         return 0
+
+    async def _oldest_snapshot(self) -> OldestSnapshot | None:
+        """Return None if other sessions cannot slow down this kind of store's commits."""
+        return None
 
     @abstractmethod
     async def close(self) -> None:

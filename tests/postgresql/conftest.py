@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import os
 import re
 import secrets
@@ -10,6 +11,7 @@ import pytest
 import pytest_asyncio
 
 from lease import from_url, postgresql_schema
+from node.journal.postgresql import PostgresJournal
 from tests.support.servers.pgbouncer import PgBouncer
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S
@@ -84,3 +86,9 @@ async def open_store():
     yield open_one
     for store in stores:
         await store.close()
+
+
+@pytest.fixture
+def connect(url, open_store):
+    """Open connections to the test's journal."""
+    return lambda to=url, **options: open_store(to, functools.partial(PostgresJournal, **options))

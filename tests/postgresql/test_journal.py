@@ -23,7 +23,6 @@ from node.journal.conformance import (
     replay,
     write,
 )
-from node.journal.postgresql import PostgresJournal
 from node.journal.store import DATA_BYTES_MAX, Snapshot, Span
 from tests.docs.pages import block
 from tests.node.journal.support import PAGE, fill_and_recover, run_documented, small_disk
@@ -31,11 +30,6 @@ from tests.postgresql.requests import PATIENCE_S, eventually, until
 from tests.support.servers.postgresql import PASSWORD, USER, Postgresql, find_programs
 
 pytestmark = pytest.mark.postgresql
-
-
-@pytest.fixture
-def connect(url, open_store):
-    return lambda to=url, **options: open_store(to, functools.partial(PostgresJournal, **options))
 
 
 @pytest.fixture

@@ -1,35 +1,27 @@
-"""Retention, long erasures, failover, migration and upgrades of a PostgreSQL journal."""
+"""Retention, long erasures, failover and migration of a PostgreSQL journal."""
 
 import functools
-from pathlib import Path
 
 import pytest
 
-from node.journal import errors, postgresql_calls
+from node.journal import errors
 from node.journal.conformance import (
-    BUSY,
     DONE,
     NAME,
     RECEIPT,
     claim,
     claim_all,
     commit,
-    load,
     names,
     read_all,
     replay,
     write,
 )
 from node.journal.conformance_full import TYPE, compact, values
-from node.journal.postgresql import PostgresJournal
-from node.journal.postgresql_tables import SCHEMA
-from node.journal.store import Span
 from node.persistence.reader import erase_stream
-from tests import compat
-from tests.compat import record_journal
 from tests.node.journal.support import sizes_under_retention
 from tests.postgresql.requests import eventually
-from tests.support.servers.postgresql import PASSWORD, Postgresql
+from tests.support.servers.postgresql import Postgresql
 
 pytestmark = pytest.mark.postgresql
 
@@ -45,11 +37,6 @@ CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql SET search_path FROM C
 END $$;
 CREATE TRIGGER refuse AFTER DELETE ON tenure_journal_{table} REFERENCING OLD TABLE AS gone
     EXECUTE FUNCTION refuse()"""
-
-
-@pytest.fixture
-def connect(url, open_store):
-    return lambda to=url, **options: open_store(to, functools.partial(PostgresJournal, **options))
 
 
 @pytest.fixture
@@ -154,54 +141,3 @@ async def test_reader_learns_of_a_failover_only_if_it_lost_its_position(connect)
             with pytest.raises(errors.JournalWentBackError) as raised:
                 await new.read(*TYPE, lost)
             assert raised.value.position == valid
-
-
-async def test_role_that_may_not_upgrade_keeps_the_old_features(
-    connect, url, server, schema, sql, monkeypatch, caplog
-):
-    monkeypatch.setattr(postgresql_calls, "UPGRADE_EVERY_S", 0.0)
-    dump = (Path(compat.__file__).with_name("v0.2") / "postgresql.sql").read_text()
-    server.ask("\\connect app\n" + dump.replace(record_journal.SCHEMA, schema))
-    sql(
-        f"""CREATE ROLE {schema} LOGIN PASSWORD :'password';
-        GRANT USAGE ON SCHEMA {schema} TO {schema};
-        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {schema} TO {schema}""",
-        password=PASSWORD,
-    )
-    journal, reader = (
-        connect(server.url(f"schema={schema}", user=schema)),
-        connect(url, read_only=True),
-    )
-    head, other = await claim_all(journal, names(2))
-    with_value = commit(other, values={b"k": b"v"})
-    keyed = commit(head, b"a", receipts={b"k": RECEIPT}, unused_keys=[b"k"], confirmed=0)
-    assert await journal.append([with_value, keyed]) == [BUSY, DONE]
-    with pytest.raises(errors.JournalUnavailableError, match="setup script"):
-        await journal.append([with_value])
-    assert "cannot upgrade" in caplog.text
-    for each in (journal, reader):
-        assert len((await load(each, Span(await each.head(NAME)))).events) == 1
-        assert (len(await read_all(each)), await values(each, other)) == (1, {})
-        assert await each.first_reminders(other, [(b"", b"z")], 1) == [(0, {})]
-    assert (await journal.compact(), await erase_stream(journal, NAME)) == (0, True)
-    assert sql("SELECT to_regclass('tenure_journal_values') IS NULL") == ["t"]
-
-    sql(f"SET ROLE app; {SCHEMA.script(schema)}")  # it passes the role's privileges on
-    assert await journal.append([with_value]) == [DONE]
-    assert await values(reader, other) == {b"k": b"v"}
-    await write(journal, await claim(journal), b"b")
-    assert await erase_stream(journal, NAME)
-    assert len((await journal.read(*TYPE)).erasures) == 1
-    await journal.identity()
-    assert "sequences" not in caplog.text
-
-
-async def test_procedures_that_the_script_of_0_2_has_put_back_are_replaced(connect, sql):
-    await connect().identity()
-    sql(
-        """CREATE OR REPLACE PROCEDURE tenure_journal_read_v1(journal text, type_id bigint,
-        after bigint, most bigint, INOUT reply bytea) LANGUAGE plpgsql AS 'BEGIN /* old */ END'"""
-    )
-    await connect().identity()
-    source = "prosrc FROM pg_proc WHERE oid = 'tenure_journal_read_v1'::regproc"
-    assert "/* old */" not in "".join(sql(f"SELECT {source}"))
