@@ -16,6 +16,7 @@ from node.client import protocol
 from node.client.budget import Budget, Budgets
 from node.client.directory import SHARDED
 from node.client.payloads import encode_reply, error_fields, shape_from
+from node.client.permissions import forbidden_in
 from node.errors import (
     ActorFailedError,
     AskTimeoutError,
@@ -250,8 +251,12 @@ class Session:
             if type(read) is protocol.JsonAsk:
                 message, shape = message_from_json(read.name, read.fields), None
             schema = ANSWERS[type(message)] if is_ask else _NO_REPLY
+            forbidden = forbidden_in(message)
         except MessageError as error:
             self._unreadable(envelope, error)
+            return
+        if forbidden is not None:
+            self._forbid(envelope, forbidden)
             return
         delivery = Delivery(message, envelope.sender, None, envelope.path)
         delivery.original = original_of(message, envelope.body, shape)
@@ -327,6 +332,16 @@ class Session:
         if envelope.corr:
             failure = error_fields(UnhandledMessageError(str(error)))
             self._write((protocol.FAILED, 0, envelope.corr, *failure))
+
+    def _forbid(self, envelope: Envelope, name: str) -> None:
+        detail = f"{name} to {envelope.path}"
+        self._runtime.diagnostics.refused("runtime message from a client", detail)
+        if envelope.corr:
+            error = UnhandledMessageError(
+                f"a client may not send {name}, alone or inside another message, because it is "
+                "internal to tenure; send a message of the application"
+            )
+            self._write((protocol.FAILED, 0, envelope.corr, *error_fields(error)))
 
     # Outcomes
 

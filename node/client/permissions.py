@@ -1,0 +1,124 @@
+"""Decide which messages a client may send.
+
+The runtime trusts its own messages: a forged outbox post makes real ones count as repeats. A client
+may therefore send only those in `CLIENT_MESSAGES`. That also holds inside another message, which an
+actor may unwrap and forward with a member's rights.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections import deque
+from collections.abc import Iterable, Mapping
+from typing import Any, get_origin
+
+import msgpack
+
+from node.errors import MessageError
+from node.feeds import items, topics
+from node.serialization.class_fields import is_pydantic_dataclass, is_record
+from node.serialization.instances import attributes
+from node.serialization.json_form import TYPE_KEY, json_form
+from node.serialization.messages import message_class, wire_name
+from node.serialization.models import is_model
+from node.serialization.schema import schema_of
+from node.serialization.shapes import Shape
+
+CLIENT_MESSAGES = frozenset(
+    {
+        "tenure.feed.attach",
+        "tenure.feed.drop",
+        "tenure.feed.poll",
+        "tenure.feed.read",
+        "tenure.projection.get-status",
+        "tenure.projection.rebuild",
+        "tenure.sharding.list-ids",
+        "tenure.topic.publish",
+    }
+)
+"""The runtime's messages that clients need. Clients of earlier releases need theirs to stay."""
+
+_WORKLOADS = ("node.cli.demo_app", "node.simulation.", "node.testkit.")  # these are applications
+_ATOMS = frozenset({type(None), bool, int, float, str, bytes})
+_SEQUENCES = (list, tuple, set, frozenset, deque)
+_MALFORMED = (MessageError, ValueError, TypeError, RecursionError, msgpack.UnpackException)
+
+
+def forbidden_in(message: object) -> str | None:
+    """Return the wire name of a message that a client may not send, if this is or contains one."""
+    cls: type = type(message)
+    if not _needs_search(cls):
+        return None
+    pending: list[Any] = [message]
+    while pending:
+        value = pending.pop()
+        cls = type(value)
+        if cls in _ATOMS:
+            continue
+        if _is_forbidden(cls):
+            return wire_name(cls)
+        if not isinstance(value, topics.Publish):
+            pending.extend(_parts(value))
+        elif name := _forbidden_in_item(value.body):
+            return name
+    return None
+
+
+def _is_forbidden(cls: type) -> bool:
+    # By module, because an application may choose any wire name that is free.
+    is_runtime = cls.__module__.startswith("node.") and not cls.__module__.startswith(_WORKLOADS)
+    return is_runtime and wire_name(cls) not in (None, *CLIENT_MESSAGES)
+
+
+@functools.lru_cache(maxsize=4096)
+def _needs_search(message_type: type) -> bool:
+    """Return whether the declared fields leave room for a forbidden message. Most do not."""
+    records: list[Any] = [message_type]
+    for record in records:  # grows while it is read
+        cls = get_origin(record) or record
+        if _is_forbidden(cls) or cls is topics.Publish:
+            return True
+        if is_model(cls) or is_pydantic_dataclass(cls):  # pydantic builds some fields itself
+            return True
+        kinds = [kind for _, kind in schema_of(record).fields]
+        for kind in kinds:  # grows too
+            kinds.extend(kind.parts)
+            if kind.record is not None and kind.record not in records:
+                records.append(kind.record)
+    return False
+
+
+def _parts(value: object) -> Iterable[object]:
+    if isinstance(value, Mapping):
+        return (*value.keys(), *value.values())
+    if isinstance(value, _SEQUENCES):
+        return value
+    return attributes(value).values() if is_record(type(value)) else ()
+
+
+def _forbidden_in_item(body: bytes) -> str | None:
+    """Search the encoded item of a topic, whose class this member need not know."""
+    try:
+        name, shape, packed = msgpack.unpackb(body, strict_map_key=False)
+        if not name:
+            return None  # a plain value
+        cls = message_class(name)
+        if cls is None:
+            return _forbidden_tag(json_form(Shape(shape), packed))
+        if _is_forbidden(cls) or cls is topics.Publish:  # which could nest without a limit
+            return wire_name(cls)
+        return forbidden_in(items.decode_any(body)) if _needs_search(cls) else None
+    except _MALFORMED:
+        return None  # each subscriber reports it
+
+
+def _forbidden_tag(form: object) -> str | None:
+    pending = [form]
+    while pending:
+        value = pending.pop()
+        if isinstance(value, dict) and isinstance(tag := value.get(TYPE_KEY), str):
+            cls = message_class(tag)
+            if cls is not None and _is_forbidden(cls):
+                return tag
+        pending.extend(_parts(value))
+    return None
