@@ -38,6 +38,66 @@ def prints_fields() -> bool:
     return any(isinstance(each.formatter, TextFormatter | JsonFormatter) for each in handlers)
 
 
+def show_fields() -> None:
+    """Make tenure's records carry their fields in the message wherever a formatter omits them."""
+    for name in ("node", "lease"):
+        logger = logging.getLogger(name)
+        if not any(isinstance(each, _FieldsInMessage) for each in logger.handlers):
+            logger.handlers = [_FieldsInMessage(), *logger.handlers]
+
+
+class _Event(str):
+    """An event text that still compares equal to itself, but is printed with its fields."""
+
+    fields = ""
+
+    def __str__(self) -> str:
+        return str.__str__(self) + self.fields
+
+
+class _FieldsInMessage(logging.Handler):
+    """Prepares a record for the standard formatter, which `logging.basicConfig` installs.
+
+    It writes nothing. It is a handler because a logger's filters do not apply to its children.
+    """
+
+    def emit(self, record: logging.LogRecord) -> None:
+        handlers = _handlers_of(logging.getLogger(record.name))
+        # The logging module skips its last resort once it has found this handler.
+        fallback = None if handlers else logging.lastResort
+        is_plain = fallback is not None or any(map(_omits_fields, handlers))
+        if is_plain and type(record.msg) is str and not record.args:
+            event = _Event(record.msg)
+            event.fields = _fields_text(record)
+            record.msg = event
+        if fallback is not None and record.levelno >= fallback.level:
+            fallback.handle(record)
+
+
+def _handlers_of(first: logging.Logger) -> list[logging.Handler]:
+    handlers: list[logging.Handler] = []
+    logger: logging.Logger | None = first
+    while logger is not None:
+        handlers += (each for each in logger.handlers if not isinstance(each, _FieldsInMessage))
+        logger = logger.parent if logger.propagate else None
+    return handlers
+
+
+def _omits_fields(handler: logging.Handler) -> bool:
+    """A subclass of the formatter may print the fields itself, as JSON formatters do."""
+    if handler.formatter is None:
+        return isinstance(handler, logging.StreamHandler)
+    return type(handler.formatter) is logging.Formatter
+
+
+def _event_text(record: logging.LogRecord) -> str:
+    return str.__str__(record.msg) if isinstance(record.msg, _Event) else record.getMessage()
+
+
+def _fields_text(record: logging.LogRecord) -> str:
+    return "".join(f" {key}={_shown(value)}" for key, value in extra_fields(record).items())
+
+
 def _handler_for(stream: TextIO) -> logging.Handler:
     try:
         fd = stream.fileno()
@@ -80,7 +140,7 @@ def extra_fields(record: logging.LogRecord) -> dict[str, object]:
         for key, value in vars(record).items()
         if key not in _STANDARD_FIELDS
     }
-    texts = (value for value in (record.getMessage(), *fields.values()) if isinstance(value, str))
+    texts = (value for value in (_event_text(record), *fields.values()) if isinstance(value, str))
     if names := LOGGED.mentioned(texts):
         fields.setdefault("names", names)
     return fields
@@ -91,10 +151,9 @@ class TextFormatter(logging.Formatter):
 
     def format(self, record: logging.LogRecord) -> str:
         """Return one line, followed by the traceback if there is one."""
-        fields = "".join(f" {key}={_shown(value)}" for key, value in extra_fields(record).items())
         line = (
             f"{wall_time(record.created)} {record.levelname:<7} {record.name}: "
-            f"{redact_store_urls(record.getMessage())}{fields}"
+            f"{redact_store_urls(_event_text(record))}{_fields_text(record)}"
         )
         return "\n".join([line, *_trace(self, record)])
 
@@ -108,7 +167,7 @@ class JsonFormatter(logging.Formatter):
             "at": wall_time(record.created),
             "level": record.levelname.lower(),
             "logger": record.name,
-            "event": redact_store_urls(record.getMessage()),
+            "event": redact_store_urls(_event_text(record)),
         }
         for key, value in extra_fields(record).items():
             line[key if key not in line else f"{key}_"] = value

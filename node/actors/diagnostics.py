@@ -21,6 +21,7 @@ from node.errors import (
     TenureError,
     UnhandledMessageError,
 )
+from node.logs import show_fields
 
 _log = logging.getLogger(__name__)
 
@@ -29,6 +30,7 @@ class Diagnostics:
     """The counters, event stream and log of one runtime."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop, clock: Callable[[], float]) -> None:
+        show_fields()
         self.events = EventStream()
         self.counters: dict[str, int] = {}
         self.internal_messages: set[type] = set()  # their dead letters are only counted

@@ -200,6 +200,9 @@ def report_unsupported(only: type | None = None) -> None:
         except MessageError as error:
             if only is not None and isinstance(error.__cause__, NameError):
                 continue
+            from node.logs import show_fields  # no system may exist yet
+
+            show_fields()
             logger.error("a message class cannot be serialized", extra={"error": str(error)})
         _unchecked.remove(cls)
 

@@ -6,12 +6,14 @@ import io
 import json
 import logging
 import os
+import time
 from collections.abc import Iterator
 
 import pytest
 
+from node import Actor, ActorSystem, Ask, message, on
 from node.log_writer import PENDING_BYTES_MAX
-from node.logs import configure_logging, dropped_lines, print_error
+from node.logs import configure_logging, dropped_lines, print_error, show_fields
 
 
 @pytest.fixture(autouse=True)
@@ -94,3 +96,46 @@ def test_a_reader_that_stalls_costs_counted_lines_and_never_blocks() -> None:
         assert lines[-1]["count"] == dropped
         print_error("tenure: the end")
         assert reader.readline() == "tenure: the end\n"
+
+
+@message("logs.bake")
+class Bake(Ask[None]):
+    pass
+
+
+class Oven(Actor):
+    @on(Bake)
+    def bake(self, _bake):
+        until = self.context.now() + 0.11
+        while self.context.now() < until:
+            time.sleep(0.01)
+
+
+@pytest.mark.parametrize("is_configured", [True, False])
+async def test_standard_handlers_name_the_actor_and_the_message(is_configured, capsys) -> None:
+    logging.getLogger().handlers[:] = []
+    if is_configured:
+        logging.basicConfig()
+    async with ActorSystem() as system:
+        oven = system.spawn(Oven, name="oven")
+        oven.tell(1.5)
+        await oven.ask(Bake(), 60)
+    lines = capsys.readouterr().err.splitlines()
+    (dead,) = (line for line in lines if "dead letter" in line)
+    assert "path=/user/oven" in dead
+    assert "type=float" in dead
+    assert any("blocked the" in line and "handler=Oven.bake(Bake)" in line for line in lines)
+
+
+def test_fields_appear_once_beside_a_standard_handler() -> None:
+    structured, plain = io.StringIO(), io.StringIO()
+    show_fields()
+    configure_logging("json", "info", structured)
+    logging.getLogger().addHandler(logging.StreamHandler(plain))
+    logging.getLogger("lease.keeper").warning("100% lost", extra={"store": "postgresql://a:pw@b/c"})
+    logging.getLogger("shop").warning("own", extra={"order": 1})
+    assert json.loads(structured.getvalue().splitlines()[0])["event"] == "100% lost"
+    first, second = plain.getvalue().splitlines()
+    assert first.startswith("100% lost store=postgresql://")
+    assert "pw" not in first
+    assert second == "own"
