@@ -22,7 +22,7 @@ def authorize(request: Request, token_file: str | None) -> None:
     """Raise `RequestError` unless the caller may change state."""
     hint = "use `python -m node` on the member's host, or start the member with --http-token-file"
     if token_file is not None:
-        if not _has_token(request, token_file):
+        if not _matches(request, token_file):
             hint = "send `Authorization: Bearer <token>`, or pass --token-file to a command"
             raise RequestError(401, "the token is missing or wrong", hint)
     elif "Origin" in request.headers:  # any page in a local browser connects from loopback
@@ -48,7 +48,14 @@ def restriction(request: Request, token_file: str | None) -> str:
     return ""
 
 
-def _has_token(request: Request, token_file: str) -> bool:
+def has_token(request: Request, token_file: str | None) -> bool:
+    """Return whether the member has a token, and the request carries it."""
+    if token_file is None or "Authorization" not in request.headers:
+        return False
+    return _matches(request, token_file)
+
+
+def _matches(request: Request, token_file: str) -> bool:
     try:
         token = read_token("http_token_file", token_file)  # read each time, to allow rotation
     except SettingsError as error:

@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+JSON = "application/json"
 BODY_BYTES_MAX = 4096
 BODY_TIMEOUT_S = 5.0
 DOWN_TIMEOUT_S = 30.0  # longer than a graceful shutdown
@@ -29,7 +30,7 @@ class Answer(NamedTuple):
 
     status: int
     body: bytes
-    content_type: str = "application/json"
+    content_type: str = JSON
 
 
 class RequestError(Exception):

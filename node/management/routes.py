@@ -2,20 +2,23 @@
 
 To add one, write a handler in `Routes` and list it in `ROUTES` and docs/http-api.md. Every POST
 request is authorized before its handler runs. A handler reports an error with `RequestError`.
+Without the token, the text of exceptions is removed from every JSON response.
 """
 
 from __future__ import annotations
 
 import asyncio
+import json
 import logging
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any
 
 from node.errors import BootstrapRefusedError
 from node.management import projections
-from node.management.auth import authorize, restriction
+from node.management.auth import authorize, has_token, restriction
 from node.management.dashboard import page_file
 from node.management.messages import (
+    JSON,
     Answer,
     Request,
     RequestError,
@@ -25,6 +28,7 @@ from node.management.messages import (
     parse_query,
 )
 from node.management.metrics import CONTENT_TYPE, exposition
+from node.monitoring.texts import unquoted_document
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.inspector import Inspector
@@ -49,6 +53,12 @@ class Routes:
 
     async def call(self, handler: Handler, request: Request) -> Answer:
         """Authorize the request if necessary, and run its handler."""
+        answer = await self._run(handler, request)
+        if answer.content_type != JSON or has_token(request, self._token_file):
+            return answer
+        return json_answer(unquoted_document(json.loads(answer.body)), answer.status)
+
+    async def _run(self, handler: Handler, request: Request) -> Answer:
         try:
             if request.method == "POST":
                 authorize(request, self._token_file)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
-from node.actors.events import DeadLetter, Unreadable, Why
+from node.actors.events import DeadLetter, LoopBlocked, Unreadable, Why
 from node.monitoring.failovers import Failovers
 from node.monitoring.failures import Failures
 
@@ -13,11 +13,21 @@ if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
 DEAD_LETTERS_MAX = 10
+BLOCKS_MAX = 10
 SCANNED_MAX = 2_000
 
 
+class Blocks(NamedTuple):
+    """How often a handler has blocked the event loop, and in which actor and when it last did."""
+
+    path: str
+    repeats: int
+    longest_s: float
+    at: float
+
+
 class Monitor:
-    """Records failovers, failures and dead letters. It keeps no message contents.
+    """Records failovers, failures, dead letters and blocked loops. It keeps no message contents.
 
     `dead_letters` maps a class name, recipient and reason to the latest time and the count.
     """
@@ -26,10 +36,12 @@ class Monitor:
         self.started_at = runtime.clock()
         self.failovers = Failovers(runtime.events, runtime.clock)
         self.dead_letters: dict[tuple[str, str, Why], tuple[float, int]] = {}  # oldest first
+        self.blocks: dict[str, Blocks] = {}  # by handler, oldest first
         self.failures = Failures(runtime.clock)
         runtime.diagnostics.record_failure = self.failures.record
         self._runtime = runtime
         runtime.events.subscribe(DeadLetter, self._dead_letter)
+        runtime.events.subscribe(LoopBlocked, self._loop_blocked)
 
     def dead_letter_counts(self) -> dict[str, int]:
         """Return the number of dead letters for every reason, including zeros."""
@@ -46,6 +58,14 @@ class Monitor:
         cells = dict.fromkeys([*runtime.oldest_cells(SCANNED_MAX), *runtime.watched_cells()])
         waiting = (cell for cell in cells if cell.waiting_count)
         return sorted(waiting, key=lambda cell: cell.waiting_count, reverse=True)
+
+    def _loop_blocked(self, event: LoopBlocked) -> None:
+        before = self.blocks.pop(event.handler, Blocks("", 0, 0.0, 0.0))
+        longest_s = max(before.longest_s, event.took_s)
+        now = self._runtime.clock()
+        self.blocks[event.handler] = Blocks(event.path, before.repeats + 1, longest_s, now)
+        if len(self.blocks) > BLOCKS_MAX:
+            del self.blocks[next(iter(self.blocks))]
 
     def _dead_letter(self, event: DeadLetter) -> None:
         content = event.message

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from node.monitoring.reporter import Reporter
 
 STALE_S = 3.0
-LISTED_MAX = 10  # mailboxes, and dead letters
+LISTED_MAX = 10  # mailboxes, dead letters and blocking handlers
 FAILURES_MAX, EXAMPLES_MAX = 20, 3
 UNKNOWN, NOT_RUNNING = "unknown", "not running"
 # The member that is furthest along explains best why a singleton does not run.
@@ -77,7 +77,8 @@ class Overview:
             "mailboxes": sorted(_rows(fresh, "mailboxes"), key=lambda row: -row["depth"])[
                 :LISTED_MAX
             ],
-            "dead_letters": sorted(_dead_letters(fresh), key=lambda row: row["ago_s"])[:LISTED_MAX],
+            "dead_letters": _latest(fresh, "dead_letters"),
+            "blocks": _latest(fresh, "blocks"),
             "failovers": sorted(self._failovers(now), key=lambda row: row["ago_s"]),
             "failures": _failures(fresh)[:FAILURES_MAX],
             "work": _work(fresh),
@@ -242,10 +243,13 @@ def _work(fresh: Fresh) -> dict[str, Json]:
     return totals
 
 
-def _dead_letters(fresh: Fresh) -> Iterator[Json]:
-    for address, (age_s, report) in fresh.items():
-        for row in report.dead_letters:
-            yield {**row._asdict(), "ago_s": row.ago_s + age_s, "member": address}
+def _latest(fresh: Fresh, field: str) -> list[Json]:
+    rows = (
+        {**row._asdict(), "ago_s": row.ago_s + age_s, "member": address}
+        for address, (age_s, report) in fresh.items()
+        for row in getattr(report, field)
+    )
+    return sorted(rows, key=lambda row: row["ago_s"])[:LISTED_MAX]
 
 
 def _failures(fresh: Fresh) -> list[Json]:

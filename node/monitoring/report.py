@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from node.control.core import COORDINATOR_PREFIX
 from node.monitoring.backlog import Backlog, FailingRow, TotalRow
-from node.monitoring.texts import PATH_MAX, error_class, short
+from node.monitoring.texts import PATH_MAX, error_class, short, unquoted
 from node.serialization.messages import message
 
 if TYPE_CHECKING:
@@ -98,6 +98,16 @@ class FailureRow(NamedTuple):
     paths: tuple[str, ...]  # of the actors that failed last
 
 
+class BlockRow(NamedTuple):
+    """The times that one handler has blocked the event loop. `path` is the actor that did last."""
+
+    handler: str
+    path: str
+    repeats: int
+    longest_s: float
+    ago_s: float
+
+
 class ProjectionRow(NamedTuple):
     """A projection that runs on the member. `error` is the class of its current exception."""
 
@@ -135,6 +145,7 @@ class Report:
     work: tuple[TotalRow, ...] = ()
     failing_work: tuple[FailingRow, ...] = ()
     projections: tuple[ProjectionRow, ...] = ()
+    blocks: tuple[BlockRow, ...] = ()
 
 
 def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report:
@@ -148,7 +159,7 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
     return Report(
         uptime_s=now - monitor.started_at,
         ready=ready,
-        reason=short(reason),
+        reason=_explanation(reason),
         actors=runtime.actor_count,
         handled=meters.handled,
         ask_counts=tuple(local + remote for local, remote in asks),
@@ -171,12 +182,21 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
         revision=REVISION,
         failure_count=monitor.failures.count,
         failures=_failures(monitor, now, min(FAILURES_MAX, rows_max // 2)),
-        journal_problem=short(persistence.problem if persistence else ""),
-        lease_store_problem=short(sources.lease_store_problem()),
+        journal_problem=_explanation(persistence.problem if persistence else ""),
+        lease_store_problem=_explanation(sources.lease_store_problem()),
         work=backlog.totals,
         failing_work=backlog.failing[: rows_max // 2],
         projections=tuple(map(_projection, sources.cluster.projections.state()[:rows_max])),
+        blocks=tuple(
+            BlockRow(short(handler), short(path, PATH_MAX), repeats, longest_s, now - at)
+            for handler, (path, repeats, longest_s, at) in monitor.blocks.items()
+        )[-max(1, rows_max // 4) :],
     )
+
+
+def _explanation(text: str) -> str:
+    """The member that shows a report may not know the exception classes that it quotes."""
+    return short(unquoted(text))
 
 
 def _projection(row: dict[str, Any]) -> ProjectionRow:
@@ -217,7 +237,8 @@ def _singleton(sources: Sources, name: str) -> SingletonRow:
             store_answers=lease.store_answers,
         )
     host = machine.host.address if machine.host else None
-    return SingletonRow(name, state, host, machine.expects_host, short(explain), running_for_s, row)
+    explain = _explanation(explain)
+    return SingletonRow(name, state, host, machine.expects_host, explain, running_for_s, row)
 
 
 def _shards(sources: Sources, name: str) -> ShardsRow:
@@ -229,5 +250,5 @@ def _shards(sources: Sources, name: str) -> ShardsRow:
         words = [coordinator.explain(sources.runtime.clock()), *words[1:]]
     shards, entities = len(machine.owned()), region.lifecycle.entity_count
     return ShardsRow(
-        name, region.count, shards, entities, region.buffer.count, short("; ".join(words))
+        name, region.count, shards, entities, region.buffer.count, _explanation("; ".join(words))
     )

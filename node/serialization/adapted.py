@@ -112,13 +112,15 @@ def json_kind(cls: Any, annotation: Any, where: str) -> FieldKind:
         try:
             return adapter.dump_python([value], mode="json", round_trip=True, warnings="error")[0]
         except Exception as error:
-            raise MessageError(f"{where}: pydantic cannot serialize it ({error})") from error
+            why = f"{type(error).__name__}: {error}"
+            raise MessageError(f"{where}: pydantic cannot serialize it ({why})") from error
 
     def unpack(value: object, _depth: int) -> object:
         try:
             return adapter.validate_python([value], strict=False)[0]
         except Exception as error:
-            raise MessageError(f"{where}: pydantic cannot read it ({error})") from error
+            why = f"{type(error).__name__}: {error}"
+            raise MessageError(f"{where}: pydantic cannot read it ({why})") from error
 
     def check(value: object, depth: int) -> None:
         _verified(kind, value, depth)

@@ -88,7 +88,8 @@ class Builder:
                 values[field.name] = field.if_absent(values)
             except Exception as error:
                 where = f"{self._cls.__name__}.{field.name}"
-                raise MessageError(f"{where}: its default factory failed ({error})") from error
+                why = f"{type(error).__name__}: {error}"
+                raise MessageError(f"{where}: its default factory failed ({why})") from error
         if self._is_model:
             _to_model_state(self._cls, values, absent)
         if self._hook is None and self._draft is None:

@@ -91,7 +91,8 @@ def set_kind(cls: type, item: FieldKind, where: str) -> FieldKind:
         except MessageError:
             raise
         except Exception as error:
-            raise MessageError(f"{where}: an item is not hashable ({error})") from error
+            why = f"{type(error).__name__}: {error}"
+            raise MessageError(f"{where}: an item is not hashable ({why})") from error
 
     return replace(result, unpack=unpack)
 
@@ -281,5 +282,6 @@ def _hashable(key: object, where: str) -> object:
     try:
         hash(key)
     except Exception as error:
-        raise MessageError(f"{where} key: not hashable ({error})") from error
+        why = f"{type(error).__name__}: {error}"
+        raise MessageError(f"{where} key: not hashable ({why})") from error
     return key

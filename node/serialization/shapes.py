@@ -530,7 +530,8 @@ def _collect(cls: type, items: list[Any], where: str) -> Any:
     try:
         result = cls(items)
     except Exception as error:
-        raise MessageError(f"{where}: an item is not hashable ({error})") from error
+        why = f"{type(error).__name__}: {error}"
+        raise MessageError(f"{where}: an item is not hashable ({why})") from error
     if len(result) != len(items):
         raise MessageError(f"{where}: a {cls.__name__} would drop items that are equal here")
     return result

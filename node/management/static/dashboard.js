@@ -236,6 +236,20 @@ function drawFailures({ failures }) {
   if (failures.length && isOverview()) drawLatestTraceback(failures[0].examples[0]);
 }
 
+function drawBlocks({ blocks = [] }) {
+  const columns = [
+    ["Handler", "wrap", (row) => code(row.handler)],
+    ["Latest actor", "wrap", (row) => actor(row.path, row.member)],
+    ["Member", "", (row) => member(row.member)],
+    ["Longest", "number", (row) => badge(`${row.longest_s.toFixed(2)} s`, row.ago_s < 60 ? "bad" : "")],
+    ["Count", "number", (row) => count(row.repeats)],
+    ["Last", "number", (row) => muted(`${age(row.ago_s)} ago`)],
+  ];
+  byId("blocks-panel").hidden = !blocks.length;
+  const order = (row) => `${row.handler} ${row.member}`;
+  show("blocks", table(columns, [...blocks].sort((a, b) => order(a).localeCompare(order(b)))));
+}
+
 function drawWork({ work, failing_work: rows }) {
   const total = (kind, noun, text = "") => {
     const { pending = 0, failing = 0 } = work[kind] ?? {};
@@ -294,8 +308,8 @@ function drawDeadLetters({ dead_letters: rows }) {
 
 function draw(state) {
   learnMembers(state.members);
-  const panels = [drawHeader, drawNotices, drawSummary, drawFailures, drawWork, drawProjections,
-    drawMembers, drawSingletons, drawMailboxes, drawDeadLetters];
+  const panels = [drawHeader, drawNotices, drawSummary, drawFailures, drawBlocks, drawWork,
+    drawProjections, drawMembers, drawSingletons, drawMailboxes, drawDeadLetters];
   for (const panel of panels) panel(state);
   show("sharded", state.sharded.length ? state.sharded.map(shardedType) : empty("No member has started a sharded type."));
   const timeline = element("ol", "timeline", state.failovers.map(failover));

@@ -22,6 +22,7 @@ from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.work import running_work, stored_work
+from node.monitoring.texts import unquoted, unquoted_document
 from node.persistence.executor import PersistentExecutor
 from node.serialization.instances import attributes
 
@@ -61,14 +62,18 @@ class Responder:
     async def reply(self, what: str, arguments: str) -> str:
         """Return a JSON object that fits a frame. A failure is returned as `{"error": text}`."""
         self._running += 1
+        given: Json = {}
         try:
             if self._running > CONCURRENT_MAX:
                 return _error("it is busy with other inspections")
-            text = _encoded(await getattr(self, f"_on_{what}")(**json.loads(arguments)))
+            given = json.loads(arguments)
+            found = await getattr(self, f"_on_{what}")(**given)
+            text = _encoded(found if given.get("is_private") else unquoted_document(found))
         except TimeoutError:
             return _error(f"its journal did not reply within {JOURNAL_TIMEOUT_S:g} s")
         except Exception as error:  # noqa: BLE001 - a custom journal may raise anything
-            return _error(str(error) if isinstance(error, JournalError) else describe(error))
+            why = str(error) if isinstance(error, JournalError) else describe(error)
+            return _error(why if given.get("is_private") else unquoted(why))
         finally:
             self._running -= 1
         if len(text.encode()) > self._sources.settings.frame_bytes_max - 1024:

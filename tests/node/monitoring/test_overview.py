@@ -189,7 +189,7 @@ def test_singleton_that_does_not_run_is_explained_by_the_member_that_knows():
         assert [row["instances"] for row in rows.values()] == [0, 0, 0]
         assert rows["homeless"]["state"] == "not running"
         assert "role 'gpu'" in rows["homeless"]["explain"]
-        assert "no database" in rows["broken"]["explain"]
+        assert rows["broken"]["explain"].endswith("last: ValueError")
         assert len(rows["broken"]["explain"]) <= texts.TEXT_MAX
         assert "lease" in rows["jobs"]["explain"]
 
