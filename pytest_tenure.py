@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from node.testkit import World
 
 UP_TIMEOUT_S = 60.0
+_MISTAKES_LOGGER = "node.monitoring.mistakes"
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -103,6 +104,8 @@ async def _member(request: pytest.FixtureRequest) -> AsyncIterator[ActorSystem]:
     import dataclasses
 
     from node import ActorSystem, Settings
+    from node.monitoring.mistakes import Mistakes
+    from node.system.setup import Lifespan
 
     arguments = _arguments(request)
     settings, setup = arguments.pop("settings", None) or Settings(), arguments.pop("setup", None)
@@ -111,12 +114,20 @@ async def _member(request: pytest.FixtureRequest) -> AsyncIterator[ActorSystem]:
         pytest.fail(text, pytrace=False)
     journal = "memory:" if settings.journal == Settings().journal else settings.journal
     member = ActorSystem(dataclasses.replace(settings, port=0, found=True, journal=journal))
-    await member.open(before_join=setup and (lambda: setup(member)))
+    lifespan = Lifespan(setup, member)
+
+    async def before_join() -> None:
+        member.runtime.checks = Mistakes()
+        await lifespan.start()
+
+    await member.open(before_join=before_join, before_close=lifespan.stop)
     try:
         await asyncio.wait_for(member.cluster.up(), UP_TIMEOUT_S)
         yield member
     finally:
         await member.leave()
+    if lifespan.error is not None:
+        raise lifespan.error
 
 
 @pytest.hookimpl(hookwrapper=True)  # `wrapper=True` would break runs with pluggy before 1.1
@@ -128,7 +139,8 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
 
 
 def pytest_terminal_summary(terminalreporter: Any) -> None:
-    """Print how to repeat each failed test that used a world."""
+    """Print the warnings about actors, and how to repeat each failed test that used a world."""
+    _print_mistakes(terminalreporter)
     reports = (*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ()))
     seeds = {each.nodeid: each.tenure_seed for each in reports if hasattr(each, "tenure_seed")}
     if seeds:
@@ -136,3 +148,20 @@ def pytest_terminal_summary(terminalreporter: Any) -> None:
     for nodeid, seed in seeds.items():
         test = shlex.quote(terminalreporter.config.cwd_relative_nodeid(nodeid))
         terminalreporter.line(f"pytest {test} --tenure-seed={seed}")
+
+
+def _print_mistakes(terminalreporter: Any) -> None:
+    """pytest does not show the log of a test that passes."""
+    # Each report has the log of the earlier phases too, such as that of a fixture's setup.
+    logs = (getattr(each, "caplog", "") for each in terminalreporter.stats.get("passed", ()))
+    lines = {
+        line: None
+        for log in logs
+        if _MISTAKES_LOGGER in log
+        for line in log.splitlines()
+        if _MISTAKES_LOGGER in line
+    }
+    if lines:
+        terminalreporter.section("likely mistakes in actors")
+    for line in lines:
+        terminalreporter.line(line)

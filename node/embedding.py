@@ -13,6 +13,7 @@ from node.management.server import HttpServer
 from node.settings.loader import settings_from_environment
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
+from node.system.setup import Lifespan
 
 logger = logging.getLogger(__name__)
 
@@ -31,7 +32,8 @@ async def embed(
 
     Args:
         settings: The default is `settings_from_environment()`.
-        setup: Starts singletons and sharded types before the join. Plain or async.
+        setup: Starts singletons and sharded types before the join. Plain or async. It may yield
+            once: the rest runs after all actors have stopped, and its exception is raised here.
         on_end: Called if the member ends before the block does, for example because it was downed.
             Plain or async. `terminate_process` ends the whole service.
 
@@ -41,15 +43,20 @@ async def embed(
     settings = settings or settings_from_environment()
     system = ActorSystem(settings)
     http = None if settings.http is None else HttpServer(settings)
+    lifespan = Lifespan(setup, system)
 
     async def before_join() -> None:
         if http is not None:
             http.open(system)
-        if setup is not None:
-            await _call(setup, system)
+        await lifespan.start()
+
+    async def before_close() -> None:
+        await lifespan.stop()
+        if http is not None:
+            await http.close()
 
     try:
-        await system.open(before_join=before_join, before_close=http.close if http else None)
+        await system.open(before_join=before_join, before_close=before_close)
     except BaseException:
         if http is not None:
             await http.close()
@@ -60,6 +67,8 @@ async def embed(
     finally:
         watching.cancel()
         await system.leave()
+    if lifespan.error is not None:
+        raise lifespan.error
 
 
 def terminate_process(ended: Terminated) -> None:

@@ -19,11 +19,21 @@ from node.actors.supervision import StopReason, Supervision
 C = TypeVar("C")  # `Cell`
 
 
+class Checks(Protocol):
+    """`node.monitoring.mistakes` implements and documents it."""
+
+    def entity_class(self, cls: type) -> None: ...
+    def started(self, cell: Any, args: tuple[object, ...]) -> None: ...
+    def rested(self, cell: Any) -> None: ...
+    def ending(self, cell: Any) -> None: ...
+
+
 class Host(Carrier[ActorRef[Any]], Protocol[C]):
     """The run queue, the registry of actors, and the reports about them."""
 
     context: contextvars.Context
     wall_clock: Callable[[], float]
+    checks: Checks | None
     outcomes: Outcomes
     publishing: Publishing[C]
     turns: deque[Callable[[], None]]

@@ -303,6 +303,8 @@ class Lifecycle:
             self.fail(error, None)
             return
         cell.state = State.RUNNING
+        if cell.runtime.checks is not None:
+            cell.runtime.checks.started(cell, self._args)
         if self._failures is not None:
             self._failures.started(self._supervision, cell.runtime.clock())
         if self.on_started is not None:
@@ -338,6 +340,15 @@ class Lifecycle:
             during = during or (type(message).__name__ if is_running else "start")
             self._supervise(error, message, during)
 
+    def task_failed(self, error: BaseException, during: str, *, is_supervised: bool) -> None:
+        """Report the error of a task now. A restart or a stop follows the current message."""
+        cell = self.cell
+        is_ending = self.must_end or cell.state not in (State.STARTING, State.RUNNING)
+        if is_supervised and not is_ending:
+            self._supervise(error, None, during, is_task=True)
+        elif not (is_ending and self._is_loss(error)):
+            cell.runtime.actor_failed(cell, error, during, "resume")
+
     def handler_cancelled(self) -> None:
         """End a message whose handler was cancelled for a stop or restart."""
         self._interrupt(Why.STOPPED_EARLY)
@@ -360,7 +371,9 @@ class Lifecycle:
         call, cell.reply_to = Call.of(cell), None
         call.drop(why)
 
-    def _supervise(self, error: BaseException, message: object, during: str) -> None:
+    def _supervise(
+        self, error: BaseException, message: object, during: str, *, is_task: bool = False
+    ) -> None:
         cell, is_stopping = self.cell, self.stop_reason is not None
         group = []  # the siblings that restart or stop with it
         if cell.parent is not None and isinstance(self._supervision, AllForOne) and not is_stopping:
@@ -371,18 +384,24 @@ class Lifecycle:
             self._ensure_failures(),
             error,
             cell.runtime.clock(),
-            started=cell.state is State.RUNNING,
+            started=is_task or cell.state is State.RUNNING,
             stopping=is_stopping,
             waiting=cell.waiting_count,
         )
         cell.runtime.actor_failed(cell, error, during, outcome)
         shared = f"{cell.path} failed: {describe(error)}" if group else ""
         if outcome == "restart":
-            self._restart(error, message, delay_s, StopReason(StopCause.RESTARTED, detail))
+            if is_task:
+                self._restart_soon(error, delay_s, StopReason(StopCause.RESTARTED, detail))
+            else:
+                self._restart(error, message, delay_s, StopReason(StopCause.RESTARTED, detail))
             for sibling in group:
                 sibling._sibling_failed(error, delay_s, StopReason(StopCause.RESTARTED, shared))
         elif outcome != "resume":
-            self.begin_stop(self.stop_reason or StopReason(StopCause.FAILED, detail))
+            if is_task:
+                self.stop(StopReason(StopCause.FAILED, detail), StopMode.FINISH)
+            else:
+                self.begin_stop(self.stop_reason or StopReason(StopCause.FAILED, detail))
             for sibling in group:
                 sibling.stop(StopReason(StopCause.FAILED, shared), StopMode.FINISH)
             parent = cell.parent
@@ -399,8 +418,13 @@ class Lifecycle:
         """Restart after the current message. The failure counts against this actor's limit too."""
         cell = self.cell
         self._ensure_failures().at.append(cell.runtime.clock())
-        if cell.state is not State.RUNNING or cell.closed:
-            return  # it is already starting, restarting or stopping
+        # Otherwise it is already starting, restarting or stopping.
+        if cell.state is State.RUNNING and not cell.closed:
+            self._restart_soon(error, delay_s, reason)
+
+    def _restart_soon(self, error: BaseException, delay_s: float, reason: StopReason) -> None:
+        """Restart after the current message or hook, to which the stop timeout now applies."""
+        cell = self.cell
         cell.ensure_mailbox().appendleft(SiblingFailed(error, delay_s, reason, cell.actor))
         self._pending().must_restart = True
         if self._runner is not None:
@@ -471,6 +495,8 @@ class Lifecycle:
     def _end_instance(self, reason: StopReason, then: AfterHook) -> None:
         """Settle the effects, end the dependents, and run `post_stop`, whose error `then` gets."""
         cell = self.cell
+        if cell.runtime.checks is not None:
+            cell.runtime.checks.ending(cell)
 
         def end_dependents() -> None:
             if cell.dependents is None:

@@ -35,6 +35,7 @@ from node.actors.flow.limits import MailboxLimits, bounds_of
 from node.actors.flow.sweeps import Sweeper
 from node.actors.flow.windows import Windows
 from node.actors.hand_over import HandOver
+from node.actors.host import Checks
 from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Bounds, Delivery, WhenFull, message_of
 from node.actors.meters import Meters
@@ -102,6 +103,7 @@ class Runtime:
         "abandon",
         "ask_timers",
         "blocked_after_s",
+        "checks",
         "clock",
         "context",
         "count",
@@ -167,6 +169,7 @@ class Runtime:
         self.abandon, self.loop_blocked = report.abandon, report.loop_blocked
         self.meters = Meters()
         self.tracer: Tracer | None = None
+        self.checks: Checks | None = None  # set in tests and under `tenure dev`
         self.feeds: Subscribing | None = None  # set in members and clients
         self.publishing: Publishing[Cell] = NoFeeds()
         self.looked_at = 0.0  # the latest clock reading in this loop iteration

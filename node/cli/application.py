@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import importlib
-import inspect
 import logging
 import os
 import sys
@@ -19,6 +18,7 @@ from node.settings.model import nearest
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
+    from node.system.setup import Lifespan
 
 logger = logging.getLogger(__name__)
 
@@ -85,27 +85,28 @@ async def set_up(
     spec: str,
     system: ActorSystem,
     signals: Signals,
-) -> None:
-    """Call the application's setup function, plain or async.
+) -> Lifespan:
+    """Run the application's setup function up to its yield, if it has one.
 
     Any exception becomes an `ApplicationError`, except a cancellation that a signal caused.
     """
+    from node.system.setup import Lifespan
+
+    lifespan = Lifespan(application, system)
     try:
-        with signals.interrupting():
-            result = application(system)
-        if inspect.isawaitable(result):
-            await result
+        await lifespan.start(signals.interrupting)
     except InterruptedBySignalError:
         raise
     except BaseException as error:
         if isinstance(error, asyncio.CancelledError) and signals.first is not None:
             raise
         raise _application_error(spec, "raised in its setup", error, application) from error
-    if inspect.isgenerator(result) or inspect.isasyncgen(result):
-        raise ApplicationError(
-            f"app={spec!r} is a generator, so its setup did not run"
-            f"{_defined_at(application)}: remove the yield"
-        )
+    return lifespan
+
+
+def shutdown_error(spec: str, error: BaseException) -> ApplicationError:
+    """Describe what a setup has raised after its yield."""
+    return _application_error(spec, "failed after the yield of its setup", error)
 
 
 def _application_error(
@@ -140,7 +141,8 @@ def _raised_at(error: BaseException) -> str:
 
 def _defined_at(application: object) -> str:
     """Return `, file:line` of a function's definition, or "" for other objects."""
-    if not isinstance(application, FunctionType):
+    function = getattr(application, "__wrapped__", application)
+    if not isinstance(function, FunctionType):
         return ""
-    code = application.__code__
+    code = function.__code__
     return f", {code.co_filename}:{code.co_firstlineno}"

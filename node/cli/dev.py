@@ -250,7 +250,7 @@ class _Session:
                 stdin=asyncio.subprocess.DEVNULL,
                 stdout=writes,
                 stderr=writes,
-                env={**os.environ, "PYTHONUNBUFFERED": "1"},
+                env={**os.environ, "PYTHONUNBUFFERED": "1", dev_files.DEV_VARIABLE: "1"},
                 pass_fds=descriptors,
                 start_new_session=True,
                 preexec_fn=(lambda: prctl(PR_SET_PDEATHSIG, signal.SIGTERM)) if prctl else None,

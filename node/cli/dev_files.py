@@ -11,6 +11,7 @@ from pathlib import Path
 
 from node.errors import SettingsError
 
+DEV_VARIABLE = "_TENURE_DEV"  # set in the environment of the members
 DIRECTORY = Path(".tenure")
 TOKEN_FILE = DIRECTORY / "token"
 _HTTP_FILE = DIRECTORY / "http"  # locked while the command runs

@@ -12,7 +12,8 @@ import resource
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from node.cli.application import ApplicationError, load_application, set_up
+from node.cli.application import ApplicationError, load_application, set_up, shutdown_error
+from node.cli.dev_files import DEV_VARIABLE
 from node.cli.signals import InterruptedBySignalError, Signals
 from node.cli.usage import fail
 from node.errors import AddressInUseError, NoSeedError, SettingsError
@@ -32,6 +33,7 @@ from node.tuning import limit_collection_pauses, tune_process
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
+    from node.system.setup import Lifespan
 
 logger = logging.getLogger(__name__)
 
@@ -101,7 +103,7 @@ async def run_member(settings: Settings, signals: Signals, guard_fd: int | None 
 
 async def _run_member(settings: Settings, signals: Signals, guard_fd: int | None) -> int:
     try:
-        system = await _start(settings, signals, guard_fd)
+        system, lifespan = await _start(settings, signals, guard_fd)
     except (asyncio.CancelledError, InterruptedBySignalError):
         if signals.first is None:
             raise
@@ -109,13 +111,17 @@ async def _run_member(settings: Settings, signals: Signals, guard_fd: int | None
         return OK
     _settle_memory()
     ended = await system.terminated
+    if ended.exit_code == OK and lifespan is not None and lifespan.error is not None:
+        raise shutdown_error(settings.app or "", lifespan.error)
     if ended.exit_code == OK:
         logger.info("stopped gracefully", extra={"reason": ended.reason})
         return OK
     return fail(ended.reason, ended.exit_code)
 
 
-async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> ActorSystem:
+async def _start(
+    settings: Settings, signals: Signals, guard_fd: int | None
+) -> tuple[ActorSystem, Lifespan | None]:
     """Bind the sockets, set up the application and start joining."""
     from node.system.actor_system import ActorSystem  # slow; admin commands do not need it
     from node.system.supervised import inform_supervisor
@@ -135,21 +141,31 @@ async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> 
     if report is not None:
         report.watch(asyncio.get_running_loop())
     system = ActorSystem(settings, report=report)
+    lifespan: Lifespan | None = None
 
     async def before_join() -> None:
+        nonlocal lifespan
+        if os.environ.get(DEV_VARIABLE):
+            from node.monitoring.mistakes import Mistakes
+
+            system.runtime.checks = Mistakes()
         if report is not None:
             inform_supervisor(system, report.offer)
         if http is not None:
             http.open(system)
         if application is not None:
-            await set_up(application, settings.app or "", system, signals)
+            lifespan = await set_up(application, settings.app or "", system, signals)
         tune_process()
         limit_collection_pauses(system.runtime)
 
+    async def before_close() -> None:
+        if lifespan is not None:
+            await lifespan.stop()
+        if http is not None:
+            await http.close()
+
     loop = asyncio.get_running_loop()
-    opening = loop.create_task(
-        system.open(before_join=before_join, before_close=http.close if http is not None else None)
-    )
+    opening = loop.create_task(system.open(before_join=before_join, before_close=before_close))
     leaving: list[asyncio.Task[None]] = []
 
     def leave() -> None:
@@ -167,7 +183,7 @@ async def _start(settings: Settings, signals: Signals, guard_fd: int | None) -> 
     await opening
     if signals.first is not None and not leaving:
         leave()  # the setup swallowed the cancellation
-    return system
+    return system, lifespan
 
 
 def loop_factory(name: str) -> Callable[[], asyncio.AbstractEventLoop]:

@@ -226,7 +226,7 @@ class Sharding:
         """
         self._runtime.check_thread()
         type_name, count, role = resolve_entities(declared, type_name, shard_count, role)
-        _check_actor(type_name, actor, args, supervision, mailbox_max)
+        _check_actor(self._runtime, type_name, actor, args, supervision, mailbox_max)
         store = self._store_of(type_name, remember, entities_max)
         settings = self._checked(
             type_name,
@@ -300,7 +300,7 @@ class Sharding:
         if declared is None and count is None:
             raise TypeError("the number of daemons is missing: pass count=")
         type_name, count, role = resolve_entities(declared, type_name, count, role, daemons=True)
-        _check_actor(type_name, actor, args, supervision, mailbox_max)
+        _check_actor(self._runtime, type_name, actor, args, supervision, mailbox_max)
         settings = self._checked(
             type_name,
             shard_count=count,
@@ -590,6 +590,7 @@ def _count_name(daemons: bool, eager: bool) -> str:
 
 
 def _check_actor(
+    runtime: Runtime,
     type_name: str,
     actor: type[Actor],
     args: tuple[object, ...],
@@ -598,4 +599,6 @@ def _check_actor(
 ) -> None:
     check_strategy(supervision, "an entity")
     check_actor(actor, args, takes_id=True)
+    if runtime.checks is not None:
+        runtime.checks.entity_class(actor)
     check_mailbox_max(f"sharded type {type_name!r}", mailbox_max)

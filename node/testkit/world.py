@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import dataclasses
 import functools
-import inspect
 import itertools
 import operator
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from datetime import UTC, datetime
+from types import TracebackType
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import MembershipView
@@ -23,8 +23,11 @@ from node.entity_stores.store import EntityStore, MemoryEntityStore
 from node.environment.interface import Environment, open_entity_store, open_journal
 from node.exit_codes import BUG
 from node.journal.memory import Faults, MemoryJournal
+from node.monitoring.mistakes import Mistakes
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
+from node.system.setup import Lifespan
+from node.system.setup import Setup as Setup
 from node.system.supervised import inform_supervisor
 from node.testkit.checkers import view_differences
 from node.testkit.network import IntoCut
@@ -43,7 +46,6 @@ if TYPE_CHECKING:
 SEEDS_MAX = 3
 OPEN_WITHIN_S = 60.0
 AGREED_WITHIN_S = 5.0
-Setup = Callable[[ActorSystem], object]
 
 
 def build_system(settings: Settings, environment: Environment) -> ActorSystem:
@@ -61,7 +63,8 @@ class World(Stage):
     - settings: shared by all nodes; each gets its own name, host, port and seeds.
     - seeds: the names of the seed nodes; by default the first three that are not absent.
     - seeds_by_name: use DNS names as seeds, which follow `change_address`.
-    - setup: a plain or async function called with each system before it joins.
+    - setup: a plain or async function called with each system before it joins. If it yields, the
+      rest runs at the node's shutdown, and such nodes leave when the `with` block ends.
     - supervised: a supervisor on each host reports a failed process, as under `--processes`. It
       neither restarts the process nor releases its leases.
     - wall_time: the date and time, with a time zone, at which the nodes' wall clocks start.
@@ -105,6 +108,7 @@ class World(Stage):
         self.setup = setup
         self.supervised = supervised
         self.supervisors: dict[str, SimSupervisor] = {}  # of each node's latest process
+        self._lifespans: dict[str, Lifespan] = {}  # likewise
         self._lease_stores: dict[str, SimStore] = {}  # by identity
         self._entity_stores: dict[str, MemoryEntityStore] = {}  # by identity
         self._journals: dict[str, MemoryJournal] = {}  # by location
@@ -153,8 +157,10 @@ class World(Stage):
         node.environment.stand_in_database = functools.partial(self._connect, node.loop)
         system = build_system(self.settings_of(node), node.environment)
         node.built = system
+        lifespan = self._lifespans[node.name] = Lifespan(self.setup, system)
 
         async def before_join() -> None:
+            system.runtime.checks = Mistakes()
             system.events.subscribe(DeadLetter, self.dead_letters.append)
             system.events.subscribe(ActorFailed, self.failures.append)
             if self.has_network:
@@ -163,14 +169,14 @@ class World(Stage):
                 if self.supervised:
                     supervisor = self.supervisors[node.name] = SimSupervisor(self, node)
                     inform_supervisor(system, supervisor.write)
-            if self.setup is not None:
-                result = self.setup(system)
-                if inspect.isawaitable(result):
-                    await result
+            await lifespan.start()
 
-        await system.open(before_join=before_join)
+        await system.open(before_join=before_join, before_close=lifespan.stop)
         node.opened = True
         node.ended = await system.terminated
+        if lifespan.error is not None:
+            what = f"{node.name}: setup failed after its yield: {lifespan.error!r}"
+            raise WorldError(self.timeline.report(what)) from lifespan.error
         if node.ended.exit_code == BUG:
             raise WorldError(self.timeline.report(f"{node.name}: {node.ended.reason}"))
         self.timeline.at(self.now, self.exit, node)
@@ -288,6 +294,25 @@ class World(Stage):
             lambda each: each is self or any(node.loop is each for node in self.running)
         )
         return self._databases.connect(url, process)
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        try:
+            if error is None and not self.closed:
+                self._finish_setups()
+        finally:
+            super().__exit__(kind, error, traceback)
+
+    def _finish_setups(self) -> None:
+        """Shut down the nodes whose setup has yielded, so that it releases what it holds."""
+        for name, lifespan in list(self._lifespans.items()):
+            node = self[name]
+            if lifespan.has_yielded and node.running and not node.paused:
+                self.leave(node, within_s=2 * node.system.settings.shutdown_timeout_s + WITHIN_S)
 
     def close(self) -> None:
         """Stop every process without running another step, and delete the databases."""

@@ -304,8 +304,8 @@ async def test_setup_errors_point_to_the_application_line(
     ("content", "text"),
     [
         ("def setup(): ...", "takes 0 positional arguments but 1 was given, {file}:1; --log"),
-        ("def setup(system):\n    yield", "setup did not run, {file}:1"),
-        ("async def setup(system):\n    yield", "setup did not run, {file}:1: remove the yield"),
+        ("def setup(system):\n    return\n    yield", "remove the yield, {file}:1"),
+        ("async def setup(system):\n    return\n    yield", "remove the yield, {file}:1"),
     ],
 )
 async def test_setup_that_never_ran_is_reported_at_its_definition(

@@ -71,6 +71,43 @@ def test_fixtures_work_and_the_printed_seed_repeats_a_failure(tmp_path):
     assert not list(tmp_path.glob("*.db"))
 
 
+LIFESPAN = """
+import pytest
+from node import Actor
+
+class Cart(Actor):
+    def __init__(self, limit=10): ...
+
+log = []
+
+async def setup(system):
+    system.cluster.sharding.start(type_name="cart", actor=Cart, shard_count=2)
+    log.append("opened")
+    yield
+    log.append("closed")
+
+pytestmark = pytest.mark.tenure(setup=setup)
+
+def test_world(world):
+    assert log == ["opened"]
+
+@pytest.mark.anyio
+@pytest.mark.parametrize("anyio_backend", ["asyncio"])
+async def test_member(system):
+    assert log == ["opened", "closed", "opened"]
+
+def test_afterwards():
+    assert log == ["opened", "closed"] * 2
+"""
+
+
+def test_setup_may_yield_and_its_warnings_reach_the_summary(tmp_path):
+    (tmp_path / "test_lifespan.py").write_text(LIFESPAN)
+    output = run_pytest(tmp_path, "-p", "anyio.pytest_plugin")
+    assert "3 passed" in output
+    assert output.count("Cart(limit=") == 1
+
+
 def test_project_that_does_not_use_tenure_is_undisturbed(tmp_path):
     (tmp_path / "node.py").write_text("OWN = True")
     (tmp_path / "test_own.py").write_text(

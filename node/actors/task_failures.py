@@ -1,0 +1,35 @@
+"""Report the exception of a task from `Context.create_task` as a failure of its actor.
+
+asyncio reports it only when the task is collected, which is never while the actor refers to it.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from node.actors.cell import Cell
+
+PASSES = 5  # of the event loop, in which `await`, `wait` or `wait_for` hands an exception over
+
+
+def watch_task(task: asyncio.Task[Any], cell: Cell, during: str, *, is_supervised: bool) -> None:
+    """Report the exception of the current instance's task, unless its awaiter handles it."""
+    runtime, instance = cell.runtime, cell.actor
+
+    def ended(_task: object, passes: int = PASSES) -> None:
+        if task.cancelled():
+            return
+        # asyncio has no public way to ask whether there is an exception that no one has retrieved.
+        if not (is_supervised or getattr(task, "_log_traceback", True)):
+            return
+        if passes and not is_supervised:
+            runtime.loop.call_soon(ended, task, passes - 1)
+            return
+        error = task.exception()
+        if error is not None and not isinstance(error, KeyboardInterrupt):  # that stops the loop
+            may_supervise = is_supervised and cell.actor is instance
+            cell.lifecycle.task_failed(error, during, is_supervised=may_supervise)
+
+    # Not the task's own method, through which the gate learns who awaits it.
+    type(task).add_done_callback(task, ended, context=runtime.context.copy())
