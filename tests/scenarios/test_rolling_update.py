@@ -16,6 +16,7 @@ from node.singletons.proxy import DrainMark
 from node.testkit import World
 from node.transport.interface import Lane
 from tests.deployment.ledger import Account, Add, Echo
+from tests.support.marks import long_after
 
 LEASED = {"protection": "downing+lease", "lease": "sqlite:leases.db"}
 LEVELS = {
@@ -75,7 +76,7 @@ def warnings(caplog) -> list[str]:
     return [TextFormatter().format(record) for record in records]
 
 
-@pytest.mark.parametrize("seed", [1, 2])
+@pytest.mark.parametrize("seed", long_after(1, [1, 2]))
 @pytest.mark.slow
 @pytest.mark.parametrize("level", LEVELS)
 def test_replacing_and_scaling_log_no_warning(level, seed, caplog) -> None:

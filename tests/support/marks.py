@@ -16,3 +16,11 @@ def slow_after_first(cases: Iterable[object]) -> list[object]:
     """Cases of one parameter, of which `make test` runs only the first."""
     first, *others = cases
     return [first, *map(slow, others)]
+
+
+def long_after(count: int, cases: Iterable[object]) -> list[object]:
+    """Cases that differ only in a seed or a store. `make test-all` runs the first `count`."""
+    return [
+        case if index < count else pytest.param(case, marks=pytest.mark.long)
+        for index, case in enumerate(cases)
+    ]

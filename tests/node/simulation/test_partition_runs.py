@@ -1,6 +1,6 @@
 """Seeded campaigns of the singleton simulation, and the `simulate` command.
 
-`make test-all` runs 100 seeds; `make test-long` runs 5,000, and 10,000 under a lease.
+`make test-all` runs 26 seeds; `make test-long` runs 5,000, and 10,000 under a lease.
 """
 
 from __future__ import annotations
@@ -11,14 +11,14 @@ from node.settings.model import Settings
 from node.simulation import command as simulate
 from node.simulation.sabotage import OF_FEEDS, OF_PERSISTENCE, SABOTAGES
 from tests.conftest import HowMany
-from tests.support.marks import slow_after_first
+from tests.support.marks import long_after
 
 pytestmark = pytest.mark.slow
 
 PARTS = 8
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", long_after(2, range(PARTS)))
 def test_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=100, long=5_000), PARTS)
@@ -36,7 +36,7 @@ def test_other_strategies_cause_no_violation(strategy: str, how_many: HowMany) -
     assert [(run.seed, run.violations) for run in runs if run.violations] == []
 
 
-@pytest.mark.parametrize("part", slow_after_first(range(PARTS)))
+@pytest.mark.parametrize("part", long_after(3, range(PARTS)))
 def test_lease_store_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     seeds = range(part, how_many(short=40, long=10_000), PARTS)
     settings = Settings(downing="keep-majority")

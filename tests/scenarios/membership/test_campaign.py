@@ -2,7 +2,7 @@
 
 After every step, two instances may run only while the views differ. Within 30 s of the heal there
 must be one view, one host and little traffic. No running member may ever be removed: at level none
-that takes proof of a crash. `make test-all` runs 100 seeds and `make test-long` 2,000.
+that takes proof of a crash. `make test-all` runs 26 seeds and `make test-long` 2,000.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ from node.testkit.network import UNACKED_S
 from tests.conftest import HowMany
 from tests.scenarios.subject import Entry, LedgerWorld
 from tests.scenarios.witness import Witness
+from tests.support.marks import long_after
 
 NAMES = "abcde"
 PARTS = 8
@@ -210,7 +211,7 @@ def run_seed(seed: int) -> Counter[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", long_after(2, range(PARTS)))
 def test_campaign(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     did: Counter[str] = Counter()

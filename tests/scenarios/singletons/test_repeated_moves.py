@@ -11,7 +11,7 @@ from node.actors.mailbox import Delivery
 from node.singletons.proxy import HOPS_MAX, PREFIX
 from node.testkit import World
 from singleton.events import SingletonStateChanged
-from tests.support.marks import slow_after_first
+from tests.support.marks import long_after
 
 TYPE = "ledger"
 
@@ -62,7 +62,7 @@ class Moves(World):
 
 
 @pytest.mark.parametrize("pause_s", [(0.003, 0.02, 0.05, 0.1), (0.3,), (0.6,)])
-@pytest.mark.parametrize("first", slow_after_first(range(0, 40, 2)))
+@pytest.mark.parametrize("first", long_after(5, range(0, 40, 2)))
 def test_order_is_kept_over_moves_that_follow_one_another(
     pause_s: tuple[float, ...], first: int
 ) -> None:
