@@ -100,18 +100,19 @@ def callers(treasury, accounts):
     return [(deposit_until, subject, ref) for subject, ref in zip(SUBJECTS, refs, strict=True)]
 
 
-def setup(system):
+def setup(system, more_callers=()):
     treasury = system.cluster.singleton.start(type_name="treasury", actor=Account)
     accounts = system.cluster.sharding.start(type_name="account", actor=Account, shard_count=6)
-    app.setup(system, callers(treasury, accounts))
+    app.setup(system, [*callers(treasury, accounts), *more_callers])
 
 
-async def run_client(settings):
+async def run_client(settings, more_callers=lambda _client: ()):
     app.log_sources_at_exit()
     async with Client(**settings, connect_timeout_s=60) as client:
         refs = app.subjects(client.singleton("shop"), client.entities)
         load = [(app.ask_until, subject, refs[subject]) for subject in app.CLIENT_SUBJECTS]
         load += callers(client.singleton("treasury"), client.entities("account"))
+        load += more_callers(client)
         await app.generate_load(client.connected(), load)
 
 

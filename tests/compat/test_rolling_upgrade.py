@@ -1,4 +1,7 @@
-"""Real members of each release are upgraded and rolled back one at a time, under ask load."""
+"""Real members of each release are upgraded and rolled back one at a time, under ask load.
+
+Each release has one scenario that runs on every submission. Its variations are marked `long`.
+"""
 
 from __future__ import annotations
 
@@ -16,13 +19,15 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node import ActorSystem
 from node.transport.cluster_key import generate_file
-from tests.compat import app, persistent_app, release
+from tests.compat import app, durable_app, persistent_app, release
 from tests.postgresql.conftest import schema, server, url
 
 __all__ = ["schema", "server", "url"]
 
+ANSWERS = ("answered", "deposited", "relayed")
 ANSWERS_PER_STEP = 3
 TIMEOUT_S = 60.0
+LONG, POSTGRESQL = pytest.mark.long, pytest.mark.postgresql
 # No member fails here, so a stall on a busy machine must not cancel a handler or down a member.
 TIMINGS = ["--contact-s=10", "--down-after-s=15"]
 
@@ -139,7 +144,7 @@ class Deployment:
         pairs = [(each.name, one) for each, called in subjects.items() for one in called + more]
 
         def answered():
-            answers = self.named("answered", since) + self.named("deposited", since)
+            answers = [one for event in ANSWERS for one in self.named(event, since)]
             counts = Counter((each["member"], each["subject"]) for each in answers)
             return all(counts[pair] >= ANSWERS_PER_STEP for pair in pairs)
 
@@ -172,7 +177,9 @@ def overlaps(events):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("level", ["none", "downing", "downing+lease"])
+@pytest.mark.parametrize(
+    "level", [*(pytest.param(each, marks=LONG) for each in ("none", "downing")), "downing+lease"]
+)
 def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
     flags = ["--protection", level]
     if level == "downing+lease":
@@ -188,7 +195,7 @@ def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("old_source", ["0.2"], indirect=True)
+@pytest.mark.parametrize("old_source", ["0.2", "0.3"], indirect=True)
 def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, tmp_path):
     slots = "abcdefghijk"
     with Members(tmp_path) as members:
@@ -203,19 +210,24 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("old_source", ["0.2"], indirect=True)
 @pytest.mark.parametrize(
-    ("level", "store"),
+    ("old_source", "level", "store"),
     [
-        ("none", None),
-        ("downing", "sqlite"),
-        pytest.param("downing+lease", "postgresql", marks=pytest.mark.postgresql),
+        pytest.param("0.2", "none", None, marks=LONG),
+        pytest.param("0.2", "downing", "sqlite"),
+        pytest.param("0.2", "downing+lease", "postgresql", marks=[LONG, POSTGRESQL]),
+        pytest.param("0.3", "none", None, marks=LONG),
+        pytest.param("0.3", "downing", "sqlite", marks=LONG),
+        pytest.param("0.3", "downing+lease", "postgresql", marks=POSTGRESQL),
     ],
+    indirect=["old_source"],
 )
 def test_rolling_upgrade_with_persistence_and_clients(
     level, store, old_source, tmp_path, request, monkeypatch
 ):
     """A client of each version stays connected, so both meet members of both versions."""
+    has_work = request.node.callspec.params["old_source"] != "0.2"
+    application = durable_app if has_work else persistent_app
     journal = f"sqlite://{tmp_path}/journal.db"
     shared = {}
     if store == "sqlite":
@@ -228,10 +240,10 @@ def test_rolling_upgrade_with_persistence_and_clients(
     flags = [f"--{name.replace('_', '-')}={value}" for name, value in settings.items()]
     with Members(tmp_path) as members:
         cluster = Deployment(
-            members, old_source, flags, application=persistent_app, has_seeds=not store
+            members, old_source, flags, application=application, has_seeds=not store
         )
         if store == "postgresql":  # the chart's default in each version
-            cluster.own_flags["old"] = ["--downing=lease-majority"]
+            cluster.own_flags["old"] = [f"--downing={'witness' if has_work else 'lease'}-majority"]
             cluster.own_flags["new"] = ["--downing=witness-majority"]
         for slot in "abc":
             cluster.start(slot, "old")
@@ -244,6 +256,8 @@ def test_rolling_upgrade_with_persistence_and_clients(
         for member in cluster.running.values():
             cluster.drain(member)
         streams = wait_until_settled(cluster, journal)
+        if has_work:
+            check_stored_work(cluster, journal)
         for slot in "abc":
             cluster.stop(slot)
     check_roll(cluster, level)
@@ -276,6 +290,30 @@ def wait_until_settled(cluster, journal):
         return all(set(made) <= set(settled) for made, settled in streams.values()) and streams
 
     return cluster.members.wait("every reminder fires", lambda: asyncio.run(read()), TIMEOUT_S)
+
+
+def check_stored_work(cluster, journal):
+    """Every command counted once, its work finishes, and both versions ran each kind of work."""
+    replies = {each: [] for each in durable_app.RELAY_IDS}
+    for each in cluster.named("relayed"):
+        replies[each["subject"].removeprefix("relay/")].append(each["number"])
+    counts = {relay: len(numbers) for relay, numbers in replies.items()}
+    assert all(sorted(each) == list(range(1, len(each) + 1)) for each in replies.values())
+
+    async def is_finished():
+        async with ActorSystem(journal=journal) as system:
+            relays, sinks = [
+                (await system.journal.read(each)).entries for each in ("relay", "sink")
+            ]
+        states = {each.entity_id: each.event.state for each in relays}
+        assert {relay: state.started for relay, state in states.items()} == counts
+        is_idle = not any(state.jobs or state.reminders for state in states.values())
+        return is_idle and sinks[-1].event.state == counts
+
+    cluster.wait("all stored work finishes", lambda: asyncio.run(is_finished()))
+    assert {(each["work"], version_of(each["member"])) for each in cluster.named("worked")} == {
+        (work, version) for work in ("job", "at", "cron", "outbox") for version in ("old", "new")
+    }
 
 
 def check_roll(cluster, level):
