@@ -45,6 +45,8 @@ STEP_S = 0.002
 PATIENCE_S = 60.0
 STEADY_TTL_S = 10.0
 """The ttl of a lease whose expiry no test waits for. It outlasts the stalls of a busy machine."""
+ATTEMPTS = 5
+"""A test of timing must succeed once in this many attempts, because a stall can spoil any one."""
 
 
 class FaultyStore(LeaseStore):
@@ -454,12 +456,20 @@ class LeaseStoreContract:
 
     async def test_a_renewed_lease_outlasts_its_ttl(self) -> None:
         """The store neither drops the record nor reports it as expired to a contender."""
-        a, b = await self._contender("a"), await self._steady("b")
-        await a.hold()
-        b.lease.want()
-        await self._renewed(a, 4)
-        _assert_not_displaced(a)
-        assert not (b.lease.check_alive() and a.lease.check_alive())
+        for _ in range(ATTEMPTS):
+            a, b = await self._contender("a"), await self._steady("b")
+            await a.hold()
+            b.lease.want()
+            await self._renewed(a, 4)
+            _assert_not_displaced(a)
+            assert not (b.lease.check_alive() and a.lease.check_alive())
+            if a.lease.check_alive() and not a.lost:
+                return
+            await _withdraw(b, a)
+        raise AssertionError(
+            f"a lease with ttl_s={self.ttl_s} expired in each of {ATTEMPTS} attempts although its "
+            f"holder kept renewing it: {a.lost}. Raise ttl_s if the store is only slow"
+        )
 
     async def test_both_sides_of_a_partition_try_to_renew(self) -> None:
         """A holder that cannot reach the store stops before its successor starts."""
@@ -480,14 +490,27 @@ class LeaseStoreContract:
 
     async def test_after_a_crash_the_ttl_frees_it(self) -> None:
         """A successor waits until a crashed holder's lease expires, and no longer."""
-        a, b = await self._contender("a"), await self._steady("b")
-        first = await a.hold()
-        b.lease.watch()
-        await asyncio.sleep(self.ttl_s / 2)
-        until = a.lease.valid_until
-        await a.lease.close()
-        assert await b.hold() > first
-        assert boot_time_s() >= until
+        limit_s = self.ttl_s + max(1.0, self.ttl_s / 2)  # a store may round up to whole seconds
+        waits_s = []
+        for _ in range(ATTEMPTS):
+            a, b = await self._contender("a"), await self._steady("b")
+            first = await a.hold()
+            b.lease.watch()
+            await asyncio.sleep(self.ttl_s / 2)
+            await self._renewed(a, 1)  # so that almost the whole ttl is left
+            until = a.lease.valid_until
+            await a.lease.close()
+            crashed_at = boot_time_s()
+            assert await b.hold() > first
+            assert boot_time_s() >= until
+            waits_s.append(boot_time_s() - crashed_at)
+            if waits_s[-1] <= limit_s:
+                return
+            await _withdraw(b)
+        raise AssertionError(
+            f"a successor waited at least {min(waits_s):.2f} s for a lease with ttl_s="
+            f"{self.ttl_s}, expected at most {limit_s:g} s. Raise ttl_s if the store is only slow"
+        )
 
     async def test_released_it_is_free_at_once(self) -> None:
         """A release is not reported as a loss."""
@@ -868,6 +891,14 @@ def _assert_not_displaced(holder: Contender) -> None:
     """A short lease may expire while the machine stalls, but nothing else may end it."""
     others = [kind for kind in LOSSES if kind != "deadline"]
     assert not any(holder.lease.counts[f"lost: {kind}"] for kind in others), holder.lost
+
+
+async def _withdraw(*contenders: Contender) -> None:
+    """Leave the lease to the contenders of the next attempt."""
+    for contender in contenders:
+        with contextlib.suppress(LeaseUnavailableError):
+            await contender.lease.release()
+        await contender.lease.close()
 
 
 async def _line(process: asyncio.subprocess.Process) -> str:

@@ -51,6 +51,35 @@ def test_singleton_fails_over_after_sigkill_and_after_a_leave(members: Members) 
 
 
 @pytest.mark.slow
+@pytest.mark.alone
+@pytest.mark.parametrize("level", ["none", "downing"])
+def test_a_crash_that_the_kernel_proves_fails_over_within_a_second(tmp_path: Path, level) -> None:
+    """The best of three counts, because a stall can delay any one."""
+    took_s = []
+    for attempt in "123":
+        (tmp_path / attempt).mkdir()
+        with Members(tmp_path / attempt, loop=loop_name()) as members:
+            took_s.append(failover_s(members, level))
+        if took_s[-1] < 1.0:
+            break
+    assert min(took_s) < 1.0
+
+
+def failover_s(members: Members, level: str) -> float:
+    """Return the time from SIGKILL until the next instance has started."""
+    three = members.start_three(arguments=["--protection", level])
+    members.wait_all_up(three)
+    members.wait(
+        "all know an agreed view",
+        lambda: all("3" in [line.detail for line in one.seen("agreed")] for one in three),
+    )
+    host = members.host_of(COUNTER)
+    killed_at_s = members.end(host, signal.SIGKILL)
+    successor = members.host_of(COUNTER, but=[host])
+    return successor.seen("started", singleton=COUNTER)[-1].at_s - killed_at_s
+
+
+@pytest.mark.slow
 def test_the_oldest_member_hosts(members: Members) -> None:
     first = members.start("a", port=free_port())
     members.wait_all_up([first])

@@ -19,12 +19,14 @@ from bench.harness.processes import Member, Members
 from bench.harness.stores import SqliteFile
 from lease.file_locks import FileLocks
 from node.system.history import boottime_s
+from tests.conftest import loop_name
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.slow
 
 TTL_S = 8.0  # outlasts a stall of the holder on a busy machine
 RETRY_S = 0.5
+LATE_MAX_S = RETRY_S + 1.0
 SINGLETON = "counter"
 
 
@@ -73,14 +75,28 @@ def pause_outside_a_write(member: Member, store: Path) -> None:
         os.waitid(os.P_PID, member.process.pid, os.WSTOPPED)
 
 
-def test_successor_waits_for_the_ttl_of_a_killed_host(members: Members, tmp_path: Path) -> None:
+def test_successor_waits_for_the_ttl_of_a_killed_host_and_no_longer(tmp_path: Path) -> None:
+    """The best of three counts, because a stall can delay any one."""
+    late_s = []
+    for attempt in "123":
+        (tmp_path / attempt).mkdir()
+        with Members(tmp_path / attempt, loop=loop_name()) as members:
+            late_s.append(take_over(members, tmp_path / attempt))
+        if late_s[-1] < LATE_MAX_S:
+            break
+    assert min(late_s) < LATE_MAX_S
+
+
+def take_over(members: Members, tmp_path: Path) -> float:
+    """Kill the host, and return how long after its lease expired the successor started."""
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)
     (lease,) = ask(host, "/leases")
     assert (lease["held_by_us"], lease["name"]) == (True, "tenure/singleton/counter")
+    at_s = members.end(host, signal.SIGKILL)
+    members.wait_end(host)
     expiry_s = SqliteFile(tmp_path / "leases.db").expiry_s()
     assert expiry_s <= boottime_s() + TTL_S
-    at_s = members.end(host, signal.SIGKILL)
     other = members.host_of(SINGLETON, but=[host])
     started_at, _, _ = next(each for each in events(three, at_s) if each[2] == "started")
     assert started_at >= expiry_s
@@ -94,6 +110,7 @@ def test_successor_waits_for_the_ttl_of_a_killed_host(members: Members, tmp_path
     ).stdout  # fmt: skip
     assert "leases" in shown
     assert later["token"] in shown
+    return started_at - expiry_s
 
 
 def test_graceful_leave_releases_the_lease_before_its_ttl(members: Members, tmp_path: Path) -> None:
