@@ -25,13 +25,11 @@ class Declaration:
 
 
 class Checker:
-    """Watches a network. `changes` counts verdict changes in either direction per pair of
-    members."""
+    """Watches a network and records the verdicts."""
 
     def __init__(self, network: Network) -> None:
         self._network = network
         self.declarations: list[Declaration] = []
-        self.changes: Counter[tuple[int, int]] = Counter()
         # How often a subject went from no verdicts to some.
         self.episodes: Counter[int] = Counter()
         self._held: defaultdict[int, dict[int, float]] = defaultdict(dict)
@@ -57,7 +55,6 @@ class Checker:
         held = self._held[subject]
         if is_held == (observer in held):
             return
-        self.changes[observer, subject] += 1
         if not is_held:
             del held[observer]
             return
@@ -74,15 +71,6 @@ class Checker:
         """Return whether all these observers consider the subject failed."""
         held = self._held[subject]
         return len(held) >= len(observers) and all(observer in held for observer in observers)
-
-    def declared_at(self, subject: int, observers: Collection[int], since: float) -> list[float]:
-        """Return the sorted times of each observer's first verdict from `since` on."""
-        first: dict[int, float] = {}
-        wanted = set(observers)
-        for one in self.declarations:
-            if one.subject == subject and one.at >= since and one.observer in wanted:
-                first.setdefault(one.observer, one.at)
-        return sorted(first.values())
 
     def false(self, faulty: Collection[int], *, at_healthy: bool = False) -> int:
         """Count the verdicts about healthy members; with `at_healthy`, by healthy observers

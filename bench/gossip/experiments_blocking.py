@@ -1,16 +1,14 @@
-"""Simulated pauses, after the interval and threshold tests of the Lifeguard paper.
+"""Simulated pauses, after the interval test of the Lifeguard paper.
 
 A *frozen* member does nothing, and its input waits. A *stalled* member has no I/O but its timers
-run, so it keeps suspecting others. A verdict about a member that never paused is false. Repeated
-pauses (S3) are compared with plain SWIM under the same seeds, and a single pause (S4) with
-Lifeguard's own timing (alpha 5).
+run, so it keeps suspecting others. A verdict about a member that never paused is false. The
+results are compared with plain SWIM under the same seeds.
 """
 
 from __future__ import annotations
 
 import math
 import random
-import statistics
 from dataclasses import replace
 from functools import partial
 
@@ -25,13 +23,11 @@ SETTLE_S = 5.0
 TAIL_S = 10.0
 PLAIN, OURS = "plain SWIM", "ours"
 FROZEN, STALLED = "frozen", "stalled"
-ALPHA5 = "Lifeguard, alpha 5"
 
 LAN = GossipSettings()
 DETECTORS = {
     PLAIN: replace(LAN, lifeguard=False),
     OURS: LAN,
-    ALPHA5: replace(LAN, probe_interval_s=1.0, ack_timeout_s=0.5, suspicion_mult=5.0),
 }
 
 
@@ -51,9 +47,6 @@ def _figures(network: Network, checker: Checker, blocked: list[int]) -> Outcome:
         "false_healthy": checker.false(blocked, at_healthy=True),
         "frames": sum(network.frames_sent),
     }
-
-
-# Repeated pauses
 
 
 def _plan_s3(scale: Scale) -> list[Run]:
@@ -169,104 +162,4 @@ S3 = Experiment(
     "evidence or pause detection, so its timers fire before it reads waiting frames. Frozen "
     "members do nothing. Stalled members keep probing while their frames are queued in both "
     "directions.",
-)  # fmt: skip
-
-
-# A single pause
-
-
-def _plan_s4(scale: Scale) -> list[Run]:
-    blocked = scale.pick(
-        quick=(8.192,), usual=(2.048, 8.192, 16.384, 32.768),
-        full=(0.512, 2.048, 8.192, 16.384, 32.768, 65.536),
-    )  # fmt: skip
-    return [
-        Run(
-            experiment="S4", members=size, seed=seed,
-            cell={
-                "D": blocked_s, "C": min(4, size // 4),
-                "quiet_s": scale.pick(quick=5.0, usual=30.0, full=120.0), "detector": detector,
-            },
-        )
-        for size in scale.sizes(quick=(24,), usual=(128,), full=(128,))
-        for seed in scale.seeds_of(usual=10, full=50)
-        for blocked_s in sorted(blocked, reverse=True)
-        for detector in (OURS, ALPHA5)
-    ]  # fmt: skip
-
-
-def _simulate_s4(run: Run) -> Outcome:
-    rng = random.Random(f"S4 {run.seed}")
-    network = _network(run)
-    network.warm_up()
-    checker = Checker(network)
-    network.run_for(SETTLE_S + rng.random())
-    blocked = rng.sample(range(run.members), run.cell["C"])
-    healthy = [index for index in range(run.members) if index not in blocked]
-    began = network.now
-    for member in blocked:
-        network.block(member, run.cell["D"])
-    network.run_for(run.cell["D"])
-    found = [checker.declared_at(member, healthy, began) for member in blocked]
-    network.run_for(run.cell["quiet_s"])
-    return {
-        "first_s": [times[0] - began for times in found if times],
-        "all_s": [times[-1] - began for times in found if len(times) == len(healthy)],
-        "blocked": len(blocked),
-        **_figures(network, checker, blocked),
-    }
-
-
-def _rows_s4(results: Results) -> list[Row]:
-    rows: list[Row] = []
-    spans = sorted({run.cell["D"] for run, _ in results.outcomes})
-    for blocked_s in spans:
-        medians: dict[str, float] = {}
-        for detector, name in ((OURS, "s4"), (ALPHA5, "s4_alpha5")):
-            cell = {"D": blocked_s, "detector": detector}
-            asked, first = sum(results.values("blocked", **cell)), results.values("first_s", **cell)
-            note = f"D={blocked_s:g} s; {detector}; {len(first)} of {asked} detected"
-            if not first:
-                rows.append(results.row(f"{name}_found", "", [0], note=note))
-                continue
-            worst = sorted(first)[max(0, math.ceil(0.999 * len(first)) - 1)]
-            rows.append(
-                results.row(f"{name}_first_s", "s", first, note=f"{note}; p99.9 {worst:.2f} s")
-            )
-            by_all = results.values("all_s", **cell)
-            if by_all:
-                rows.append(results.row(f"{name}_all_s", "s", by_all, note=note))
-            if len(first) == asked:
-                medians[detector] = statistics.median(first)
-        if len(medians) == 2:
-            rows.append(
-                results.row(
-                    "s4_latency_vs_alpha5", "×", [medians[OURS] / medians[ALPHA5]], target=0.7,
-                    note=f"D={blocked_s:g} s; ratio of the median times to the first verdict",
-                )
-            )  # fmt: skip
-    for detector, metric in ((OURS, "s4_fp"), (ALPHA5, "s4_fp_alpha5")):
-        false = sum(results.values("false", detector=detector))
-        target = sum(results.values("false", detector=ALPHA5)) if detector == OURS else None
-        rows.append(
-            results.row(metric, "", [false], target=target, note=f"{detector}; false verdicts")
-        )
-    return rows
-
-
-def _plot_s4(results: Results) -> str | None:
-    series: dict[str, list[plots.Point]] = {}
-    for detector in (OURS, ALPHA5):
-        for blocked_s in sorted({run.cell["D"] for run, _ in results.outcomes}):
-            first = results.values("first_s", D=blocked_s, detector=detector)
-            if first:
-                series.setdefault(detector, []).append((blocked_s, statistics.median(first)))
-    return plots.lines("Time to the first verdict (median)", "pause, s", series)
-
-
-S4 = Experiment(
-    _plan_s4, _simulate_s4, _rows_s4, _plot_s4,
-    "A verdict counts only while the member is still paused; a short pause should get none. "
-    "alpha 5 is the same state machine with probe_interval_s=1, ack_timeout_s=0.5 and "
-    "suspicion_mult=5.",
 )  # fmt: skip

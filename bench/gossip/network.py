@@ -285,10 +285,6 @@ class Network(network.Network):
         self._egress_loss[index], self._ingress_loss[index] = egress, ingress
         self._note_faults()
 
-    def lose_everywhere(self, share: float) -> None:
-        """Drop this fraction of all frames."""
-        self.faults.loss = share
-
     def partition(self, side_of: list[int] | None) -> None:
         """Assign each member to a side of a partition. None heals it."""
         self._side = side_of

@@ -37,11 +37,7 @@ LEGEND = (
 PLOTTED = {
     "R1": ("r1_all_s", "s", "kill -9 until all survivors detect it (median)"),
     "R2": ("r2_suspect_s", "s", "Pause until the first suspicion (median)"),
-    "R3": ("r3_join_s", "s", "Simultaneous join until all views are complete (median)"),
     "R4": ("r4_bytes_per_s", "B/s", "Idle traffic per member, with all headers"),
-    "R5": ("r5_leave_s", "s", "Leave until all members see it (median)"),
-    "R6": ("suspects_25", "", "False suspicions at 25 % loss"),
-    "R7": ("r7_probe_p99_ms", "ms", "Control lane pings under bulk, p99"),
 }
 """The plotted sample, its unit and the plot's title, by experiment."""
 
@@ -175,7 +171,7 @@ def _plot(name: str, cells: Sequence[_Cell]) -> str | None:
         median = metric.row(cell.samples.values.get(sample, []), 0).median
         if median is not None:
             groups.setdefault(f"N={cell.members}", {})[cell.side.name] = median
-    return plots.bars(title, unit, groups, metric.target_at(cells[0].members))
+    return plots.bars(title, unit, groups, metric.target)
 
 
 def _command(name: str, arguments: argparse.Namespace) -> str:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from bench.harness.facts import BLOCK_S, BULK_TO, FACTS, GO, boottime_s
+from bench.harness.facts import FACTS, GO, boottime_s
 from bench.harness.ports import free_ports
 from bench.harness.processes import NotSeenError, Process, ProcessGroup, Tail
 
@@ -77,7 +77,7 @@ class Cluster(ProcessGroup):
 
     poll_s = 0.01
 
-    def __init__(self, side: Side, directory: Path, count: int, *, block_s: float = 3.0) -> None:
+    def __init__(self, side: Side, directory: Path, count: int) -> None:
         super().__init__(directory)
         self.side = side
         self.members: dict[str, Process] = {}
@@ -90,22 +90,11 @@ class Cluster(ProcessGroup):
         os.mkfifo(fifo)
         # Opening for reading too avoids waiting for a reader.
         self._held: int | None = os.open(fifo, os.O_RDWR | os.O_CLOEXEC)
-        self.block_s = block_s
-        self._environment = {
-            FACTS: str(directory / "facts"),
-            GO: str(fifo),
-            BLOCK_S: f"{block_s:g}",
-            BULK_TO: self.bulk_target,
-        }
+        self._environment = {FACTS: str(directory / "facts"), GO: str(fifo)}
 
     @property
     def seed(self) -> str:
         return f"127.0.0.1:{self.ports[0]}"
-
-    @property
-    def bulk_target(self) -> str:
-        """The member that receives bulk data when another one gets SIGUSR2."""
-        return f"127.0.0.1:{self.ports[-1]}"
 
     @property
     def running(self) -> list[Process]:

@@ -5,27 +5,22 @@ from __future__ import annotations
 import random
 import signal
 import subprocess
-import sys
 import time
-from collections import defaultdict
 from dataclasses import dataclass
 from pathlib import Path
 
 from bench.gossip.processes_cluster import GONE, Cluster
-from bench.harness.child import Child, NotMeasuredError
+from bench.harness.child import NotMeasuredError
 from bench.harness.facts import boottime_s, cpu_s
-from bench.harness.namespaces import NotPossibleError, packet_loss, traffic
+from bench.harness.namespaces import NotPossibleError, traffic
 from bench.harness.processes import ROOT, NotSeenError, Process
 from bench.reporting.report import Samples
 
 SEEN_TIMEOUT_S = 60.0
 PHASE_S = 1.0  # Faults start at a random phase of the probe interval.
 SUSPECTED = frozenset({"suspect"})
-LEFT = frozenset({"leaving", "exiting", "removed"})
 BACK = frozenset({"recovered", "reachable", "up"})
 SHORT_S = 2.0  # A pause this short must never cause a verdict.
-LOSSES_PERCENT = (10, 25)
-PROBED_FOR_S = 3.0
 IMPORTS = "import asyncio, uvloop, node.cli.entry, node.system.actor_system, node.environment.real"
 GIVEN_UP = (NotSeenError, NotMeasuredError, NotPossibleError, subprocess.SubprocessError, OSError)
 
@@ -36,12 +31,11 @@ class Lengths:
 
     warm_s: float = 5.0
     idle_s: float = 20.0
-    loss_s: float = 60.0
     after_s: float = 2.0
     pauses_s: tuple[float, ...] = (1.0, 2.0, 5.0, 10.0)
 
 
-QUICK = Lengths(warm_s=1.0, idle_s=2.0, loss_s=3.0, after_s=0.5, pauses_s=(2.0,))
+QUICK = Lengths(warm_s=1.0, idle_s=2.0, after_s=0.5, pauses_s=(2.0,))
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,12 +49,11 @@ class Run:
     samples: Samples
 
 
-def form(run: Run) -> float:
-    """Start the cluster and wait until it settles. Return when the start barrier opened."""
+def form(run: Run) -> None:
+    """Start the cluster and wait until it settles."""
     run.cluster.start()
-    begun_s = run.cluster.go()
+    run.cluster.go()
     run.cluster.settle()
-    return begun_s
 
 
 def kill(run: Run) -> None:
@@ -120,27 +113,6 @@ def _pause_once(run: Run, victim: Process, pause_s: float) -> None:
         samples.add("r2_suspect_all_s", max(suspected_s.values()) - stopped_s)
 
 
-def join(run: Run) -> None:
-    """Let all members join at once."""
-    cluster, samples = run.cluster, run.samples
-    begun_s = form(run)
-    count = len(cluster.members)
-    full_s: dict[str, float] = {}
-    up: dict[str, set[str]] = defaultdict(set)
-    up_s: dict[str, float] = {}
-    for fact in cluster.facts:
-        if fact.event == "size" and int(fact.detail) == count:
-            full_s.setdefault(fact.observer, fact.at_s)
-        elif fact.event == "up":
-            up[fact.observer].add(fact.who)
-            if len(up[fact.observer]) == count:
-                up_s.setdefault(fact.observer, fact.at_s)
-    samples.add("r3_join_s", max(full_s.values()) - begun_s)
-    samples.add("r3_up_s", max(up_s.values()) - begun_s)
-    samples.add("r3_false_deaths", len(cluster.after(0, GONE)))
-    samples.add("r3_cpu_s", sum(cpu_s(one.process.pid) for one in cluster.running) / count)
-
-
 def idle(run: Run) -> None:
     """Measure the CPU, traffic and memory of an idle cluster."""
     cluster, samples = run.cluster, run.samples
@@ -171,88 +143,6 @@ def idle(run: Run) -> None:
         samples.add("r4_false_suspects", len(cluster.after(mark, SUSPECTED | GONE)))
 
 
-def leave(run: Run) -> None:
-    """Restart a member after a graceful leave, then restart one immediately after SIGKILL."""
-    cluster, samples = run.cluster, run.samples
-    form(run)
-    for _ in range(run.rounds):
-        victim = _victim(run)
-        others, mark = cluster.others(victim.name), cluster.mark()
-        begun_s = victim.signal(signal.SIGTERM)
-        left_s = cluster.wait_all(mark, {"removed"}, victim.name, others, SEEN_TIMEOUT_S)
-        # tenure announces a leave once the member's singletons and entities have stopped.
-        known_s = cluster.first_by_observer(mark, LEFT, victim.name, others)
-        samples.add("r5_first_s", min(known_s.values()) - begun_s)
-        samples.add("r5_leave_s", max(known_s.values()) - begun_s)
-        samples.add("r5_removed_s", max(left_s.values()) - begun_s)
-        bad = [one for one in cluster.after(mark, GONE) if one.detail != "left"]
-        samples.add("r5_false_deaths", len(bad))
-        cluster.wait_end(victim, SEEN_TIMEOUT_S)
-        samples.add("r5_back_s", _start_again(run, victim.name))
-
-        victim = _victim(run)
-        victim.signal(signal.SIGKILL)
-        victim.process.wait()
-        samples.add("r5_restart_s", _start_again(run, victim.name))
-
-
-def loss(run: Run) -> None:
-    """Drop packets at random."""
-    cluster, samples = run.cluster, run.samples
-    form(run)
-    for _ in range(run.rounds):
-        for percent in LOSSES_PERCENT:
-            mark = cluster.mark()
-            with packet_loss(percent):
-                time.sleep(run.lengths.loss_s)
-                cluster.read()
-            samples.add(f"deaths_{percent}", len(cluster.after(mark, GONE)))
-            samples.add(f"suspects_{percent}", len(cluster.after(mark, SUSPECTED)))
-            cluster.settle()
-
-
-def block(run: Run) -> None:
-    """Block one member's event loop, then send bulk data to a member."""
-    cluster, samples = run.cluster, run.samples
-    form(run)
-    for _ in range(run.rounds):
-        victim = _victim(run)
-        others, mark = cluster.others(victim.name), cluster.mark()
-        blocked_s = victim.signal(signal.SIGUSR1)
-        time.sleep(cluster.block_s + run.lengths.after_s)
-        cluster.settle()
-        suspected_s = cluster.first_by_observer(mark, SUSPECTED, victim.name, others)
-        samples.add("r7_false_deaths", len(cluster.after(mark, GONE)))
-        samples.add("r7_observers_percent", 100 * len(suspected_s) / len(others))
-        if suspected_s:
-            samples.add("r7_suspect_s", min(suspected_s.values()) - blocked_s)
-        if cluster.side.command is None:
-            samples.add("r7_blocked_shown", len(cluster.after(mark, {"blocked"})) > 0)
-            _bulk(run)
-
-
-def _bulk(run: Run) -> None:
-    """Ping a member's control lane from an extra member while it receives bulk data."""
-    cluster, samples = run.cluster, run.samples
-    target = cluster.bulk_target
-    sender = run.rng.choice([one for one in cluster.running if one.name != target])
-    mark = cluster.mark()
-    command = [sys.executable, "-m", "bench.harness.probe", target]
-    with Child(command, cluster.directory / "probe.log") as probe:
-        probe.reply()
-        probe.send("probe", for_s=PROBED_FOR_S)
-        sender.signal(signal.SIGUSR2)
-        figures = probe.reply(SEEN_TIMEOUT_S)
-        ended = cluster.wait(
-            "the bulk transfer ends", lambda: cluster.after(mark, {"bulk-ends"}), SEEN_TIMEOUT_S
-        )
-    [began] = cluster.after(mark, {"bulk-begins"})
-    samples.add("r7_probe_p99_ms", figures["p99_us"] / 1000)
-    samples.add("r7_bulk_mib_per_s", int(ended[0].detail) / 2**20 / (ended[0].at_s - began.at_s))
-    samples.add("r7_bulk_false_deaths", _deaths_of_others(cluster, mark))
-    cluster.settle()
-
-
 def _victim(run: Run) -> Process:
     """Wait for a random phase and pick a member other than the seed."""
     cluster = run.cluster
@@ -261,16 +151,14 @@ def _victim(run: Run) -> Process:
     return victim
 
 
-def _start_again(run: Run, address: str) -> float:
-    """Restart a member. Return the seconds from its readiness until all others see it up."""
+def _start_again(run: Run, address: str) -> None:
+    """Restart a member, and wait until all others see it up."""
     cluster = run.cluster
     mark, begun_s = cluster.mark(), boottime_s()
     cluster.start_one(address)
     cluster.wait_ready([address], begun_s)
-    up_s = cluster.wait_all(mark, {"up"}, address, cluster.others(address), SEEN_TIMEOUT_S)
+    cluster.wait_all(mark, {"up"}, address, cluster.others(address), SEEN_TIMEOUT_S)
     cluster.settle()
-    ready_s = max(fact.at_s for fact in cluster.after(mark, {"ready"}))
-    return max(up_s.values()) - ready_s
 
 
 def _deaths_of_others(cluster: Cluster, mark: int, *but: str) -> int:

@@ -14,8 +14,6 @@ from collections.abc import Sequence
 
 from bench.gossip import experiments_blocking as blocking
 from bench.gossip import experiments_crash as crash
-from bench.gossip import experiments_faults as faults
-from bench.gossip import experiments_life as life
 from bench.gossip.experiments import Experiment, Results, Scale, run_all
 from bench.gossip.results import TITLES, add_experiment_flag, write_section
 from bench.harness import flags
@@ -26,13 +24,6 @@ EXPERIMENTS: dict[str, Experiment] = {
     "S1": crash.S1,
     "S2": crash.S2,
     "S3": blocking.S3,
-    "S4": blocking.S4,
-    "S5": faults.S5,
-    "S6": faults.S6,
-    "S7": life.S7,
-    "S8": life.S8,
-    "S9": life.S9,
-    "S10": life.S10,
     "speed": crash.SPEED,
 }
 

@@ -11,10 +11,8 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-FACTS, GO, BLOCK_S, BULK_TO = "BENCH_FACTS", "BENCH_GO", "BENCH_BLOCK_S", "BENCH_BULK_TO"
-"""Environment variables: the event file, the barrier FIFO, how long SIGUSR1 blocks the event loop,
-and the member to which SIGUSR2 sends bulk data.
-"""
+FACTS, GO = "BENCH_FACTS", "BENCH_GO"
+"""Environment variables: the event file and the barrier FIFO."""
 
 ORPHANS_END_AFTER_S = 2.0
 

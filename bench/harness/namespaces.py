@@ -85,38 +85,6 @@ def traffic() -> Traffic:
     raise NotPossibleError("this network has no lo")
 
 
-@contextmanager
-def packet_loss(percent: float) -> Iterator[None]:
-    """Drop this percentage of the packets on `lo`. Use only inside `own_network`.
-
-    Raises `NotPossibleError` without iptables or nft.
-    """
-    make, end = _loss_commands(percent)
-    for command in make:
-        _run(command)
-    try:
-        yield
-    finally:
-        _run(end)
-
-
-def _loss_commands(percent: float) -> tuple[list[Sequence[str]], Sequence[str]]:
-    if shutil.which("iptables"):
-        match = ("-i", "lo", "-m", "statistic", "--mode", "random")
-        rule = (*match, "--probability", f"{percent / 100:.4f}", "-j", "DROP")
-        return [("iptables", "-A", "INPUT", *rule)], ("iptables", "-D", "INPUT", *rule)
-    if shutil.which("nft"):
-        table, chain = ("inet", "bench_loss"), ("inet", "bench_loss", "input")
-        hook = "{ type filter hook input priority 0; }"
-        drop = ("iif", "lo", "numgen", "random", "mod", "10000", "<", f"{percent * 100:.0f}")
-        return [
-            ("nft", "add", "table", *table),
-            ("nft", "add", "chain", *chain, hook),
-            ("nft", "add", "rule", *chain, *drop, "drop"),
-        ], ("nft", "delete", "table", *table)
-    raise NotPossibleError("packet loss requires iptables or nft: install one of them")
-
-
 class Hosts:
     """A context manager for emulated hosts: network namespaces on one bridge.
 

@@ -209,7 +209,7 @@ def test_quick_runs_end_to_end(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
     how_many: HowMany,
 ) -> None:  # fmt: skip
-    names = ["S2", "S9", "S10", *sorted(EXPERIMENTS)][: how_many(short=3, long=99)]
+    names = ["S2", "S1", *sorted(EXPERIMENTS)][: how_many(short=2, long=99)]
     target = tmp_path / "out.json"
     monkeypatch.setattr(
         sys, "argv",
@@ -220,12 +220,12 @@ def test_quick_runs_end_to_end(
     written = json.loads(target.read_text())
     assert written["bench"] == "gossip simulate"
     metrics = {one["metric"] for one in written["rows"]}
-    assert {"s2_all_s", "s9_one_view_s", "s10_ticks"} <= metrics
+    assert {"s1_first_s", "s2_all_s"} <= metrics
     assert written["settings"]["S2"]["seeds"] == [1]
     assert not any("error" in one for one in written["rows"])
     page = (tmp_path / PAGE.file).read_text()
-    first, second, third = (page.index(f"## {TITLES[code]}\n") for code in ("S2", "S9", "S10"))
-    assert first < second < third
+    first, second = (page.index(f"## {TITLES[code]}\n") for code in ("S1", "S2"))
+    assert first < second
     assert "<svg" in (tmp_path / "gossip-S2.svg").read_text()
     assert "s2_all_s" in capsys.readouterr().out
 

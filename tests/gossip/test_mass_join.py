@@ -4,8 +4,19 @@ from __future__ import annotations
 
 import pytest
 
-from bench.gossip.experiments_life import is_correct
 from bench.gossip.network import Network
+from gossip.membership import Status
+
+
+def is_correct(network, index, ids):
+    """Return whether a member's view contains exactly `ids`, all up and reachable."""
+    view = network.machine(index).view
+    return (
+        view is not None
+        and not view.unreachable
+        and len(view.members) == len(ids)
+        and all(member.status is Status.UP and member.id in ids for member in view.members)
+    )
 
 
 def frames_per_member(members: int) -> float:

@@ -2,22 +2,20 @@
 """A kinship member: `python -m bench.gossip.peers.kinship PRESET PORT SEED`.
 
 It records the same events as a tenure member and is named after its port. SIGTERM makes it leave
-gracefully, and SIGUSR1 blocks its event loop.
+gracefully.
 """
 
 from __future__ import annotations
 
 import asyncio
-import os
 import signal
 import sys
-import time
 from typing import Any
 
 import kinship
 import uvloop
 
-from bench.harness.facts import BLOCK_S, Facts, wait_for_start
+from bench.harness.facts import Facts, wait_for_start
 
 LEAVE_TIMEOUT_S = 5.0
 
@@ -39,8 +37,6 @@ async def member(preset: str, port: str, seed: str) -> None:
     loop = asyncio.get_running_loop()
     leave = asyncio.Event()
     loop.add_signal_handler(signal.SIGTERM, leave.set)
-    for_s = float(os.environ.get(BLOCK_S, "3"))
-    loop.add_signal_handler(signal.SIGUSR1, time.sleep, for_s)
     # Neither implementation encrypts; the `lan` preset requires an explicit opt-out.
     more = {} if preset == "local" else {"insecure_plaintext": True}
     config = getattr(kinship.Config, preset)(
