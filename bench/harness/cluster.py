@@ -214,10 +214,14 @@ class Cluster(ProcessGroup):
         if self.guarded:
             command += ["--processes", "1", "--no-restart"]
         address = self.network.addresses[host]
-        member = Member(name, command, self.directory, address, **self._environment)
+        member = Member(name, command, self.directory, address, **self.variables(host, name))
         self.processes.append(member)
         self.lives.append(Life(host, member, is_guarded=self.guarded))
         return self.lives[-1]
+
+    def variables(self, host: int, name: str) -> dict[str, str]:
+        """Return the environment variables of a new process."""
+        return self._environment
 
     def signal(self, life: Life, number: signal.Signals) -> float:
         """Send a signal and return the time just before it. Only SIGTERM goes to a supervisor."""

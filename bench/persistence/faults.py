@@ -13,9 +13,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TypeVar
 
-from bench.harness.cluster import Life, Network, links_between
+from bench.harness.cluster import Cluster, Life, Network, links_between
 from bench.harness.facts import boottime_s
-from bench.harness.processes import Member, NotSeenError, ProcessGroup, Tail
+from bench.harness.processes import NotSeenError, Tail
 from bench.harness.proxies import open_network
 from bench.persistence import failovers, member
 from bench.persistence.stores import Store
@@ -67,55 +67,39 @@ class Outcome:
     reports: int = 0  # that the journal went back
 
 
-class Fleet(ProcessGroup):
+class Fleet(Cluster):
     """The members, which restart when they exit, and the calls that they have recorded."""
 
     poll_s = 0.05
 
     def __init__(self, directory: Path, url: str, network: Network, plan: Plan) -> None:
-        super().__init__(directory)
+        flags = ["--app", "bench.persistence.member:setup"]
+        flags += ["--hand-over-timeout-s", str(HAND_OVER_TIMEOUT_S)]
+        variables = {
+            "TENURE_JOURNAL": url,
+            member.DIRECTORY: str(directory),
+            member.SABOTAGE: plan.sabotage or "",
+            member.PAYERS: str(PAYERS if plan.transfers else 0),
+        }
+        super().__init__(directory, network, flags, environment=variables)
         self.url = url
         self.calls: list[checker.Call] = []
         self.acknowledged: set[str] = set()
-        self._network, self._plan = network, plan
+        self._plan = plan
         self._dice = random.Random(plan.seed)
-        self._lives: dict[int, Life] = {}
-        self._tails: list[Tail] = []
-        self._written_s = dict.fromkeys(
-            HOSTS, 0.0
-        )  # the start of each host's last successful write
+        self._tails: dict[Life, Tail] = {}
+        self._written_s = dict.fromkeys(HOSTS, 0.0)  # when each host's last good write began
         self._pauses_s = itertools.cycle(PAUSES_S)
         self._transfers, self._count_at_s = 0, 0.0
 
-    def _start(self, host: int) -> None:
-        name, state = f"h{host}r{len(self.processes)}", self.directory / f"h{host}.state"
-        state.mkdir(exist_ok=True)
-        command = [*self._network.command(host), "--name", f"h{host}", "--state-dir", str(state)]
-        command += ["--app", "bench.persistence.member:setup", "--log-level", "warning"]
-        command += ["--hand-over-timeout-s", str(HAND_OVER_TIMEOUT_S)]
-        for seed in self._network.addresses:
-            command += ["--seed", seed]
-        environment = {
-            "TENURE_JOURNAL": self.url,
-            member.DIRECTORY: str(self.directory),
-            member.NAME: name,
-            member.SABOTAGE: self._plan.sabotage or "",
-            member.READER: READERS[host] if host < len(READERS) else "",
-            member.PAYERS: str(PAYERS if self._plan.transfers else 0),
-        }
-        started = Member(
-            name, command, self.directory, self._network.addresses[host], **environment
-        )
-        self.processes.append(started)
-        self._lives[host] = Life(host, started)
-        self._tails.append(Tail(self.directory / f"{name}.calls"))
+    def variables(self, host: int, name: str) -> dict[str, str]:
+        reader = READERS[host] if host < len(READERS) else ""
+        return super().variables(host, name) | {member.NAME: name, member.READER: reader}
 
     def poll(self) -> None:
-        for host in HOSTS:
-            if host not in self._lives or not self._lives[host].member.running:
-                self._start(host)
-            self._lives[host].poll()
-        for process, tail in zip(self.processes, self._tails, strict=True):
+        super().poll()
+        for life in self.lives:
+            tail = self._tails.setdefault(life, Tail(self.directory / f"{life.member.name}.calls"))
             for record in member.parsed(tail.read()):
                 call = checker.Call(*record)
                 self.calls.append(call)
@@ -123,29 +107,25 @@ class Fleet(ProcessGroup):
                     call.reply = call.reply[0], call.reply[1]
                     if call.command:
                         self.acknowledged.add(call.command)
-                        self._written_s[int(process.name[1])] = call.began_s
+                        self._written_s[life.host] = call.began_s
 
     def _wait_for_progress(self) -> None:
         since_s = boottime_s()
         count = len(self.acknowledged) + CALM_COMMANDS * self._plan.commands
 
         def has_progressed() -> bool:
-            lives = self._lives.values()
-            is_whole = all(
-                len(life.up) == len(HOSTS) and not life.unreachable & set(life.up.values())
-                for life in lives
-            )
             is_writing = min(self._written_s.values()) > since_s
-            return is_whole and is_writing and len(self.acknowledged) >= count
+            return self.is_converged() and is_writing and len(self.acknowledged) >= count
 
         self.wait("the cluster is whole and all members write", has_progressed, PROGRESS_WITHIN_S)
 
     def _kill(self, host: int, /) -> None:
-        self._lives[host].member.signal(signal.SIGKILL)
-        self._lives[host].member.reap()
+        killed = self.running[host].member
+        killed.signal(signal.SIGKILL)
+        killed.reap()
 
     def _pause(self, host: int, /) -> None:
-        paused = self._lives[host].member
+        paused = self.running[host].member
         paused.signal(signal.SIGSTOP)
         self.wait_until(boottime_s() + next(self._pauses_s))
         paused.signal(signal.SIGCONT)
@@ -153,9 +133,7 @@ class Fleet(ProcessGroup):
     def _partition(self, host: int, /) -> None:
         """Isolate a host until both sides have hosted the same streams for a while."""
         links = links_between([host], [other for other in HOSTS if other != host])
-        since_s = boottime_s()
-        for link in links:
-            self._network.cut(*link)
+        since_s = self.cut(links)
         first = len(self.calls)
 
         def is_contested() -> bool:
@@ -165,8 +143,7 @@ class Fleet(ProcessGroup):
         with suppress(NotSeenError):  # without a fence, no call fails this way
             self.wait("a writer is fenced", is_contested, SPLIT_WITHIN_S)
         self.wait_until(boottime_s() + SPLIT_FOR_S)
-        for link in links:
-            self._network.heal(*link)
+        self.heal(links)
 
     def faults_of(self, store: Store) -> dict[str, Callable[[int], None]]:
         """Return the faults that lose no confirmed write. Each takes the host that it hits."""
@@ -184,6 +161,8 @@ class Fleet(ProcessGroup):
     def disturb(self, kinds: Mapping[str, Callable[[int], None]], faults: Counter[str]) -> None:
         """Inject these faults in turn and count them. Raises `NotSeenError` if progress stops."""
         plan, end_s = self._plan, boottime_s() + self._plan.within_s
+        for host in HOSTS:
+            self.start_one(host)
         self._wait_for_progress()
         for name, inject in itertools.cycle(kinds.items()):
             is_enough = len(self.acknowledged) >= plan.commands and faults[name] >= plan.cycles
