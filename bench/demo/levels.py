@@ -96,6 +96,8 @@ def play(console: Console, directory: Path) -> list[tuple[str, float, float]]:
         fault = "isolated by a network partition" if cuts else "paused with SIGSTOP"
         console.print(Text("Part 2: three clusters, one per protection level.", "bold"))
         console.print(f"In each, the singleton's host is {fault} for {FAULT_S:g} s.")
+        timings = f"Timings: {' '.join(SHORT)}; with downing, {' '.join(FAST_DOWNING)}."
+        console.print(Text(timings, "dim"))
         for level in levels:
             level.cluster.settle()
         _poll(levels, 1.0)

@@ -129,6 +129,7 @@ async def play(members: Members, console: Console, live: Live) -> bool:
         carts = system.cluster.sharding.start_proxy(type_name="cart", shard_count=SHARD_COUNT)
         stage = Stage(members, system, console, live)
         stage.say(f"Three members host {CARTS} shopping carts. Each block is a shard.")
+        stage.say(stalls.NOTE, "dim")
         await system.cluster.up(4)
         client = Client(carts)
         stage.shards_used = len({carts[f"cart-{number}"].shard_id for number in range(CARTS)})

@@ -10,7 +10,7 @@ import tempfile
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from bench.harness import flags
+from bench.harness import flags, stalls
 from bench.overload.run import Outcome, Plan
 from bench.overload.run import run as run_plan
 from bench.reporting import report
@@ -48,9 +48,12 @@ def run(arguments: argparse.Namespace) -> int:
         rows = _rows(run_plan(plan, Path(directory)))
     title = f"Twice the capacity for {plan.for_s:g} s"
     report.draw(title, rows, with_p95=False)
+    notes = [stalls.NOTE] if plan.tolerates_stalls else []
+    for note in notes:
+        print(note)
     if arguments.results is not None:
         command = f"python -m bench overload --for-s {plan.for_s:g}" + " --quick" * arguments.quick
-        PAGE.write(arguments.results, title, command, rows)
+        PAGE.write(arguments.results, title, command, rows, notes)
     return report.publish(arguments.json, "overload", asdict(plan), rows)
 
 

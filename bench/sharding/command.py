@@ -98,8 +98,13 @@ def run(arguments: argparse.Namespace) -> int:
     settings = {
         "parts": wanted, "nodes": arguments.nodes, "entities": entities, "asks_per_s": per_s,
         "rolling_hosts": extent.rolling_hosts, "quick": arguments.quick,
+        "timings": list(extent.timings),
     }  # fmt: skip
     report.draw("bench sharding", rows)
+    timed = [part for part in wanted if part in ("rolling", "lease") and extent.timings]
+    notes = [f"{stalls.NOTE} This applies to: {', '.join(timed)}."] if timed else []
+    for note in notes:
+        print(note)
     if arguments.out is not None:
         report.publish(arguments.out / "sharding.json", "sharding", settings, rows)
         more = f" --rounds {arguments.rounds}" if arguments.rounds else ""
@@ -114,7 +119,7 @@ def run(arguments: argparse.Namespace) -> int:
             for name, values in sorted(samples.values.items())
             if name not in samples.expected
         ]
-        PAGE.write(arguments.out, cell, command, rows, absolute)
+        PAGE.write(arguments.out, cell, command, rows, [*notes, *absolute])
     return report.publish(arguments.json, "sharding", settings, rows)
 
 

@@ -83,6 +83,7 @@ def test_sharding_demo_loses_no_ask_on_graceful_moves(tmp_path: Path) -> None:
     assert demo.wait(timeout=280) == 0, log.read_text()
     text = log.read_text()
     assert len(re.findall(r"^\d+ asks, none failed; the slowest took \d+ ms\.$", text, re.M)) >= 2
+    assert "--contact-s=8" in text
     assert "\x1b" not in text
     assert left_over(files) == []
     assert list(files.iterdir()) == []
