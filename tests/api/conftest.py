@@ -1,5 +1,5 @@
 """Members in the test's own process survive a stall of that process."""
 
-from tests.support.patience import patient_defaults
+from tests.support.patience import patient_members
 
-__all__ = ["patient_defaults"]
+__all__ = ["patient_members"]

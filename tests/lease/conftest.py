@@ -6,7 +6,7 @@ import contextlib
 
 import pytest
 
-from tests.support.patience import lengthen_request_timeouts
+from tests.support.patience import open_urls_patiently
 from tests.support.servers.apiserver import ApiServer
 from tests.support.servers.fake_apiserver import FakeApiServer
 
@@ -15,7 +15,7 @@ pytest.register_assert_rewrite("tests.lease.http_stores")
 
 @pytest.fixture(autouse=True)
 def _patient_stores(monkeypatch):
-    lengthen_request_timeouts(monkeypatch)
+    open_urls_patiently(monkeypatch)
 
 
 @pytest.fixture(scope="session")

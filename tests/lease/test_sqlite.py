@@ -43,7 +43,7 @@ def wish(
 
 @pytest_asyncio.fixture
 async def store(tmp_path: Path) -> AsyncIterator[SqliteStore]:
-    made = SqliteStore(tmp_path / "leases.db")
+    made = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     yield made
     await made.close()
 
@@ -118,7 +118,7 @@ async def test_paused_holder_does_not_act_when_it_resumes(tmp_path: Path) -> Non
         state = await asyncio.to_thread(os.waitid, os.P_PID, holder.pid, flags)
         assert state.si_code == os.CLD_STOPPED
         stopped_at = boot_time_s()
-        store = SqliteStore(file)
+        store = SqliteStore(file, request_timeout_s=PATIENCE_S)
         record = await store.read(NAME)
         assert record is not None
         give_up_at = time.monotonic() + 20.0
@@ -169,7 +169,7 @@ async def test_deleted_file_resets_no_token_and_is_not_written_to(store: SqliteS
         await store.write(wish("2", token=first.token), if_version=first.version)
     second = await store.write(wish("3"), if_version=None)
     assert (second.token or 0) > (first.token or 0)
-    other = SqliteStore(store.path)
+    other = SqliteStore(store.path, request_timeout_s=PATIENCE_S)
     assert await other.read(NAME) == second
     await other.close()
 
@@ -178,7 +178,7 @@ async def test_tokens_survive_a_restart_of_all_processes(store: SqliteStore) -> 
     """I-18."""
     first = await store.write(wish("1"), if_version=None)
     await store.close()
-    again = SqliteStore(store.path)
+    again = SqliteStore(store.path, request_timeout_s=PATIENCE_S)
     found = await again.read(NAME)
     assert found == first
     second = await again.write(wish("2"), if_version=first.version)
@@ -225,7 +225,7 @@ async def test_closed_store_is_unavailable(store: SqliteStore) -> None:
 
 
 async def test_non_database_file_is_unavailable(tmp_path: Path) -> None:
-    store = SqliteStore(tmp_path / "x.db")
+    store = SqliteStore(tmp_path / "x.db", request_timeout_s=PATIENCE_S)
     (tmp_path / "x.db").write_bytes(b"no database" * 1000)
     with pytest.raises(LeaseUnavailableError, match="not a database"):
         await store.read(NAME)
@@ -236,7 +236,7 @@ async def test_newer_format_is_refused(store: SqliteStore) -> None:
     await store.write(wish("1"), if_version=None)
     with by_hand(store) as connection:
         connection.execute("UPDATE tenure_lease_sequence SET format = 2")
-    other = SqliteStore(store.path)
+    other = SqliteStore(store.path, request_timeout_s=PATIENCE_S)
     with pytest.raises(LeaseUnavailableError, match="has format 2"):
         await other.read(NAME)
     await other.close()
@@ -302,7 +302,7 @@ async def test_concurrent_file_creation_is_waited_for(tmp_path: Path) -> None:
     maker = sqlite3.connect(file, isolation_level=None)
     maker.execute("CREATE TABLE anything (x)")
     maker.execute("BEGIN EXCLUSIVE")
-    store = SqliteStore(file)
+    store = SqliteStore(file, request_timeout_s=PATIENCE_S)
     reading = asyncio.create_task(store.read(NAME))
     done, _ = await asyncio.wait([reading], timeout=0.1)
     assert not done
@@ -367,16 +367,16 @@ def test_unusable_path_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
 
 @pytest.mark.parametrize("journal", ["wal", "delete"])
 async def test_locked_empty_or_missing_file_is_accepted(journal: str, tmp_path: Path) -> None:
-    await SqliteStore(tmp_path / "missing.db").close()
+    await SqliteStore(tmp_path / "missing.db", request_timeout_s=PATIENCE_S).close()
     assert not (tmp_path / "missing.db").exists()
     (tmp_path / "empty.db").touch()
-    await SqliteStore(tmp_path / "empty.db").close()
+    await SqliteStore(tmp_path / "empty.db", request_timeout_s=PATIENCE_S).close()
     file = tmp_path / "locked.db"
     with contextlib.closing(sqlite3.connect(file, isolation_level=None)) as lock:
         lock.execute(f"PRAGMA journal_mode = {journal}")
         lock.execute("CREATE TABLE somebodys (x)")
         lock.execute("BEGIN EXCLUSIVE")
-        store = SqliteStore(file)
+        store = SqliteStore(file, request_timeout_s=PATIENCE_S)
         lock.execute("ROLLBACK")
     assert await store.read(NAME) is None
     await store.close()
@@ -676,7 +676,7 @@ async def test_watches_share_one_poller(store: SqliteStore, statements: list[str
     statements.clear()
     await until(lambda: sum(map(is_poll, statements)) >= 5)
     assert not any(map(is_read, statements))
-    other = SqliteStore(store.path)
+    other = SqliteStore(store.path, request_timeout_s=PATIENCE_S)
     for target in (store, other):
         statements.clear()
         record, watch = records.pop(), watches.pop()

@@ -18,6 +18,7 @@ from lease import LeaseRecord, LeaseUnavailableError, SqliteStore, WriteConflict
 from node.entity_stores.sqlite import SqliteEntityStore
 from tests.lease.test_sqlite import listen_to, thread_busy
 from tests.style.sources import ROOT
+from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs OFD locks")
 
@@ -43,7 +44,7 @@ connection.close()
 
 @pytest_asyncio.fixture
 async def store(tmp_path):
-    made = SqliteStore(tmp_path / "leases.db")
+    made = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     yield made
     await made.close()
 
@@ -102,7 +103,7 @@ async def test_copying_the_files_during_a_transaction_admits_no_second_writer(st
 @pytest.mark.parametrize("suffixes", [("-wal",), ("-shm",), ("-wal", "-shm")], ids="".join)
 async def test_deleting_the_log_loses_no_record(store, suffixes):
     """The store is idle meanwhile, and so is a second one in the same process."""
-    idle = SqliteStore(store.path)
+    idle = SqliteStore(store.path, request_timeout_s=PATIENCE_S)
     record = await store.write(WISH, if_version=None)
     assert await idle.read("job") == record
     remove(store.path, suffixes)
@@ -160,7 +161,10 @@ async def test_a_replaced_database_does_not_inherit_the_old_log(store, tmp_path,
 
 async def test_remembered_entities_survive_a_copy_and_a_deleted_log(tmp_path):
     path = tmp_path / "entities.db"
-    one, other = SqliteEntityStore(path), SqliteEntityStore(path)
+    one, other = (
+        SqliteEntityStore(path, request_timeout_s=PATIENCE_S),
+        SqliteEntityStore(path, request_timeout_s=PATIENCE_S),
+    )
     await one.update("cart", 1, add=["a"])
     open_and_close(path)
     in_another_process(READ_WITH_A_STORE, path)
@@ -174,7 +178,7 @@ async def test_remembered_entities_survive_a_copy_and_a_deleted_log(tmp_path):
 
 
 async def test_closing_the_last_store_leaves_one_file_and_no_descriptor(tmp_path):
-    stores = [SqliteStore(tmp_path / "leases.db") for _ in range(3)]
+    stores = [SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S) for _ in range(3)]
     await asyncio.gather(*(store.read("job") for store in stores))
     for store in stores:
         await store.close()

@@ -14,6 +14,7 @@ from lease import LeaseStore, MemoryStore, SqliteStore, from_url
 from lease.conformance import LeaseStoreContract
 from lease.host_clock import boot_time_s
 from tests.lease.races import small_or_whole
+from tests.support.waiting import PATIENCE_S
 
 
 class _MemoryContract(LeaseStoreContract):
@@ -49,7 +50,7 @@ class TestSqliteStore(LeaseStoreContract):
         await super().test_processes_that_race_have_one_winner_each_round()
 
     async def make_store(self) -> LeaseStore:
-        return SqliteStore(self.file)
+        return SqliteStore(self.file, request_timeout_s=PATIENCE_S)
 
     @property
     def file(self) -> Path:

@@ -1,9 +1,13 @@
-"""Lengthen the default timeouts of links and stores, which a stall of a busy machine can exceed.
+"""Timeouts of links and stores that a stall of a busy machine does not exceed.
 
-A test that waits for one of these timeouts passes its own value.
+A test that builds a transport or a store passes these itself. Members, clients and URLs have no
+setting for them, so the helpers below make their factories pass them. No default is changed.
 """
 
 from __future__ import annotations
+
+from dataclasses import replace
+from functools import cache, partial
 
 import pytest
 
@@ -12,27 +16,56 @@ from lease.kubernetes import KubernetesStore
 from lease.sqlite import SqliteStore
 from node.entity_stores.etcd import EtcdEntityStore
 from node.entity_stores.sqlite import SqliteEntityStore
-from node.transport.zeromq.limits import LinkTiming
+from node.transport.zeromq.client_socket import ClientSockets
+from node.transport.zeromq.limits import LinkTiming, TransportLimits
+from node.transport.zeromq.transport import ZmqTransport
 from tests.support.waiting import PATIENCE_S
 
 NEVER_S = 10 * PATIENCE_S
 """Outlasts every wait, so that no wait can succeed because of this timeout."""
 
-_LINK_TIMEOUTS = ("establish_s", "connect_s", "handshake_s", "heartbeat_timeout_s", "unacked_s")
-_STORES = (SqliteStore, EtcdStore, KubernetesStore, SqliteEntityStore, EtcdEntityStore)
+_DIALS = dict.fromkeys(("establish_s", "connect_s", "handshake_s", "unacked_s"), NEVER_S)
+PATIENT_TIMING = LinkTiming(**_DIALS, heartbeat_timeout_s=NEVER_S)
+PATIENT_LIMITS = TransportLimits(timing=PATIENT_TIMING)
+
+# Where the functions that open a URL look for each class.
+_STORES = {
+    "lease.urls": SqliteStore,
+    "lease.etcd": EtcdStore,
+    "lease.kubernetes": KubernetesStore,
+    "node.entity_stores.sqlite": SqliteEntityStore,
+    "node.entity_stores.etcd": EtcdEntityStore,
+}
 
 
-def lengthen_request_timeouts(patch):
+def open_urls_patiently(patch):
     """Leases still limit their requests by their ttl."""
-    for store in _STORES:
-        patch.setitem(store.__init__.__kwdefaults__, "request_timeout_s", PATIENCE_S)
+    for module, store in _STORES.items():
+        patch.setattr(f"{module}.{store.__name__}", _patient(store))
+
+
+@cache
+def _patient(store):
+    class Patient(store):
+        def __init__(self, *arguments, **options):
+            super().__init__(*arguments, request_timeout_s=PATIENCE_S, **options)
+
+    return Patient
+
+
+def _member_transport(*arguments, limits, **options):
+    """The heartbeats follow the member's settings."""
+    limits = limits or PATIENT_LIMITS
+    limits = replace(limits, timing=replace(limits.timing, **_DIALS))
+    return ZmqTransport(*arguments, limits=limits, **options)
 
 
 @pytest.fixture(autouse=True)
-def patient_defaults():
-    """Change the constructors' defaults, because a member has no settings for these timeouts."""
+def patient_members():
+    """Members and clients in the test's own process keep their links through its stalls."""
     with pytest.MonkeyPatch.context() as patch:
-        for name in _LINK_TIMEOUTS:
-            patch.setitem(LinkTiming.__init__.__kwdefaults__, name, NEVER_S)
-        lengthen_request_timeouts(patch)
+        patch.setattr("node.environment.real.ZmqTransport", _member_transport)
+        sockets = partial(ClientSockets, timing=PATIENT_TIMING)
+        patch.setattr("node.environment.real.ClientSockets", sockets)
+        open_urls_patiently(patch)
         yield

@@ -22,7 +22,7 @@ _READABLE = int(zmq.POLLIN)
 class ClientSockets:
     """The ZeroMQ context of one client."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, timing: LinkTiming | None = None) -> None:
         options: dict[int, int | bytes] = {
             zmq.LINGER: 0,
             zmq.RECONNECT_IVL: -1,
@@ -31,7 +31,7 @@ class ClientSockets:
         }
         self.loop = loop
         self._context: zmq.Context[zmq.Socket[bytes]] = zmq.Context()
-        self.dialer = Dialer(self._context, loop, LinkTiming(), options)
+        self.dialer = Dialer(self._context, loop, timing or LinkTiming(), options)
 
     def socket(
         self, receive: Callable[[bytes], None], ended: Callable[[str, bool], None]

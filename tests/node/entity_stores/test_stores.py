@@ -39,7 +39,7 @@ from node.errors import (
 )
 from node.settings.model import Settings
 from tests.conftest import HowMany
-from tests.support.patience import lengthen_request_timeouts
+from tests.support.patience import open_urls_patiently
 from tests.support.waiting import PATIENCE_S
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -216,7 +216,7 @@ class TestSqliteEntityStore(EntityStoreContract):
     module = remembered_sqlite
 
     def new_store(self) -> EntityStore:
-        return SqliteEntityStore(self.folder / "entities.db")
+        return SqliteEntityStore(self.folder / "entities.db", request_timeout_s=PATIENCE_S)
 
 
 @pytest.fixture(scope="module")
@@ -232,7 +232,7 @@ class TestEtcdEntityStore(EntityStoreContract):
 
     @pytest.fixture(autouse=True)
     def _server(self, etcd: EtcdCluster, monkeypatch: pytest.MonkeyPatch) -> None:
-        lengthen_request_timeouts(monkeypatch)
+        open_urls_patiently(monkeypatch)
         self.cluster = etcd
 
     def new_store(self) -> EtcdEntityStore:
@@ -349,7 +349,7 @@ def test_a_killed_process_leaves_whole_updates(turns: int, tmp_path: Path) -> No
         confirmed = [turns, *(int(line) for line in writer.stdout)][-1]
 
     async def load() -> frozenset[str]:
-        store = SqliteEntityStore(file)
+        store = SqliteEntityStore(file, request_timeout_s=PATIENCE_S)
         try:
             return await store.load("t", 0)
         finally:
@@ -364,7 +364,7 @@ def test_a_killed_process_leaves_whole_updates(turns: int, tmp_path: Path) -> No
 async def test_a_failure_in_the_middle_of_an_update_undoes_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    store = SqliteEntityStore(tmp_path / "entities.db")
+    store = SqliteEntityStore(tmp_path / "entities.db", request_timeout_s=PATIENCE_S)
     await store.update(KIND, SHARD, add=["a"])
     monkeypatch.setattr(remembered_sqlite, "_DELETE", "DELETE FROM no_such_table")
     with pytest.raises(EntityStoreUnavailableError, match="no_such_table"):
@@ -402,12 +402,12 @@ def delete(file: Path) -> None:
 
 async def test_replaced_file_is_reopened(tmp_path: Path) -> None:
     file = tmp_path / "entities.db"
-    store = SqliteEntityStore(file)
+    store = SqliteEntityStore(file, request_timeout_s=PATIENCE_S)
     await store.update(KIND, SHARD, add=["a"])
     delete(file)
     assert await store.load(KIND, SHARD) == frozenset()
     await store.update(KIND, SHARD, add=["b"])
-    other = SqliteEntityStore(file)
+    other = SqliteEntityStore(file, request_timeout_s=PATIENCE_S)
     assert await other.load(KIND, SHARD) == {"b"}
     assert (await store.losses(), await other.losses()) == (1, 0)
     await other.close()
@@ -417,7 +417,7 @@ async def test_replaced_file_is_reopened(tmp_path: Path) -> None:
 async def test_each_store_counts_a_lost_file_once(tmp_path: Path) -> None:
     """The file is deleted, renamed, emptied or replaced, and this is detected without a request."""
     file, older = tmp_path / "entities.db", tmp_path / "older.db"
-    stores = [SqliteEntityStore(file) for _ in range(3)]
+    stores = [SqliteEntityStore(file, request_timeout_s=PATIENCE_S) for _ in range(3)]
 
     async def losses() -> list[int]:
         return [await store.losses() for store in stores]
@@ -454,7 +454,7 @@ async def test_each_store_counts_a_lost_file_once(tmp_path: Path) -> None:
 
 async def test_invalid_id_or_format_is_reported(tmp_path: Path) -> None:
     file = tmp_path / "entities.db"
-    store = SqliteEntityStore(file)
+    store = SqliteEntityStore(file, request_timeout_s=PATIENCE_S)
     await store.update(KIND, SHARD, add=["a"])
     with contextlib.closing(sqlite3.connect(file)) as hand, hand:
         hand.execute("INSERT INTO tenure_entities SELECT type, shard, x'ff' FROM tenure_entities")
@@ -463,11 +463,11 @@ async def test_invalid_id_or_format_is_reported(tmp_path: Path) -> None:
     await store.close()
     with contextlib.closing(sqlite3.connect(file)) as hand, hand:
         hand.execute("UPDATE tenure_entities_format SET format = 2")
-    store = SqliteEntityStore(file)
+    store = SqliteEntityStore(file, request_timeout_s=PATIENCE_S)
     with pytest.raises(EntityStoreUnavailableError, match="has format 2"):
         await store.update(KIND, SHARD, add=["b"])
     await store.close()
-    store = SqliteEntityStore(tmp_path / "x.db")
+    store = SqliteEntityStore(tmp_path / "x.db", request_timeout_s=PATIENCE_S)
     (tmp_path / "x.db").write_bytes(b"no database" * 1000)
     with pytest.raises(EntityStoreUnavailableError, match="not a database"):
         await store.load(KIND, SHARD)
@@ -480,7 +480,7 @@ async def test_externally_deleted_rows_free_capacity(
     """The stored count is corrected."""
     monkeypatch.setattr(remembered_sqlite, "IDS_MAX", 3)
     file = tmp_path / "entities.db"
-    store = SqliteEntityStore(file)
+    store = SqliteEntityStore(file, request_timeout_s=PATIENCE_S)
     await store.update(KIND, SHARD, add=list("abc"))
     with pytest.raises(EntityStoreFullError):
         await store.update(KIND, SHARD, add=["d"])
@@ -497,7 +497,10 @@ async def test_file_can_be_shared_with_leases(tmp_path: Path) -> None:
     from lease import LeaseRecord, SqliteStore
 
     file = tmp_path / "tenure.db"
-    leases, entities = SqliteStore(file), SqliteEntityStore(file)
+    leases, entities = (
+        SqliteStore(file, request_timeout_s=PATIENCE_S),
+        SqliteEntityStore(file, request_timeout_s=PATIENCE_S),
+    )
     wish = LeaseRecord(name="x", holder="o#1", token=None, ttl_s=15.0, write_id="w")
     stored = await leases.write(wish, if_version=None)
     await entities.update(KIND, SHARD, add=["a"])

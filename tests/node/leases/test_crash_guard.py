@@ -18,7 +18,7 @@ from node.cli.supervisor import flags_of
 from node.errors import SettingsError
 from node.leases.crash_guard import Guard, Report, Reported, parse
 from node.settings.model import Settings
-from tests.support.waiting import until
+from tests.support.waiting import PATIENCE_S, until
 
 TTL_S = 60.0
 
@@ -34,7 +34,7 @@ async def until_looked(guard: Guard, times: int) -> None:
 async def test_dead_holders_record_is_freed_and_the_next_token_is_greater(
     tmp_path: Path,
 ) -> None:
-    store = SqliteStore(tmp_path / "leases.db")
+    store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     dead = Lease(store, LeaseSettings(name="x", owner="dead", ttl_s=60.0))
     assert await dead.acquire()
     token, told = dead.token, Reported(f"sqlite://{tmp_path}/leases.db", "x", dead.holder, 60.0)
@@ -57,7 +57,7 @@ async def test_dead_holders_record_is_freed_and_the_next_token_is_greater(
 
 
 async def test_late_write_of_a_dead_holder_is_freed_too(tmp_path: Path) -> None:
-    store = SqliteStore(tmp_path / "leases.db")
+    store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     dead = lease_of(store)
     told = Reported(f"sqlite://{tmp_path}/leases.db", "x", dead.holder, TTL_S)
     guard = Guard()
@@ -76,7 +76,7 @@ async def test_late_write_of_a_dead_holder_is_freed_too(tmp_path: Path) -> None:
 
 async def test_records_of_others_are_never_touched(tmp_path: Path) -> None:
     """A restarted member with the same owner is another holder."""
-    store = SqliteStore(tmp_path / "leases.db")
+    store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     dead, again = lease_of(store), lease_of(store)
     assert await again.acquire()
     before = await store.read("x")
@@ -103,7 +103,7 @@ async def test_guard_survives_an_unavailable_store(
 
 def test_reports_are_parsed_line_by_line(tmp_path: Path) -> None:
     reads, writes = os.pipe()
-    store = SqliteStore(tmp_path / "leases.db")
+    store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     lease = lease_of(store)
     Report(writes).add("sqlite:x", lease)
     os.close(writes)

@@ -9,6 +9,7 @@ import pytest
 from gossip.membership import NodeId
 from lease import SqliteStore
 from node.leases.downed_list import ENTRIES_MAX, update_downed_list
+from tests.support.waiting import PATIENCE_S
 
 
 def member(uid):
@@ -17,7 +18,7 @@ def member(uid):
 
 @pytest.fixture
 async def store(tmp_path):
-    store = SqliteStore(tmp_path / "leases.db")
+    store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     yield store
     await store.close()
 

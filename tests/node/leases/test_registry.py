@@ -75,7 +75,7 @@ async def test_lease_is_listed_and_released_at_shutdown(tmp_path: Path, monkeypa
         assert system.counters()["lease: grants"] == 1
     assert not lease.check_alive()
     assert not lost
-    store = SqliteStore(tmp_path / "leases.db")
+    store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     record = await store.read("jobs")
     assert record is not None
     assert record.free
@@ -83,7 +83,7 @@ async def test_lease_is_listed_and_released_at_shutdown(tmp_path: Path, monkeypa
 
 
 async def test_user_supplied_store_is_not_closed(tmp_path: Path) -> None:
-    store: LeaseStore = SqliteStore(tmp_path / "mine.db")
+    store: LeaseStore = SqliteStore(tmp_path / "mine.db", request_timeout_s=PATIENCE_S)
     async with ActorSystem() as system:
         assert await system.lease("jobs", store=store).acquire()
     assert await store.read("jobs") is not None

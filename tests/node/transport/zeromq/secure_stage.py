@@ -27,6 +27,7 @@ from node.transport.keys import (
 )
 from node.transport.zeromq.transport import TransportLimits, ZmqTransport
 from tests.node.transport.zeromq.stage import HOST, WAIT_S, RecordingInbox
+from tests.support.patience import PATIENT_LIMITS
 from tests.support.waiting import until
 
 POLL_S = 0.01
@@ -151,7 +152,7 @@ class KeyedStage:
         port: int,
         uid: int,
         *,
-        limits: TransportLimits | None = None,
+        limits: TransportLimits = PATIENT_LIMITS,
         inbox: RecordingInbox | None = None,
     ) -> Keyed:
         """A bound and opened transport; without keys when there is no directory."""

@@ -26,7 +26,7 @@ from node.transport.interface import Inbox, Lane, LinkMemory
 from node.transport.zeromq.links import LinkTiming
 from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 from tests.conftest import LOOPS
-from tests.support.patience import NEVER_S
+from tests.support.patience import NEVER_S, PATIENT_LIMITS
 from tests.support.waiting import PATIENCE_S
 
 HOST = "127.0.0.1"
@@ -189,7 +189,7 @@ class Stage:
         data_port: int = 0,
         versions: tuple[int, int] = (1, 2),
         frame_bytes_max: int = FRAME_BYTES_MAX,
-        limits: TransportLimits | None = None,
+        limits: TransportLimits = PATIENT_LIMITS,
         inbox: Inbox | None = None,
     ) -> Node:
         """A bound and opened transport."""
@@ -274,6 +274,8 @@ def limits(
         drain_bytes_max=drain_bytes_max,
         timing=LinkTiming(
             establish_s=establish_s,
+            connect_s=NEVER_S,
+            unacked_s=NEVER_S,
             handshake_s=handshake_s,
             redial_min_s=redial_min_s,
             redial_max_s=redial_max_s,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from contextlib import asynccontextmanager
+from dataclasses import replace
 
 import pytest
 
@@ -17,7 +18,6 @@ from node.transport.interface import Lane
 from node.transport.keys import KeyDirectory
 from node.transport.shared_keys import SharedKeys
 from node.transport.zeromq import security
-from node.transport.zeromq.limits import LinkTiming
 from node.transport.zeromq.transport import ZmqTransport
 from tests.node.transport.zeromq.secure_stage import (
     NEW,
@@ -29,6 +29,7 @@ from tests.node.transport.zeromq.secure_stage import (
     trust,
 )
 from tests.node.transport.zeromq.stage import HOST, RecordingInbox, on_both_loops, send_data
+from tests.support.patience import PATIENT_LIMITS, PATIENT_TIMING
 from tests.support.waiting import PATIENCE_S, until
 
 
@@ -50,6 +51,7 @@ class Peer:
             loop=asyncio.get_running_loop(),
             cluster_key=self.key,
             keys=directory and KeyDirectory(directory),
+            limits=PATIENT_LIMITS,
         )
         self.id = NodeId(HOST, port, uid)
 
@@ -215,7 +217,7 @@ async def test_a_restart_at_the_same_ports_is_not_a_refusal(tmp_path):
         await b.transport.close()
         await until(lambda: (b.id, Lane.DATA) in a.inbox.lost)
         successor = await start(OLD, port=port, data_port=data_port)
-        a.transport._data._timing = LinkTiming(establish_s=2.0)
+        a.transport._data._timing = replace(PATIENT_TIMING, establish_s=2.0)
         send_data(a.transport, b.id, b"for the old process")
         await until(lambda: a.inbox.dropped)
         assert not a.transport.dial_faults()

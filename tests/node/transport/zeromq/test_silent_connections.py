@@ -7,6 +7,7 @@ import re
 import resource
 import socket
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from types import TracebackType
@@ -18,7 +19,6 @@ from bench.harness.processes import Member, Members
 from node.transport.cluster_key import generate_file
 from node.transport.interface import Lane
 from node.transport.zeromq.half_open import STRANGERS_MAX
-from node.transport.zeromq.links import LinkTiming
 from node.transport.zeromq.tcp_connections import bytes_received, hang_up, identify
 from node.transport.zeromq.transport import TransportLimits
 from tests.conftest import loop_name
@@ -29,6 +29,7 @@ from tests.node.transport.zeromq.secure_stage import (
     trust_each_other,
 )
 from tests.node.transport.zeromq.stage import HOST, on_both_loops
+from tests.support.patience import PATIENT_TIMING
 from tests.support.waiting import until
 
 SILENT_COUNT = 2_000
@@ -118,7 +119,9 @@ def many_descriptors() -> Iterator[None]:
 async def test_half_open_connections_are_limited(tmp_path: Path, keyed: bool) -> None:
     """The oldest silent ones are closed immediately, and a real peer still connects."""
     at_most = 32
-    bounds = TransportLimits(half_open_max=at_most, timing=LinkTiming(handshake_s=30.0))
+    bounds = TransportLimits(
+        half_open_max=at_most, timing=replace(PATIENT_TIMING, handshake_s=30.0)
+    )
     async with KeyedStage(tmp_path) as stage:
         (first, second), (port, other) = stage.directories("a", "b")
         a = await stage.node(first if keyed else None, port, 11, limits=bounds)
@@ -136,7 +139,7 @@ async def test_half_open_connections_are_limited(tmp_path: Path, keyed: bool) ->
 
 @on_both_loops
 async def test_long_handshakes_are_closed_but_not_a_peer_that_sends_at_once(tmp_path: Path) -> None:
-    bounds = TransportLimits(timing=LinkTiming(handshake_s=600.0))
+    bounds = TransportLimits(timing=replace(PATIENT_TIMING, handshake_s=600.0))
     async with KeyedStage(tmp_path) as stage:
         (first, second), (port, other) = stage.directories("a", "b")
         a = await stage.node(first, port, 11, limits=bounds)
@@ -159,7 +162,9 @@ async def test_long_handshakes_are_closed_but_not_a_peer_that_sends_at_once(tmp_
 @pytest.mark.parametrize("at_most", [32, 512])
 @on_both_loops
 async def test_handshakes_that_stall_late_are_limited_too(tmp_path: Path, at_most: int) -> None:
-    bounds = TransportLimits(half_open_max=at_most, timing=LinkTiming(handshake_s=600.0))
+    bounds = TransportLimits(
+        half_open_max=at_most, timing=replace(PATIENT_TIMING, handshake_s=600.0)
+    )
     async with KeyedStage(tmp_path) as stage:
         (first, second), (port, other) = stage.directories("a", "b")
         a = await stage.node(first, port, 11, limits=bounds)
@@ -175,7 +180,7 @@ async def test_handshake_timeout_closes_silent_connections(tmp_path: Path) -> No
     async with KeyedStage(tmp_path) as stage:
         (first,), (port,) = stage.directories("a")
         a = await stage.node(
-            first, port, 11, limits=TransportLimits(timing=LinkTiming(handshake_s=0.3))
+            first, port, 11, limits=TransportLimits(timing=replace(PATIENT_TIMING, handshake_s=0.3))
         )
         with Silence([port], 20) as silence:
             greeted = socket.create_connection((HOST, port))
