@@ -195,7 +195,8 @@ class Builder:
         try:
             self._hook(record, values)
         except Exception as error:  # noqa: BLE001 - user code
-            return f"its hook failed on the values that it had produced ({error!r:.200})"
+            why = f"{type(error).__name__}: {error}"
+            return f"its hook failed on the values that it had produced ({why:.200})"
         return ""
 
     def _warn(self, doubt: str) -> None:

@@ -2,9 +2,10 @@
 
 import asyncio
 import contextlib
+import time
 
 from examples.bank import actors as bank
-from node import TenureError, on
+from node import Actor, TenureError, on
 
 ODD_IDS = ("x" * 255 + "y", "evil\u202egnp.exe", "<img src=x onerror=window.attacked=1>")
 
@@ -14,6 +15,15 @@ class Account(bank.Account):
     def post(self, request):
         self.share = request.cents // self.state.cents
         super().post(request)
+
+
+class Auditor(Actor):
+    """Blocks the event loop."""
+
+    def pre_start(self):
+        until = self.context.now() + 0.15
+        while self.context.now() < until:
+            time.sleep(0.01)
 
 
 async def open_accounts(system):
@@ -30,4 +40,5 @@ def setup(system):
     bank.Account = Account
     bank.setup(system)
     if system.settings.http:
+        system.spawn(Auditor, name="auditor")
         system.opening = asyncio.create_task(open_accounts(system))

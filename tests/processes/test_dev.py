@@ -24,7 +24,7 @@ class Add(Ask[int]):
     pass
 
 class Counter(PersistentActor[int]):
-    def __init__(self, entity_id):
+    def __init__(self, name="main"):
         self.state = 0
 
     def apply(self, event):
@@ -75,6 +75,7 @@ def test_members_restart_after_a_change_and_wait_out_a_syntax_error(tmp_path, mo
         shows("3 members are up")
         for number in range(3):
             shows(f"dev-{number} | pid")
+        shows("Counter(name=")  # the warning that this parameter receives the id
         assert add() == 101
         edit(APP + "def (")
         shows("No member is running")
