@@ -1,127 +1,184 @@
-"""Find out at startup whether this code can read the event classes that a type has stored.
+"""Find out at startup whether this code can read what a type has stored.
 
-Listing the classes would need a scan of all events. Instead, the catalog has the place of one
-sample event for each version of each class, which the first member to write that version adds. A
-starting member decodes the samples. So a refusal always names a stored and intact event.
+Listing the classes would need a scan of all data. Instead, the catalog has the place of one sample
+for each version of each class, which the first member to write that version adds. A starting member
+decodes the samples. If a version allows values that this code cannot read, such as a field that it
+lacks, the member also searches for one. So a refusal always names a stored and intact value.
 """
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import hashlib
-from collections.abc import Iterable
-from typing import Any
+import logging
+from collections.abc import AsyncIterator, Collection, Iterable
+from typing import Any, Protocol
 
 from node.actors.supervision import describe
 from node.errors import MessageError
-from node.journal.errors import JournalDamagedError
-from node.journal.store import Commit, Event, Kind, Loaded, Name, Span
-from node.persistence import records
+from node.journal.store import Commit, Event, Head, Kind, Name
 from node.persistence.catalog import Catalog, Record
 from node.persistence.commits.client import JournalClient
-from node.persistence.state import retention
-from node.persistence.state.recovery import reader_for
-from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, known_form
-from node.serialization.json_form import json_form
-from node.serialization.shapes import Shape
+
+logger = logging.getLogger(__name__)
 
 SEARCH_PAGES_MAX = 100
 """Bounds the search for samples, which is needed if a type has none or one has disappeared."""
+DOUBT_PAGES_MAX = 2_000
+DOUBT_VALUES_MAX = 200_000
+"""Bound what the search for an unreadable value reads, and what it decodes."""
 
-Place = list[Any]  # the entity id in hex, and the sequence number or 0 for a retained snapshot
+Place = list[Any]  # the entity id in hex, and the source's number of the value
+Sample = tuple[Place, Event]
 
 
-class EventSamples:
-    """The samples of one sharded type or one singleton, which may have the same name."""
+class Source(Protocol):
+    """One sort of a type's stored values, such as its events or the items of one feed."""
+
+    key_prefix: str  # of its record in the catalog
+
+    def written(self, commit: Commit) -> Iterable[tuple[int, Kind]]:
+        """Return the number and kind of each value that a commit stores."""
+
+    async def load(self, head: Head, number: int) -> list[tuple[int, Event]]:
+        """Return a value, or those that stand for it now. Omit what is deleted or damaged."""
+
+    def pages(
+        self, cluster: str, type_name: str, kinds: Collection[Kind]
+    ) -> AsyncIterator[list[tuple[bytes, int, Event]]]:
+        """Yield values with their entity ids. It may omit what has none of `kinds`, if given."""
+
+    def read(self, event: Event) -> None:
+        """Raise if this code cannot read a value."""
+
+    def check_intact(self, event: Event) -> None:
+        """Raise `MessageError` if no code could read a value."""
+
+    def reads_all(self, kind: Kind) -> bool:
+        """Return whether one readable value of a kind shows that all are."""
+
+    def describe(self, name: Name, number: int, kind: Kind) -> str:
+        """Name a value for an operator."""
+
+
+class Samples:
+    """The samples of one source of a sharded type or a singleton, which may have the same name."""
 
     def __init__(
-        self, client: JournalClient, catalog: Catalog, type_name: str, *, is_sharded: bool
+        self,
+        client: JournalClient,
+        catalog: Catalog,
+        source: Source,
+        type_name: str,
+        *,
+        is_sharded: bool,
     ) -> None:
         self._client = client
         self._catalog = catalog
+        self._source = source
         self._type_name = type_name
         self._is_sharded = is_sharded
-        self._key = f"{'entities' if is_sharded else 'singleton'}/{type_name}"
+        self._key = f"{source.key_prefix}{'entities' if is_sharded else 'singleton'}/{type_name}"
         self._sampled: set[Kind] | None = None  # None before the first check
         self._found: dict[str, Place] = {}  # to add to the catalog, by digest of the kind
         self._gone: dict[str, Place] = {}  # to remove from it
+        self._refused: Place | None = None  # what a search has found, so that it is not repeated
         self._is_saving = False
 
-    async def check(self, actor: type) -> str:
-        """Describe a stored event that `actor` cannot read; empty if there is none."""
+    async def check(self) -> str:
+        """Describe a stored value that this code cannot read; empty if there is none."""
+        samples = await self._samples()
+        self._sampled = set(samples)
+        rest = await self._load(self._refused) if self._refused else []
+        if why := self._first_unreadable([*samples.values(), *rest]):
+            return why
+        doubtful = {kind for kind in samples if not self._source.reads_all(kind)}
+        return await self._search_unreadable(doubtful) if doubtful else ""
+
+    def wrote(self, entity_id: bytes, commit: Commit) -> None:
+        """Note the values of a durable commit."""
+        sampled = self._sampled
+        if sampled is not None:
+            for number, kind in self._source.written(commit):
+                if kind not in sampled:
+                    sampled.add(kind)
+                    self._found[_digest(kind)] = [entity_id.hex(), number]
+                    self._save_soon()
+
+    async def _samples(self) -> dict[Kind, Sample]:
+        """Load the samples, and replace those that have disappeared."""
         places = await self._catalog.read(self._key)
-        is_durable = actor in DURABLE_CLASSES  # each of its events replaces the one before
-        loaded = [await self._load(place, is_latest=is_durable) for place in places.values()]
-        samples = {found[1][0]: found for found in loaded if found}
+        samples = {each[1][0]: each for at in places.values() for each in await self._load(at)}
         kept = {_digest(kind) for kind in samples}
         gone = {digest: place for digest, place in places.items() if digest not in kept}
         self._found |= {
             _digest(k): at for k, (at, _) in samples.items() if _digest(k) not in places
         }
         if gone or not places:
-            for kind, (place, event) in (await self._search()).items():
-                if kind not in samples:
-                    samples[kind], self._found[_digest(kind)] = (place, event), place
+            async for page in self._pages((), SEARCH_PAGES_MAX):
+                for place, event in page or ():
+                    if event[0] not in samples:
+                        samples[event[0]] = place, event
+                        self._found[_digest(event[0])] = place
             self._gone |= gone
-            self._save_soon()
-        self._sampled = set(samples)
-        for (entity_id, seq), event in samples.values():
-            if why := _why_unreadable(actor, event):
-                if not seq:
-                    return f"a snapshot stands for the events of {self._name(entity_id)}: {why}"
-                return f"event {seq} of {self._name(entity_id)} is a {event[0].name!r}: {why}"
+        self._save_soon()
+        return samples
+
+    async def _search_unreadable(self, kinds: set[Kind]) -> str:
+        decoded = 0
+        async for page in self._pages(kinds, DOUBT_PAGES_MAX):
+            if page is None or decoded >= DOUBT_VALUES_MAX:
+                logger.warning(
+                    "too much stored data to check that this code can read all of it",
+                    extra={"record": self._key, "checked": decoded},
+                )
+                break
+            doubtful = [sample for sample in page if sample[1][0] in kinds]
+            decoded += len(doubtful)
+            for sample in doubtful:
+                # A reader still gets the events that a snapshot has released.
+                if (why := self._first_unreadable([sample])) and await self._load(sample[0]):
+                    self._refused = sample[0]
+                    return why
         return ""
 
-    def wrote(self, entity_id: bytes, commit: Commit) -> None:
-        """Note the events and the retained snapshot of a durable commit."""
-        sampled = self._sampled
-        if sampled is not None:
-            stored: Iterable[tuple[int, Event]] = enumerate(commit.events, commit.seq + 1)
-            if commit.snapshot is not None and commit.snapshot.shape == retention.RETAINED:
-                stored = [*stored, (0, retention.as_event(commit.snapshot))]
-            for seq, (kind, _) in stored:
-                if kind not in sampled:
-                    sampled.add(kind)
-                    self._found[_digest(kind)] = [entity_id.hex(), seq]
-                    self._save_soon()
+    async def _pages(
+        self, kinds: Collection[Kind], pages_max: int
+    ) -> AsyncIterator[list[Sample] | None]:
+        """Yield the source's pages, and None in place of those beyond the limit."""
+        async for page in self._source.pages(self._catalog.cluster, self._type_name, kinds):
+            if pages_max == 0:
+                yield None
+                return
+            pages_max -= 1
+            yield [
+                ([entity_id.hex(), number], event)
+                for entity_id, number, event in page
+                if bool(entity_id) == self._is_sharded
+            ]
+
+    def _first_unreadable(self, samples: list[Sample]) -> str:
+        for (entity_id, number), event in samples:
+            try:
+                self._source.read(event)
+            except Exception as error:  # noqa: BLE001 - a class may run its own code
+                with contextlib.suppress(MessageError):  # if it is damaged, no code can read it
+                    self._source.check_intact(event)
+                    what = self._source.describe(self._name(entity_id), number, event[0])
+                    return (
+                        f"{what}: {error if isinstance(error, MessageError) else describe(error)}"
+                    )
+        return ""
 
     def _name(self, entity_id: str) -> Name:
         return Name(self._catalog.cluster, self._type_name, bytes.fromhex(entity_id))
 
-    async def _load(self, place: Place, *, is_latest: bool) -> tuple[Place, Event] | None:
-        """Return a sample or its stream's latest event, or None if that is deleted or damaged."""
-        journal, (entity_id, seq) = self._catalog.journal, place
-        head = await journal.head(self._name(entity_id))
-        if head is not None and not seq:
-            (page,) = await journal.load([Span(head, 0, retention.RETAINED, False, 1)])
-            snapshot = page.snapshot if isinstance(page, Loaded) else None
-            is_retained = snapshot is not None and snapshot.shape == retention.RETAINED
-            return (place, retention.as_event(snapshot)) if snapshot and is_retained else None
-        if head is None or not head.erased < seq <= head.seq:
-            return None
-        seq = head.seq if is_latest else seq
-        (page,) = await journal.load([Span(head, seq - 1, reminders=False, limit=1)])
-        return ([entity_id, seq], page.events[0]) if isinstance(page, Loaded) else None
-
-    async def _search(self) -> dict[Kind, tuple[Place, Event]]:
-        catalog, position = self._catalog, 0
-        found: dict[Kind, tuple[Place, Event]] = {}
-        for _ in range(SEARCH_PAGES_MAX):
-            try:
-                entries, position = await catalog.journal.read_remaining(
-                    catalog.cluster, self._type_name, position
-                )
-            except JournalDamagedError as error:
-                if error.position is None:
-                    break
-                position = error.position
-                continue
-            if not entries:
-                break
-            for _, entity_id, seq, kind, data in entries:
-                if kind not in found and bool(entity_id) == self._is_sharded:
-                    found[kind] = [entity_id.hex(), seq], (kind, data)
-        return found
+    async def _load(self, place: Place) -> list[Sample]:
+        entity_id, number = place
+        head = await self._catalog.journal.head(self._name(entity_id))
+        found = [] if head is None else await self._source.load(head, number)
+        return [([entity_id, number], event) for number, event in found]
 
     def _save_soon(self) -> None:
         if not self._is_saving and (self._found or self._gone):
@@ -143,19 +200,3 @@ def _merged(found: Record, gone: Record, stored: Record) -> Record:
 
 def _digest(kind: Kind) -> str:
     return hashlib.sha256(kind.name.encode() + b"\0" + kind.shape).hexdigest()[:16]
-
-
-def _why_unreadable(actor: type, event: Event) -> str:
-    kind, data = event
-    try:
-        packed = records.unpack(data)
-        json_form(Shape(kind.shape), packed)
-    except MessageError:
-        return ""  # it is damaged, so no other code can read it either
-    if kind.name == CHANGED and actor in DURABLE_CLASSES and known_form(actor) is None:
-        return ""  # only an instance knows the type of its state
-    try:
-        reader_for(actor, kind)(packed)
-    except Exception as error:  # noqa: BLE001 - a class may run its own code
-        return str(error) if isinstance(error, MessageError) else describe(error)
-    return ""

@@ -27,9 +27,10 @@ from node.persistence.catalog import Catalog
 from node.persistence.commits.cleaning import clean_up
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.empty_streams import EmptyStreams
-from node.persistence.event_samples import EventSamples
+from node.persistence.event_samples import Samples, Source
 from node.persistence.executor import PersistentExecutor
 from node.persistence.losses import Losses
+from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.work.jobs import longest_drain_s
 from node.persistence.work.pending import PendingWork
@@ -69,10 +70,18 @@ class _HostedType:
 
 
 class Persistence:
-    """Owns the connection to `journal`. `membership` is None in a local system."""
+    """Owns the connection to `journal`. `membership` is None in a local system.
+
+    `stored_items` returns what an actor class stores besides its events.
+    """
 
     def __init__(
-        self, runtime: Runtime, journal: Journal, settings: Settings, membership: Membership | None
+        self,
+        runtime: Runtime,
+        journal: Journal,
+        settings: Settings,
+        membership: Membership | None,
+        stored_items: Callable[[Journal, type], list[Source]],
     ) -> None:
         cluster = settings.cluster_name
         if len(cluster.encode()) > NAME_BYTES_MAX:
@@ -101,7 +110,8 @@ class Persistence:
         self._settings = settings
         self._catalog = Catalog(journal, cluster, runtime.rng)
         self._types: dict[str, _HostedType] = {}
-        self._samples: dict[tuple[str, bool], EventSamples] = {}  # by name and is_sharded
+        self._samples: dict[tuple[str, bool], list[Samples]] = {}  # by name and is_sharded
+        self._stored_items = stored_items
         self._actors: dict[str, type] = {}  # by type name, for reading stored states
         self._agreed = asyncio.Event()
         self.refusal = ""  # why the journal does not admit this deployment
@@ -312,18 +322,22 @@ class Persistence:
     async def _check_events(self, key: str, offered: _HostedType) -> None:
         """Check a type's stored events until they can be read, as they can after an erase."""
         name, is_sharded = offered.name, key != offered.name
-        samples = EventSamples(self.client, self._catalog, name, is_sharded=is_sharded)
-        self._samples[name, is_sharded] = samples
+        journal, actor = self.client.journal, offered.actor
+        samples = self._samples[name, is_sharded] = [
+            Samples(self.client, self._catalog, source, name, is_sharded=is_sharded)
+            for source in (StoredEvents(journal, actor), *self._stored_items(journal, actor))
+        ]
         while self._types.get(key) is offered and offered.unreadable != "":
-            why = await self.client.insist(f"check {key}", lambda: samples.check(offered.actor))
+            found = [await self.client.insist(f"check {key}", each.check) for each in samples]
+            why = next(filter(None, found), "")
             if why and self._settings.allow_unreadable_events:
                 text = "hosting a type although some of its stored events cannot be read"
                 logger.warning(text, extra={"type": name, "why": why})
                 why = ""
             unreadable = why and (
                 f"this member does not host {name!r}, because its code cannot read the stored "
-                f"events: {why}. Deploy code that reads them, or pass --allow-unreadable-events "
-                f"to let only the streams with such events fail"
+                f"events or feed items: {why}. Deploy code that reads them, or pass "
+                f"--allow-unreadable-events to let only the streams and feeds with such data fail"
             )
             if unreadable and unreadable != offered.unreadable:
                 logger.error("this member cannot read stored events", extra={"why": unreadable})
@@ -336,7 +350,7 @@ class Persistence:
         if self.followers and commit.events:
             for follower in self.followers.get(name.type_name, ()):
                 follower()
-        if samples := self._samples.get((name.type_name, bool(name.entity_id))):
+        for samples in self._samples.get((name.type_name, bool(name.entity_id)), ()):
             samples.wrote(name.entity_id, commit)
 
     def _start_or_stop_types(self) -> None:

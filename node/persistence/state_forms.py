@@ -45,14 +45,14 @@ class StateForm:
 
     def __init__(self, annotation: Any, module: str) -> None:
         name = value_schema(annotation, "state", module=module).name
-        self._holder = dataclasses.make_dataclass(f"Changed[{name}]", [("state", annotation)])
-        self._holder.__module__ = module
-        self._schema: Schema[Any] = schema_of(self._holder)
+        self.holder = dataclasses.make_dataclass(f"Changed[{name}]", [("state", annotation)])
+        self.holder.__module__ = module
+        self._schema: Schema[Any] = schema_of(self.holder)
         self._field = self._schema.fields[0][1]
         cls = self._field.types[0]
         is_plain = self._field.form == "class" and dataclasses.is_dataclass(cls)
         self._width = len(dataclasses.fields(cls)) if is_plain and cls.__dictoffset__ else 0
-        self.kind = Kind(CHANGED, describe_stored(self._holder))
+        self.kind = Kind(CHANGED, describe_stored(self.holder))
 
     def default(self) -> object:
         """Return the state that its type's constructor makes without arguments."""
@@ -90,7 +90,7 @@ class StateForm:
         """Return the function that builds the event of a stored kind from its packed fields."""
         read: Callable[[Any], Any] = self._schema.unpack
         if kind.shape != self.kind.shape:
-            read = functools.partial(strict_shape(kind.shape).read, cls=self._holder)
+            read = functools.partial(strict_shape(kind.shape).read, cls=self.holder)
         return lambda packed: Changed(read(packed).state)
 
     def load(self, event: Event) -> Any:

@@ -32,6 +32,7 @@ class LazyPersistence:
     def get(self) -> Persistence:
         """Return the system's persistence."""
         if self.opened is None:
+            from node.feeds.host.stored_items import stored_items
             from node.persistence.service import Persistence
 
             runtime, membership = self._owners()
@@ -39,7 +40,7 @@ class LazyPersistence:
                 journal = self._given or self._environment.open_journal(self._settings.journal)
             except ValueError as error:
                 raise refused_store(self._settings.journal, error, "journal") from error
-            self.opened = Persistence(runtime, journal, self._settings, membership)
+            self.opened = Persistence(runtime, journal, self._settings, membership, stored_items)
             self.opened.is_simulated = not self._environment.is_real_time
         return self.opened
 

@@ -8,7 +8,15 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import (
+    AsyncIterator,
+    Awaitable,
+    Callable,
+    Iterable,
+    Iterator,
+    Mapping,
+    Sequence,
+)
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -24,6 +32,7 @@ if TYPE_CHECKING:
 Rows = list[tuple[bytes, bytes]]
 ReadValues = Callable[[Sequence[Range]], Awaitable[list[Rows | JournalDamagedError]]]
 _COUNTERS = KEPT_PREFIX + b"F"
+RANGES_PER_READ = 32  # each can return a page
 ROW_BYTES = 32  # what a commit is charged for a value besides its key and data
 
 
@@ -96,6 +105,31 @@ class StoredFeed:
         first = _offset(rows[0][0]) if rows else until + 1
         run = (data for at, (key, data) in enumerate(rows, first) if _offset(key) == at)
         return Records(first - 1, within(run, limit_bytes))
+
+    def items_in(self, values: Mapping[bytes, bytes | None]) -> Iterator[tuple[int, bytes]]:
+        """Yield the offset and record of each item among the values of a commit."""
+        for key, record in values.items():
+            if record is not None and key.startswith(self._items):
+                yield _offset(key), record
+
+    async def kept_items(
+        self, read: ReadValues, heads: Sequence[Head], keep: int
+    ) -> AsyncIterator[tuple[Head, int, bytes]]:
+        """Yield the last `keep` items of many streams. It skips the rest of a damaged one."""
+        pending = []
+        for head, rows in zip(heads, await read(list(map(self.counter, heads))), strict=True):
+            if rows and not isinstance(rows, JournalDamagedError):
+                last, _ = STAMPS.unpack(rows[0][1])
+                pending.append(Range(head, self._key(max(0, last + 1 - keep)), self._key(last + 1)))
+        while pending:
+            ranges = pending[-RANGES_PER_READ:]
+            del pending[-RANGES_PER_READ:]
+            for each, rows in zip(ranges, await read(ranges), strict=True):
+                if rows and not isinstance(rows, JournalDamagedError):
+                    if (start := self._key(_offset(rows[-1][0]) + 1)) < each.end:
+                        pending.append(each._replace(start=start))
+                    for key, record in rows:
+                        yield each.head, _offset(key), record
 
 
 stored_feed = functools.lru_cache(maxsize=1024)(StoredFeed)  # the actors of a class share it

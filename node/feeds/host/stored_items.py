@@ -1,0 +1,117 @@
+"""The stored items of a type's durable feed, as `node.persistence.event_samples` checks them."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Collection, Iterator, Sequence
+from typing import Any
+
+import msgpack
+
+from node.errors import MessageError
+from node.feeds.declaration import Declaration, feeds_of
+from node.feeds.host.stored import stored_feed
+from node.feeds.items import STAMPS
+from node.journal.errors import JournalUnsupportedError
+from node.journal.store import PAGE_BYTES, PAGE_EVENTS, Commit, Event, Head, Journal, Kind, Name
+from node.persistence import records
+from node.persistence.event_samples import Source
+from node.serialization.json_form import json_form
+from node.serialization.messages import message_class
+from node.serialization.shape_coverage import reads_all
+from node.serialization.shapes import Shape
+
+Page = list[tuple[bytes, int, Event]]
+
+
+def stored_items(journal: Journal, actor: type) -> list[Source]:
+    """Return a source for each durable feed of an actor class."""
+    feeds = [feed for feed in feeds_of(actor).values() if feed.durable]
+    try:
+        if feeds:
+            journal.require("a durable feed")
+    except JournalUnsupportedError:
+        return []  # it has no items, and each recovery reports why
+    return [StoredItems(journal, feed) for feed in feeds]
+
+
+class StoredItems:
+    """Implements `Source`. A number is an offset, and the data of an event is an item's body."""
+
+    def __init__(self, journal: Journal, feed: Declaration[Any]) -> None:
+        self.key_prefix = f"feed/{feed.name}/"
+        self._journal = journal
+        self._feed = feed
+        self._stored = stored_feed(feed.name)
+        self._kinds: dict[bytes, Kind] = {}  # by the start of a body, which saves parsing it
+
+    def written(self, commit: Commit) -> Iterator[tuple[int, Kind]]:
+        """Yield the items of a commit."""
+        for offset, record in self._stored.items_in(commit.values or {}):
+            if (kind := self._kind_of(record)) is not None:
+                yield offset, kind
+
+    def _kind_of(self, record: bytes) -> Kind | None:
+        for start, kind in self._kinds.items():
+            if record.startswith(start, STAMPS.size):
+                return kind
+        try:
+            parts = records.unpack(record[STAMPS.size :])
+        except MessageError:
+            return None
+        match parts:
+            case [str(name), bytes(shape), _]:
+                kind = Kind(name, shape)
+                self._kinds[msgpack.packb([name, shape, None])[:-1]] = kind
+                return kind
+        return None
+
+    async def load(self, head: Head, number: int) -> list[tuple[int, Event]]:
+        """Return that item, and one of each other kind: new items soon push a sample out."""
+        found: dict[Kind, tuple[int, Event]] = {}
+        async for page in self._pages_of([head]):
+            for _, offset, event in page:
+                if offset == number or event[0] not in found:
+                    found[event[0]] = offset, event
+        return list(found.values())
+
+    async def pages(
+        self, cluster: str, type_name: str, kinds: Collection[Kind]
+    ) -> AsyncIterator[Page]:
+        """Yield the items of all streams."""
+        after = None
+        while heads := await self._journal.streams(cluster, type_name, after=after):
+            after = heads[-1].name
+            async for page in self._pages_of(heads):
+                yield page
+
+    async def _pages_of(self, heads: Sequence[Head]) -> AsyncIterator[Page]:
+        page: Page = []
+        size = 0
+        async for head, offset, record in self._stored.kept_items(
+            self._journal.values, heads, self._feed.keep
+        ):
+            if (kind := self._kind_of(record)) is not None:
+                page.append((head.name.entity_id, offset, (kind, record[STAMPS.size :])))
+                size += len(record)
+            if len(page) == PAGE_EVENTS or size >= PAGE_BYTES:
+                yield page
+                page = []
+                size = 0
+        yield page
+
+    def read(self, event: Event) -> None:
+        """Decode an item as a subscriber would."""
+        self._feed.decode(event[1])
+
+    def check_intact(self, event: Event) -> None:
+        """Decode an item by its own shape."""
+        json_form(Shape(event[0].shape), records.unpack(event[1])[2])
+
+    def reads_all(self, kind: Kind) -> bool:
+        """Return whether this code reads any item of a kind, of which it has read one."""
+        target = message_class(kind.name) if kind.name else self._feed.schema
+        return target is not None and reads_all(Shape(kind.shape), target)
+
+    def describe(self, name: Name, number: int, kind: Kind) -> str:
+        """Name an item."""
+        return f"item {number} of the feed {self._feed.name} of {name}"

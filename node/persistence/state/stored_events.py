@@ -1,0 +1,115 @@
+"""The events, states and retained snapshots of a type, as `event_samples` checks them."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Collection, Iterator
+
+from node.errors import MessageError
+from node.journal.errors import JournalDamagedError
+from node.journal.store import Commit, Event, Head, Journal, Kind, Loaded, Name, Span
+from node.persistence import records
+from node.persistence.state import retention
+from node.persistence.state.recovery import reader_for
+from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, form_of, known_form
+from node.serialization.json_form import json_form
+from node.serialization.messages import message_class
+from node.serialization.shape_coverage import reads_all
+from node.serialization.shapes import Shape, strict_shape
+
+SNAPSHOTS_PER_PAGE = 32
+
+
+class StoredEvents:
+    """Implements `Source`. A number is a sequence number, or 0 for a retained snapshot."""
+
+    key_prefix = ""
+
+    def __init__(self, journal: Journal, actor: type) -> None:
+        self._journal = journal
+        self._actor = actor
+
+    def written(self, commit: Commit) -> Iterator[tuple[int, Kind]]:
+        """Yield the events and the retained snapshot of a commit."""
+        for seq, (kind, _) in enumerate(commit.events, commit.seq + 1):
+            yield seq, kind
+        if commit.snapshot is not None and commit.snapshot.shape == retention.RETAINED:
+            yield 0, retention.as_event(commit.snapshot)[0]
+
+    async def load(self, head: Head, number: int) -> list[tuple[int, Event]]:
+        """Return that event or, for a `DurableActor`, the one that has replaced it."""
+        if not number:
+            return [(0, event) for _, _, event in await self._snapshots([head])]
+        if not head.erased < number <= head.seq:
+            return []
+        seq = head.seq if self._actor in DURABLE_CLASSES else number
+        (page,) = await self._journal.load([Span(head, seq - 1, reminders=False, limit=1)])
+        return [(seq, page.events[0])] if isinstance(page, Loaded) else []
+
+    async def pages(
+        self, cluster: str, type_name: str, kinds: Collection[Kind]
+    ) -> AsyncIterator[list[tuple[bytes, int, Event]]]:
+        """Yield the snapshots if one of `kinds` is theirs, and the events unless all are."""
+        after, wanted = None, [kind.name == retention.SNAPSHOT for kind in kinds]
+        while any(wanted) and (
+            heads := await self._journal.streams(
+                cluster, type_name, after=after, limit=SNAPSHOTS_PER_PAGE
+            )
+        ):
+            after = heads[-1].name
+            yield await self._snapshots(heads)
+        position = 0
+        while not (wanted and all(wanted)):
+            try:
+                entries, position = await self._journal.read_remaining(cluster, type_name, position)
+            except JournalDamagedError as error:
+                if error.position is None:
+                    return
+                position = error.position
+                yield []
+                continue
+            if not entries:
+                return
+            yield [(entity_id, seq, (kind, data)) for _, entity_id, seq, kind, data in entries]
+
+    async def _snapshots(self, heads: list[Head]) -> list[tuple[bytes, int, Event]]:
+        spans = [Span(head, 0, retention.RETAINED, False, 1) for head in heads]
+        return [
+            (head.name.entity_id, 0, retention.as_event(page.snapshot))
+            for head, page in zip(heads, await self._journal.load(spans), strict=True)
+            if isinstance(page, Loaded)
+            and page.snapshot is not None
+            and page.snapshot.shape == retention.RETAINED
+        ]
+
+    def read(self, event: Event) -> None:
+        """Decode an event as a recovery would."""
+        kind, data = event
+        if not self._is_unknown(kind):
+            reader_for(self._actor, kind)(records.unpack(data))
+
+    def check_intact(self, event: Event) -> None:
+        """Decode an event by its own shape."""
+        json_form(Shape(event[0].shape), records.unpack(event[1]))
+
+    def reads_all(self, kind: Kind) -> bool:
+        """Return whether this code reads any value of a kind, of which it has read one."""
+        if self._is_unknown(kind):
+            return True
+        target = message_class(kind.name)
+        if kind.name in (CHANGED, retention.SNAPSHOT):
+            try:
+                target = (known_form(self._actor) or form_of(self._actor)).holder
+            except MessageError:
+                return False
+        return target is not None and reads_all(strict_shape(kind.shape), target)
+
+    def _is_unknown(self, kind: Kind) -> bool:
+        """Only an instance knows the type of a state that its class does not declare."""
+        is_state = kind.name == CHANGED and self._actor in DURABLE_CLASSES
+        return is_state and known_form(self._actor) is None
+
+    def describe(self, name: Name, number: int, kind: Kind) -> str:
+        """Name an event or a snapshot."""
+        if not number:
+            return f"a snapshot stands for the events of {name}"
+        return f"event {number} of {name} is a {kind.name!r}"

@@ -1,0 +1,70 @@
+"""Decide from a writer's shape alone whether every value that it can describe is readable here.
+
+If not, only the values tell: a field that the reader lacks may hold its default in all of them, and
+an enum member that it lacks may be unused.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from node.errors import MessageError
+from node.serialization.fields import FieldKind
+from node.serialization.schema import ValueSchema, schema_of
+from node.serialization.shape_notes import split_note
+from node.serialization.shapes import SHAPES, Shape, _local_class, _match_fields, _read
+
+
+def reads_all(shape: Shape, target: type | ValueSchema) -> bool:
+    """Return whether `target` can read any value of the shape. It may err towards False."""
+    if split_note(shape.data)[0] == SHAPES[target]:
+        return True
+    try:
+        if isinstance(target, ValueSchema):
+            return _covers(shape.root(), target.kind, set())
+        return shape.root().form == "class" and _covers_class(shape.root(), target, set())
+    except MessageError:
+        return False
+
+
+def _covers(written: Any, kind: FieldKind, seen: set[Any], *, is_tagged: bool = False) -> bool:
+    form = written.form
+    if form in ("union", "tagged"):
+        members = written.choices.values()
+        return all(_covers(each, kind, seen, is_tagged=form == "tagged") for each in members)
+    if form in ("enum", "literal"):
+        for choice in written.choices:
+            _read(choice[1] if form == "literal" else choice, written, kind, "", 0)
+        return True
+    if form == "class":
+        return _covers_class(written, _local_class(written, kind, "", is_tagged=is_tagged), seen)
+    if form == "any":
+        return kind.form in ("any", "adapted")
+    local = _alternative(kind, form)
+    if local is None:
+        return False
+    if form == "keys":
+        kinds = {key: part for (key, _), part in zip(local.values, local.parts, strict=True)}
+        return all(key in written.choices for key, is_required in local.values if is_required) and (
+            all(k in kinds and _covers(of, kinds[k], seen) for k, of in written.choices.items())
+        )
+    return len(written.parts) == len(local.parts) and all(
+        _covers(part, of, seen) for part, of in zip(written.parts, local.parts, strict=True)
+    )
+
+
+def _alternative(kind: FieldKind, form: str) -> FieldKind | None:
+    if kind.form in ("union", "tagged"):
+        return next(filter(None, (_alternative(part, form) for part in kind.parts)), None)
+    return kind if kind.form == form else None
+
+
+def _covers_class(written: Any, cls: Any, seen: set[Any]) -> bool:
+    if (written, cls) in seen:
+        return True
+    seen.add((written, cls))
+    positions, unknown = _match_fields(written, cls)
+    return not unknown and all(
+        index is None or _covers(written.parts[index], kind, seen)
+        for index, (_, kind) in zip(positions, schema_of(cls).fields, strict=True)
+    )

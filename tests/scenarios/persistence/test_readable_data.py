@@ -1,0 +1,181 @@
+"""A member is not ready if its code cannot read a value that only some entities have stored."""
+
+import enum
+import logging
+import re
+from dataclasses import make_dataclass
+from typing import Literal, TypedDict
+
+import pytest
+
+from node import Ask, DurableActor, Feed, PersistentActor, message, on
+from node.persistence import event_samples
+from node.serialization.schema import value_schema
+from node.serialization.shape_coverage import reads_all
+from node.serialization.shapes import describe, strict_shape
+from node.testkit import World
+
+
+def plan(*tiers, **defaults):
+    """Return a version of a record class."""
+    tier = enum.Enum("Tier", ["BASIC", *tiers])
+    fields = [("tier", tier, tier.BASIC), *((k, type(v), v) for k, v in defaults.items())]
+    return make_dataclass("Plan", fields)
+
+
+@message("readable.buy")
+class Buy(Ask[None]):
+    tier: str = "BASIC"
+    seats: int = 0
+
+
+def bought(cls, command):
+    seats = {"seats": command.seats} if command.seats else {}
+    return cls(type(cls.tier)[command.tier], **seats)
+
+
+def in_state(cls):
+    class Account(DurableActor[list[cls]]):
+        @on(Buy)
+        def buy(self, command):
+            self.state = [bought(cls, command)]
+
+    return Account
+
+
+def in_events(cls, is_retained=False):
+    fields = [("plan", str if is_retained else cls)]  # then only the snapshot has the class
+    event = message("readable.bought")(make_dataclass("Bought", fields))
+
+    class Account(PersistentActor[list[cls]]):
+        snapshot_every, retain_events = (1, 0) if is_retained else (None, None)
+
+        def __init__(self, _entity_id):
+            self.state = []
+
+        def apply(self, event):
+            self.state = [bought(cls, Buy(event.plan)) if is_retained else event.plan]
+
+        @on(Buy)
+        def buy(self, command):
+            self.persist(event(command.tier if is_retained else bought(cls, command)))
+
+    return Account
+
+
+def in_snapshots(cls):
+    return in_events(cls, is_retained=True)
+
+
+def in_feed(cls, keep=2):
+    class Account(DurableActor[int]):
+        plans = Feed[cls](keep=keep)
+
+        @on(Buy)
+        def buy(self, command):
+            self.plans.publish(bought(cls, command))
+
+    return Account
+
+
+class Site(World):
+    def __init__(self, actor):
+        self.actor = actor
+        super().__init__(seed=1, nodes=1, setup=self.set_up)
+
+    def set_up(self, system):
+        start = system.cluster.sharding.start
+        self.accounts = start(type_name="account", actor=self.actor, shard_count=2)
+
+    def buy(self, *commands):
+        """Send one command to each of the first accounts."""
+        self.until_all_up()
+        for number, command in enumerate(commands):
+            self.run(self.accounts[str(number)].ask(command))
+        self.run_for(s=0.5)
+
+    def deploy(self, actor):
+        """Restart with other code, and return why the member is not ready."""
+        self.crash(0)
+        self.actor = actor
+        self.restart(0)
+        self.until_all_up()
+        self.run_for(s=1)
+        is_ready, why = self.system().ready()
+        return "" if is_ready else why
+
+
+@pytest.mark.parametrize(
+    ("stored", "rare", "text"),
+    [
+        (in_state, Buy(seats=3), "event 1 of tenure/account/1 .* Plan.seats is unknown"),
+        (in_state, Buy("GOLD"), "event 1 of tenure/account/1 .* no member 'GOLD'"),
+        (in_events, Buy(seats=3), "event 1 of tenure/account/1 .* Plan.seats is unknown"),
+        (in_snapshots, Buy("GOLD"), "snapshot stands for .*account/1: .* no member 'GOLD'"),
+        (in_feed, Buy("GOLD"), "item 1 of the feed plans of tenure/account/1: .* 'GOLD'"),
+    ],
+)
+def test_a_rollback_is_refused_once_one_entity_has_used_what_is_new(stored, rare, text):
+    with Site(stored(plan("GOLD", seats=0))) as world:
+        world.buy(Buy(), rare, Buy())
+        assert re.search(text, world.deploy(stored(plan())))
+
+
+@pytest.mark.parametrize("stored", [in_state, in_feed])
+def test_a_rollback_is_ready_if_what_is_new_is_no_longer_stored(stored):
+    with Site(stored(plan("GOLD", seats=0))) as world:
+        for commands in ([Buy("GOLD")] * 2, [Buy()] * 2, [Buy()] * 2):
+            world.buy(*commands)
+        assert world.deploy(stored(plan())) == ""
+        world.buy(Buy())
+
+
+RENAMED = make_dataclass("Plan", [("level", str)])
+
+
+def test_an_item_is_found_by_its_sample_also_after_newer_ones_have_replaced_it(monkeypatch):
+    monkeypatch.setattr(event_samples, "SEARCH_PAGES_MAX", 0)  # as in a very large journal
+    with Site(in_feed(plan())) as world:
+        for _ in range(4):
+            world.buy(Buy())
+        assert "item 3 of the feed plans" in world.deploy(in_feed(RENAMED))
+        assert world.deploy(in_state(RENAMED)) == ""  # code without that feed reads no item
+        assert "item 3 of the feed plans" in world.deploy(in_feed(RENAMED))
+
+
+def test_items_without_samples_are_searched_as_far_as_the_feed_keeps_them(monkeypatch):
+    monkeypatch.setattr(event_samples.Samples, "wrote", lambda *_: None)  # as in release 0.3
+    with Site(in_feed(plan("GOLD"))) as world:
+        world.buy(Buy(), Buy("GOLD"))
+        world.buy(Buy(), Buy())
+        assert "item 1 of the feed plans of tenure/account/1" in world.deploy(in_feed(plan()))
+        assert world.deploy(in_feed(plan(), keep=1)) == ""
+
+
+def test_only_a_doubtful_deploy_searches_and_it_warns_at_the_limit(monkeypatch, caplog):
+    monkeypatch.setattr(event_samples, "DOUBT_PAGES_MAX", 0)
+    caplog.set_level(logging.WARNING)
+    with Site(in_state(plan("GOLD"))) as world:
+        world.buy(Buy(), Buy())
+        assert world.deploy(in_state(plan("GOLD", "SILVER", seats=0))) == ""
+        assert "too much stored data" not in caplog.text
+        assert world.deploy(in_state(plan())) == ""
+        assert "too much stored data" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("narrow", "wide"),
+    [
+        (int, int | None),
+        (list[int] | None, list[int] | tuple[int, ...] | None),
+        (dict[str, Literal["a"]], dict[str, Literal["a", "b"]]),
+        (tuple[int, Literal["a"]], tuple[int, str]),
+        (set[plan().tier.__class__], set[plan("GOLD").tier.__class__]),
+        (plan() | None, plan(seats=0) | None),
+        (TypedDict("T", {"a": int}), TypedDict("T", {"a": int, "b": int}, total=False)),
+    ],
+)
+def test_a_wider_type_reads_all_values_of_a_narrower_one_but_not_the_reverse(narrow, wide):
+    narrow, wide = value_schema(narrow, "value"), value_schema(wide, "value")
+    assert reads_all(strict_shape(describe(narrow)), wide)
+    assert not reads_all(strict_shape(describe(wide)), narrow)
