@@ -49,7 +49,7 @@ def survey(state: object) -> Survey:
     outline: list[object] = []
     flaws: list[Flaw] = []
     seen: set[int] = set()
-    level = [state]
+    level: list[Any] = [state]
     for _ in range(2 * DEPTH_MAX):  # deeper ones fail the check of their type
         if _SCALARS.issuperset(map(type, level)):
             break  # their serialized form shows their types
@@ -138,7 +138,7 @@ def _dataclass_parts(cls: Any) -> _Parts:
 
     def parts_of(group: list[Any], flaws: list[Flaw]) -> Iterable[Any]:
         if is_plain:
-            dicts = list(map(vars, group))
+            dicts: list[Any] = list(map(vars, group))
             if known.issuperset(_flatten(dicts)):
                 return _flatten(map(dict.values, dicts))
         for record in group if has_room else ():
@@ -163,7 +163,7 @@ def _model_parts(cls: Any) -> _Parts:
         for model in compress(group, map(private_of, group)):
             name = min(private_of(model))
             flaws.append(Flaw(model, f"{cls.__name__}.{name} is private: make it a field"))
-        dicts = list(map(vars, group))
+        dicts: list[Any] = list(map(vars, group))
         if not known.issuperset(_flatten(dicts)):
             for model in group:
                 flaws += [_not_a_field(model, name) for name in filter(is_misspelt, vars(model))]

@@ -27,6 +27,24 @@ def reads_all(shape: Shape, target: type | ValueSchema) -> bool:
         return False
 
 
+def hides_classes(target: type | ValueSchema) -> bool:
+    """Return whether a type has classes in pydantic's JSON form, which no shape describes."""
+    if isinstance(target, ValueSchema):
+        pending = [target.kind]
+    else:
+        pending = [kind for _, kind in schema_of(target).fields]
+    seen = set()
+    while pending:
+        kind = pending.pop()
+        if kind.form == "adapted" and kind.values:
+            return True
+        pending += kind.parts
+        if kind.record is not None and kind.record not in seen:
+            seen.add(kind.record)
+            pending += [part for _, part in schema_of(kind.record).fields]
+    return False
+
+
 def _covers(written: Any, kind: FieldKind, seen: set[Any], *, is_tagged: bool = False) -> bool:
     form = written.form
     if form in ("union", "tagged"):

@@ -17,7 +17,7 @@ from node.persistence import records
 from node.persistence.event_samples import Source
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
-from node.serialization.shape_coverage import reads_all
+from node.serialization.shape_coverage import hides_classes, reads_all
 from node.serialization.shapes import Shape
 
 Page = list[tuple[bytes, int, Event]]
@@ -110,7 +110,11 @@ class StoredItems:
     def reads_all(self, kind: Kind) -> bool:
         """Return whether this code reads any item of a kind, of which it has read one."""
         target = message_class(kind.name) if kind.name else self._feed.schema
-        return target is not None and reads_all(Shape(kind.shape), target)
+        return (
+            target is not None
+            and not hides_classes(target)
+            and reads_all(Shape(kind.shape), target)
+        )
 
     def describe(self, name: Name, number: int, kind: Kind) -> str:
         """Name an item."""

@@ -73,6 +73,6 @@ class QueryChecks:
 
 def _top_level(actor: Any) -> tuple[list[Any], list[int]]:
     """Return the state with its attributes, and the lengths of the collections among them."""
-    state = getattr(actor, "state", None)
+    state: Any = getattr(actor, "state", None)
     objects = [state, *attributes(state).values()] if is_record(type(state)) else [state]
     return objects, [len(each) for each in objects if type(each) in _COLLECTIONS]

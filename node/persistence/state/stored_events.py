@@ -13,7 +13,7 @@ from node.persistence.state.recovery import reader_for
 from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, form_of, known_form
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
-from node.serialization.shape_coverage import reads_all
+from node.serialization.shape_coverage import hides_classes, reads_all
 from node.serialization.shapes import Shape, strict_shape
 
 SNAPSHOTS_PER_PAGE = 32
@@ -100,6 +100,8 @@ class StoredEvents:
             try:
                 target = (known_form(self._actor) or form_of(self._actor)).holder
             except MessageError:
+                return False
+            if hides_classes(target):  # events are too many to search at every start
                 return False
         return target is not None and reads_all(strict_shape(kind.shape), target)
 

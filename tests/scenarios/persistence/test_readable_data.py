@@ -6,6 +6,7 @@ import re
 from dataclasses import make_dataclass
 from typing import Literal, TypedDict
 
+import pydantic
 import pytest
 
 from node import Ask, DurableActor, Feed, PersistentActor, message, on
@@ -128,6 +129,20 @@ def test_a_rollback_is_ready_if_what_is_new_is_no_longer_stored(stored):
             world.buy(*commands)
         assert world.deploy(stored(plan())) == ""
         world.buy(Buy())
+
+
+@pytest.mark.parametrize("stored", [in_state, in_feed])
+def test_a_union_of_models_is_searched_although_its_shape_never_changes(stored, monkeypatch):
+    basic, silver, gold = (
+        pydantic.create_model(name, tier=(Literal[name], name))
+        for name in ("BASIC", "SILVER", "GOLD")
+    )
+    old = pydantic.create_model("Plan", kind=(basic | silver, ...))
+    new = pydantic.create_model("Plan", kind=(basic | silver | gold, ...))
+    monkeypatch.setitem(globals(), "bought", lambda cls, buy: cls(kind={"tier": buy.tier}))
+    with Site(stored(new)) as world:
+        world.buy(Buy(), Buy("GOLD"))
+        assert "account/1" in world.deploy(stored(old))
 
 
 RENAMED = make_dataclass("Plan", [("level", str)])
