@@ -57,6 +57,7 @@ from node.actors.supervision import (
     PASSIVATION,
     AllForOne,
     Failures,
+    Restart,
     StopCause,
     StopMode,
     StopReason,
@@ -108,6 +109,11 @@ class Lifecycle:
     def is_passivated(self) -> bool:
         """Whether it was passivated, so that only its next message may start it again."""
         return self._ending.is_passivated
+
+    @property
+    def restarts_alone(self) -> bool:
+        """Whether its supervision answers a failure by restarting this actor and no other."""
+        return isinstance(self._supervision, Restart)
 
     @property
     def silence(self) -> str:

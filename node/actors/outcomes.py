@@ -13,6 +13,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from node.actors.ask import Asker, request_id, time_left_s
+from node.actors.digests import digest_of
+from node.actors.retrying import is_from_job
 from node.serialization.messages import KEYED
 
 BYTES_MAX = 16 << 20
@@ -90,4 +92,7 @@ class Outcomes:
 
 def _key(path: str, message: object, asker: Asker) -> _Key:
     key = getattr(message, KEYED.get(type(message), ""), None)
-    return path, type(message), str(key), request_id(asker)
+    request = request_id(asker)
+    if is_from_job(asker):  # all its asks have one request id, so only the content tells them apart
+        request += digest_of(message)
+    return path, type(message), str(key), request

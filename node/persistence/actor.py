@@ -175,7 +175,8 @@ class Reminders:
     def every(self, key: str, interval_s: float | timedelta, message: object) -> None:
         """Deliver `message` every `interval_s` seconds. Runs missed during downtime become one.
 
-        Setting the same interval and message again keeps the schedule, so `pre_start` may call it.
+        Setting the same interval and message again keeps the schedule. In `pre_start`, other
+        arguments keep the time that has passed. A run that is due takes place in any case.
         """
         self._set(key, seconds(interval_s), seconds(interval_s), message)
 

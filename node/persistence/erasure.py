@@ -10,7 +10,7 @@ from node.persistence.commits.writer import StreamWriter
 
 
 class UnwantedError(Exception):
-    """An entity has recovered an erased stream, and no message waits for it."""
+    """No message waits for an entity whose stream was erased, or whose due work is postponed."""
 
 
 def check_wanted(writer: StreamWriter) -> None:

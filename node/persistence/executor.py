@@ -16,6 +16,7 @@ from itertools import chain
 from types import CoroutineType
 from typing import Any, Protocol
 
+from node.actors.actor import Actor
 from node.actors.call import CHILDREN
 from node.actors.cell import Cell
 from node.actors.driving import Driven, Failed, Owner, drive
@@ -57,12 +58,15 @@ from node.persistence.state.policies import (
     StatePolicy,
 )
 from node.persistence.state.recovery import StreamErasedError, is_accepted, not_accepted, recover
+from node.persistence.state.savepoints import Savepoints
 from node.persistence.work.inbox import Inbox, keyed_content
+from node.persistence.work.jobs import has_running_job
 from node.persistence.work.pending import PendingWork, WorkHost
 from node.persistence.work.poller import DuePoller
 from node.persistence.work.reminders import ReminderEntry
 from node.persistence.work.rows import load_work
 from node.persistence.work.runs import Progress
+from node.persistence.work.start_guard import record_due_attempts
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS
@@ -99,6 +103,7 @@ class PersistentExecutor:
     _work: PendingWork | None = None
     _receipts: Receipts | None = None  # of this instance, from its first keyed message
     _queries: QueryLane | None = None
+    _savepoints: Savepoints | None = None
 
     def __post_init__(self) -> None:
         self.cell = self._lifecycle.cell
@@ -268,8 +273,14 @@ class PersistentExecutor:
         self._state = found.state
         self.sequence_number = found.head.seq
         self.cell.runtime.count("journal: recoveries")
-        if not found.reminders and self._persistence.poller.sources[self.name.type_name].start:
-            erasure.check_wanted(self.writer)  # other actors are not started by their messages
+        if not self._persistence.poller.sources[self.name.type_name].start:
+            return  # only an entity is started by its work, and can be passivated
+        if not found.reminders:
+            erasure.check_wanted(self.writer)
+        elif not self.cell.mailbox and type(actor).pre_start is not Actor.pre_start:
+            has_work = await record_due_attempts(self.work)
+            if not (has_work or self.cell.mailbox):
+                raise erasure.UnwantedError
 
     def _stop_unrecoverable(self, error: TenureError) -> None:
         """Stop without supervision: another instance would meet the same record."""
@@ -413,6 +424,8 @@ class PersistentExecutor:
         asker = item.asker if type(item) is Delivery else None
         transaction = Transaction(cell, item, asker, owes_reply=True)
         transaction.is_query = is_query
+        if self._savepoints is not None and not is_query:
+            self._save(self._savepoints, transaction, type(message))
         cell.current = item
         cell.reply_to = self.transaction = transaction
         thread = runtime.hold_output(transaction)
@@ -445,6 +458,11 @@ class PersistentExecutor:
         if (failure := self._commit(transaction, message, result)) is not None:
             self._lifecycle.fail(failure, message)
         return None
+
+    def _save(self, savepoints: Savepoints, transaction: Transaction, kind: type) -> None:
+        savepoints.drop()
+        if kind in savepoints.failed and has_running_job(self._work):
+            savepoints.take(self.cell.actor, transaction, self.sequence_number)
 
     async def _after_commits(self, coroutine: Driven) -> object:
         """Delay the coroutine of a handler that `_may_await` took for a plain function."""
@@ -541,6 +559,11 @@ class PersistentExecutor:
             transaction.put_back(describe(error))
         transaction.stored = None
         is_dirty = self._roll_back(transaction)
+        has_jobs = self.cell.state is _RUNNING and has_running_job(self._work)
+        if is_dirty and has_jobs:
+            self._savepoints = self._savepoints or Savepoints()
+            self._savepoints.failed.add(type(message))
+        spares_jobs = has_jobs and not is_dirty and self._lifecycle.restarts_alone
         if transaction.asker is not None:
             transaction.owes_reply = True  # a held reply or forward has been rolled back too
             transaction.fail(failure_for_asker(error))
@@ -551,7 +574,8 @@ class PersistentExecutor:
             self.writer.submit(transaction)
         if transaction.asker is not None and isinstance(error, DomainError):
             self.cell.runtime.count("domain errors")
-        elif transaction.is_query:  # a restart would let a reader interrupt the actor's work
+        elif transaction.is_query or (spares_jobs and not isinstance(error, DomainError)):
+            # A restart would let a reader, or one message that keeps failing, interrupt its work.
             self.cell.runtime.actor_failed(self.cell, error, type(message).__name__, "resume")
         else:
             self._lifecycle.fail(error, message, during)
@@ -575,6 +599,12 @@ class PersistentExecutor:
     def _roll_back(self, transaction: Transaction) -> bool:
         """Discard a transaction, and return whether it has left the state changed."""
         is_dirty = not self._state.roll_back(self.cell.actor, transaction)
+        if is_dirty and self._savepoints is not None:
+            seq = self._savepoints.restore(self.cell.actor, transaction)
+            if seq is not None:
+                self._state.applied(self.cell.actor)
+                self.sequence_number = seq
+                is_dirty = False
         self.cell.reply_to = self.transaction = None
         self._is_unreliable |= is_dirty
         transaction.put_back("its handler was interrupted")
@@ -616,7 +646,7 @@ class PersistentExecutor:
         self.writer.close()
         self.cell = self.writer.cell
         self._state = UNRECOVERED
-        self._work = None
+        self._work = self._savepoints = None
         self._queries = None
         self._persistence.unregister(self.name)
 

@@ -6,7 +6,8 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
   another version of the class is matched by field name.
 - The state of a `DurableActor` is an event too; see `node.persistence.state_forms`.
 - A reminder is `[packed fields, interval in seconds or nil]`, with a kind like an event. One of
-  `at` or `cron` has a third item, `[Unix time, zone, cron expression or nil]`.
+  `at` or `cron` has a third item, `[Unix time, zone, cron expression or nil, UTC offset]`.
+  Release 0.3 neither writes nor reads the offset.
 - A snapshot is the packed state. Its shape is `[state_version, shape of the state]`.
 - A receipt's answer is `[0, shape, packed value]`, `[1, shape, packed fields, wire name]` for a
   message in an untyped reply, or `[2, error type, error text]`, which a `DomainError` extends

@@ -77,6 +77,7 @@ class Transaction(Call):
     snapshot: Snapshot | None = None
     extras: Extras | None = None
     size: int = 0
+    limit: int = COMMIT_BYTES_MAX  # of `size`
     # What leaves after the commit: the arguments of `emit`, and then the value or the failure.
     actions: list[tuple[Action, Action | None, object]] | None = None
     has_reply: bool = False
@@ -97,10 +98,10 @@ class Transaction(Call):
 
     def reserve(self, size: int) -> None:
         """Count bytes towards the commit. Raises `PersistError` beyond the limit."""
-        if self.size + size > COMMIT_BYTES_MAX:
+        if self.size + size > self.limit:
             raise PersistError(
                 f"this message would write {self.size + size} bytes, and the limit is "
-                f"{COMMIT_BYTES_MAX}; store large data elsewhere and persist a reference to it"
+                f"{self.limit}; store large data elsewhere and persist a reference to it"
             )
         self.size += size
 

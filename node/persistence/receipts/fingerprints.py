@@ -24,9 +24,9 @@ from typing import Any
 
 import msgpack
 
+from node.actors.digests import canonical, digest_of, has_digest, is_default
 from node.errors import MessageError
 from node.journal.store import Receipt
-from node.persistence.receipts.digests import canonical, digest_of, has_digest, is_default
 from node.persistence.records import stored_fingerprint
 from node.serialization.class_fields import fields_of
 from node.serialization.fields import Field, FieldKind

@@ -12,7 +12,7 @@ from typing import Any
 
 from node.errors import MessageError
 from node.journal.store import Event
-from node.persistence.commits.transaction import IN_A_QUERY, Transaction
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX, IN_A_QUERY, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.state.query_checks import QUERY_BYTES, QueryChecks
 from node.persistence.state.snapshots import add_snapshot
@@ -20,6 +20,7 @@ from node.persistence.state_forms import DURABLE_CLASSES, StateForm, form_of
 from node.serialization.numpy_scalars import try_without_numpy
 from node.serialization.restorable import DefaultDictError, check_restorable, survey
 
+LARGE_BYTES = COMMIT_BYTES_MAX * 3 // 4
 WATCHED_BYTES_MAX = 64 << 10
 AWAIT_AFTER_CHANGE = (
     "a handler awaited after it had changed self.state, so nothing of this message was written; "
@@ -153,6 +154,8 @@ class DurableState(StatePolicy):
         if (event := self._event(actor)) is not None:
             if transaction.is_query:
                 raise PersistError(f"a query cannot change self.state, because {IN_A_QUERY}")
+            if len(event[1]) > LARGE_BYTES:
+                self._near_limit(transaction, len(event[1]))
             transaction.extend(len(event[1])).superseded = seq
             transaction.events.append(event)
 
@@ -166,6 +169,19 @@ class DurableState(StatePolicy):
         self.outline = self._next_outline
         self._note(actor)
         return seq + 1
+
+    def _near_limit(self, transaction: Transaction, size: int) -> None:
+        """Report a large state that grows. Let any other pass, so that it can be emptied."""
+        if size <= len(self.data):
+            transaction.limit += size
+            return
+        transaction.runtime.count("journal: states near the limit")
+        transaction.runtime.log(
+            "an actor's state is near its size limit; move data out of it",
+            transaction.cell.path,
+            size_bytes=size,
+            limit_bytes=COMMIT_BYTES_MAX,
+        )
 
     def _event(self, actor: Any) -> Event | None:
         """Return the event that stores a changed state. Raises `PersistError`."""

@@ -287,6 +287,7 @@ class EndedEntry(MessageEntry):
 
     PREFIX = b"\xffE"
     WHAT = "the end of a job"
+    EXTRA_BYTES = COMMIT_BYTES_MAX  # a full state must not keep a job from ending
 
     name: bytes
     outcome: str
@@ -392,6 +393,11 @@ def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> b
     rows = work.after(JOB_PREFIX, transaction)
     rows += [each for each in ended.values() if work.get(each.key, transaction)]
     return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
+
+
+def has_running_job(work: PendingWork | None) -> bool:
+    """Return whether a restart of the actor would interrupt a job."""
+    return work is not None and any(job.has_record for job in work.rows(JOB_PREFIX).values())
 
 
 def longest_drain_s(work: PendingWork) -> float:

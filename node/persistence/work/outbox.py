@@ -26,7 +26,7 @@ from node.actors.supervision import describe
 from node.errors import ActorFailedError, AskTimeoutError, HostLostError, TenureError
 from node.journal.store import Reminder
 from node.persistence import records
-from node.persistence.commits.transaction import Transaction
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.work import payloads
 from node.persistence.work.life_cycle import NEW, Phase, Rules
@@ -126,6 +126,7 @@ class RefusedEntry(MessageEntry):
 
     PREFIX = b"\xffU"
     WHAT = "an undeliverable message"
+    EXTRA_BYTES = COMMIT_BYTES_MAX
 
     path: str
 

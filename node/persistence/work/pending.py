@@ -163,6 +163,9 @@ class PendingWork:
         self._deleted: list[bytes] | None = None  # the keys that wait for a commit to delete them
         self._rows: dict[bytes, dict[bytes, WorkItem]] = {}  # by prefix and key; none is empty
 
+    def __iter__(self) -> Iterator[WorkItem]:
+        return (entry for rows in self._rows.values() for entry in rows.values())
+
     @property
     def cell(self) -> Cell:
         """The actor."""
@@ -192,8 +195,8 @@ class PendingWork:
 
     def has_due(self, within_s: float) -> bool:
         """Return whether any row is due now or within `within_s`."""
-        soon, groups = self.now() + within_s, self._rows.values()
-        return bool(self._deleted) or any(e.due <= soon for rows in groups for e in rows.values())
+        soon = self.now() + within_s
+        return bool(self._deleted) or any(entry.due <= soon for entry in self)
 
     # Instances
 
@@ -226,13 +229,12 @@ class PendingWork:
         if self.inbox is not None:
             self.inbox.cancel()
             self.inbox = None
-        for entry in [each for rows in self._rows.values() for each in rows.values()]:
+        for entry in list(self):
             entry.halt()
         if self._deleted:
             self.write({})
-        for rows in self._rows.values():
-            for entry in rows.values():
-                _disarm(entry)
+        for entry in self:
+            _disarm(entry)
         if self.has_due(0.0):
             self.persistence.rewind(self.name.type_name)
         self._rows = {}
@@ -336,7 +338,6 @@ class PendingWork:
             entry.timer = loop.call_later(delay_s, self._become_due, entry)
 
     def _become_due(self, entry: WorkItem) -> None:
-        entry.timer = None
         if not entry.is_known:
             self.look_up([entry])
         elif entry.status is NEW:  # this code has made it
@@ -346,6 +347,8 @@ class PendingWork:
 
     def look_up(self, entries: Sequence[WorkItem]) -> asyncio.Future[list[Any]]:
         """Read the records of loaded rows, and then start those that are due."""
+        for entry in entries:
+            _disarm(entry)
         lookup = self._attempts.look_up([entry.key for entry in entries])
         lookup.add_done_callback(functools.partial(self._looked_up, entries))
         return lookup
@@ -356,7 +359,6 @@ class PendingWork:
         for entry, found in zip(entries, lookup.result(), strict=True):
             if entry.is_current and not entry.is_known:
                 entry.is_known = True
-                _disarm(entry)
                 self._resume(entry, read_record(found))
 
     def _resume(self, entry: WorkItem, record: Record) -> None:
@@ -517,6 +519,8 @@ def _disarm(entry: WorkItem) -> None:
 class MessageEntry(WorkItem):
     """A row whose message is delivered to the actor until one delivery commits."""
 
+    EXTRA_BYTES: ClassVar[int] = 0  # by which its handler's commit may exceed the usual limit
+
     def content(self) -> object:
         """Return its message. Raises `MessageError`."""
         raise NotImplementedError
@@ -538,7 +542,8 @@ class MessageEntry(WorkItem):
             return None
 
     def begin(self, transaction: Transaction) -> None:
-        """See `StoredMessage`."""
+        """Delete the row, or store its next run, in the handler's commit."""
+        transaction.limit += self.EXTRA_BYTES
         self.work.stage(transaction, self.key, self.following())
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:

@@ -1,16 +1,21 @@
-"""Reminders: rows that deliver a message to their own actor, once or repeatedly."""
+"""Reminders: rows that deliver a message to their own actor, once or repeatedly.
+
+An entity that is started for a due reminder runs `pre_start` first, which often sets that reminder
+again. Whatever it sets, the due run still takes place.
+"""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
 
+from node.actors.parts import State
 from node.errors import MessageError
 from node.journal.store import DELAY_MAX_S, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.work.life_cycle import NEW
+from node.persistence.work.life_cycle import NEW, Phase
 from node.persistence.work.pending import KEY_MAX as KEY_MAX
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.persistence.work.schedules import Schedule, stored_schedule
@@ -28,6 +33,8 @@ class ReminderEntry(MessageEntry):
 
     interval_s: float | None
     schedule: Schedule | None = None
+    # What `pre_start` has set while this was due. It is not stored, because each start sets it.
+    successor: ReminderEntry | None = None
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> ReminderEntry:
@@ -49,6 +56,27 @@ class ReminderEntry(MessageEntry):
         """See `WorkItem`."""
         return self.key.decode(errors="replace")
 
+    @property
+    def repeats(self) -> bool:
+        """Whether it was set with `every` or `cron`."""
+        return self.interval_s is not None or bool(self.schedule and self.schedule.expression)
+
+    @property
+    def is_due(self) -> bool:
+        """Whether the time of its next run has come."""
+        if self.schedule is not None and self.schedule.at <= self.work.cell.runtime.wall_clock():
+            return True  # also if it is postponed
+        return self.due <= self.work.now()
+
+    @property
+    def is_deliverable(self) -> bool:
+        """Whether this code can read its message, and has a handler for that."""
+        try:
+            self.check()
+        except MessageError:
+            return False
+        return self.work.cell.handler_for(type(self.content())) is not None
+
     def content(self) -> object:
         """See `MessageEntry`."""
         return records.decode_reminder(self.kind, self.data)[0]
@@ -62,6 +90,8 @@ class ReminderEntry(MessageEntry):
 
     def following(self) -> WorkItem | None:
         """Return the next run. Runs that were missed become one."""
+        if self.successor is not None:
+            return self.successor
         if self.schedule is not None:
             run = self.schedule.following(self.work.cell.runtime.wall_clock())
             return None if run is None else _scheduled(self.work, self.key, run, self.content())
@@ -103,25 +133,64 @@ def set_reminder(
         )
     interval_s = None if interval_s is None else float(interval_s)
     kind, data = records.encode_reminder(message, interval_s)
-    old = work.get(key, transaction)
-    if not isinstance(old, ReminderEntry):
-        _check_count(work, transaction)
-    elif old.interval_s == interval_s is not None and old.has(message):
-        return
-    due = work.now() + delay_s
-    work.stage(transaction, key, ReminderEntry(work, key, kind, data, due, interval_s))
+    entry = ReminderEntry(work, key, kind, data, work.now() + delay_s, interval_s)
+    _set(transaction, entry, message)
 
 
 def schedule_reminder(
     work: PendingWork, transaction: Transaction, key: bytes, schedule: Schedule, message: object
 ) -> None:
     """Add a reminder of `at` or `cron` to the transaction."""
-    entry, old = _scheduled(work, key, schedule, message), work.get(key, transaction)
+    _set(transaction, _scheduled(work, key, schedule, message), message)
+
+
+def _set(transaction: Transaction, new: ReminderEntry, message: object) -> None:
+    work = new.work
+    old, is_starting = work.get(new.key, transaction), work.cell.state is State.STARTING
     if not isinstance(old, ReminderEntry):
         _check_count(work, transaction)
-    elif schedule.repeats_like(old.schedule) and old.has(message):
+        work.stage(transaction, new.key, new)
         return
-    work.stage(transaction, key, entry)
+    is_owed = old.is_current and old.is_due  # not one that this transaction has set
+    if old.repeats and new.repeats:
+        is_same_cron = new.schedule is not None and new.schedule.repeats_like(old.schedule)
+        is_same_interval = new.interval_s is not None and new.interval_s == old.interval_s
+        if (is_same_cron or is_same_interval) and old.has(message):
+            old.successor = None
+            return
+        if is_owed or is_same_cron:
+            new = _with_run_of(old, new, message)
+        elif is_starting and old.interval_s is not None and new.interval_s is not None:
+            # A deploy must not restart the wait.
+            new.due = old.due - old.interval_s + new.interval_s
+    elif is_owed and is_starting:
+        is_same_time = old.schedule and new.schedule and old.schedule.at == new.schedule.at
+        if is_same_time or (new.is_due and old.has(message)):
+            new = _with_run_of(old, new, message)
+        elif old.is_deliverable:
+            old.successor = new
+            return
+    work.stage(transaction, new.key, new)
+
+
+def _with_run_of(old: ReminderEntry, new: ReminderEntry, message: object) -> ReminderEntry:
+    """Return `new` with the next run of `old`, and with the failures and losses of that run."""
+    work, schedule = new.work, new.schedule
+    if schedule is not None and schedule.expression is not None:
+        if schedule.repeats_like(old.schedule):
+            assert old.schedule is not None
+            schedule = old.schedule
+        elif old.schedule is not None:
+            schedule = schedule.moved_to(old.schedule.at)
+        else:
+            schedule = schedule.moved_to(work.cell.runtime.wall_clock() - (work.now() - old.due))
+        new = _scheduled(work, new.key, schedule, message)
+    new.due = old.due
+    new.is_known = False  # the record stays
+    if old.status.phase is Phase.BACKING_OFF:
+        new.status = old.status
+        new.retry_at = old.retry_at
+    return new
 
 
 def _scheduled(work: PendingWork, key: bytes, schedule: Schedule, message: object) -> ReminderEntry:

@@ -14,6 +14,7 @@ from node.errors import MessageError
 from node.persistence.records import unpack
 
 EXPRESSION_MAX = 256
+SHIFT_MAX_S = 3 * 3600.0  # the largest change of a zone's rules that is recognised without offset
 
 _MINUTE = timedelta(minutes=1)
 
@@ -24,11 +25,20 @@ class Schedule(NamedTuple):
     at: float
     zone: str | float
     expression: str | None = None  # None for a single run
+    offset_s: float | None = None  # of the zone at `at`, by the rules when this was stored
 
     @property
     def due_at(self) -> datetime:
-        """The time of the run, in the schedule's zone."""
-        return datetime.fromtimestamp(self.at, _zone_of(self.zone))
+        """The time of the run in the schedule's zone, as it was when the run was stored."""
+        local = datetime.fromtimestamp(self.at, _zone_of(self.zone))
+        if self.offset_s is None or self.offset_s == _offset_s(local):
+            return local
+        return local.astimezone(_zone_of(self.offset_s))
+
+    def moved_to(self, at: float) -> Schedule:
+        """Return this schedule with another next run."""
+        local = datetime.fromtimestamp(at, _zone_of(self.zone))
+        return self._replace(at=at, offset_s=_offset_s(local))
 
     def check(self) -> None:
         """Raise `MessageError` if this member does not know the zone."""
@@ -39,14 +49,29 @@ class Schedule(NamedTuple):
 
     def repeats_like(self, other: Schedule | None) -> bool:
         """Return whether both have the same cron expression and zone."""
-        return self.expression is not None and other is not None and self[1:] == other[1:]
+        return self.expression is not None and other is not None and self[1:3] == other[1:3]
 
     def following(self, now: float) -> Schedule | None:
         """Return the first run after this one and `now`, so that missed runs become one."""
         if self.expression is None:
             return None
-        at = _next_run(self.expression, _zone_of(self.zone), max(now, self.at))
-        return None if at is None else self._replace(at=at)
+        after = max(now, self.at, self._at_by_current_rules(self.expression))
+        at = _next_run(self.expression, _zone_of(self.zone), after)
+        return None if at is None else self.moved_to(at)
+
+    def _at_by_current_rules(self, expression: str) -> float:
+        """Return when this run's local time is now, in case the zone's rules have changed."""
+        zone = _zone_of(self.zone)
+        if _is_hourly(expression):
+            return self.at
+        if self.offset_s is not None:
+            return _next_valid(self.due_at.replace(tzinfo=zone)).timestamp()
+        # Release 0.3 stored no offset. A time that no longer matches stands for the nearest match.
+        later = _next_run(expression, zone, self.at - 1)
+        if later is None or later - self.at > SHIFT_MAX_S:
+            return self.at
+        is_nearest = _next_run(expression, zone, 2 * self.at - later - 1) == later
+        return later if is_nearest else self.at
 
 
 def stored_schedule(data: bytes) -> Schedule | None:
@@ -54,8 +79,9 @@ def stored_schedule(data: bytes) -> Schedule | None:
     match unpack(data)[2:]:
         case []:
             return None
-        case [[float(at), str() | float() as zone, str() | None as expression, *_], *_]:
-            return Schedule(at, zone, expression)
+        case [[float(at), str() | float() as zone, str() | None as expression, *more], *_]:
+            offset_s = more[0] if more and type(more[0]) is float else None
+            return Schedule(at, zone, expression, offset_s)
     raise MessageError("the stored data is not a schedule")
 
 
@@ -72,7 +98,7 @@ def single(when: datetime) -> Schedule:
         when = _next_valid(when)
         offset = when.utcoffset() or timedelta()
         schedule = Schedule(when.timestamp(), _key_of(when.tzinfo) or offset.total_seconds())
-        _ = schedule.due_at
+        schedule = schedule.moved_to(schedule.at)
     except (OverflowError, ValueError) as error:
         raise ValueError(f"invalid when={when}: {error}") from None
     return schedule
@@ -99,20 +125,28 @@ def recurring(expression: str, zone: str | tzinfo, now: float) -> Schedule:
             f"invalid cron expression {expression!r:.80}: {error}. Expected minute, hour, day of "
             "month, month and day of week, as in '0 2 * * *'"
         ) from None
-    return Schedule(at, name, fields)
+    return Schedule(at, name, fields).moved_to(at)
 
 
 def _next_run(expression: str, zone: tzinfo, after: float) -> float | None:
     from cronsim import CronSim
 
     start = datetime.fromtimestamp(after, zone)
-    # A schedule for every hour follows elapsed time. It would otherwise pause for an hour a year.
-    is_hourly = expression.split()[-4:-3] == ["*"]
+    is_hourly = _is_hourly(expression)
     for local in CronSim(expression, start if is_hourly else start.replace(tzinfo=None)):
         at = (local if is_hourly else _next_valid(local.replace(tzinfo=zone, fold=0))).timestamp()
         if at > after:
             return at
     return None
+
+
+def _is_hourly(expression: str) -> bool:
+    """Such a schedule follows elapsed time. It would otherwise pause for an hour a year."""
+    return expression.split()[-4:-3] == ["*"]
+
+
+def _offset_s(local: datetime) -> float:
+    return (local.utcoffset() or timedelta()).total_seconds()
 
 
 def _next_valid(local: datetime) -> datetime:
@@ -138,6 +172,5 @@ def _zone_of(zone: str | float) -> tzinfo:
         return UTC if zone == "UTC" else ZoneInfo(zone)
     except (KeyError, ValueError, OSError):
         raise ValueError(
-            f"unknown time zone {zone!r:.80}: expected a name such as 'Europe/Berlin'; if this "
-            "system has no time zone database, run pip install tzdata"
+            f"unknown time zone {zone!r:.80}: expected a name such as 'Europe/Berlin'"
         ) from None

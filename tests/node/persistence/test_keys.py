@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from node import ActorFailedError, Ask, AuthorityLostError, MessageError, message, on
+from node.actors.digests import digest_of
 from node.journal.store import Name
-from node.persistence.receipts.digests import digest_of
 from tests.node.persistence.accounts import (
     Account,
     Balance,

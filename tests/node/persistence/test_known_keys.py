@@ -9,8 +9,8 @@ from dataclasses import field
 import pytest
 
 from node import ActorFailedError, Ask, message
+from node.actors.digests import digest_of
 from node.persistence.receipts import known_keys
-from node.persistence.receipts.digests import digest_of
 from node.persistence.receipts.fingerprints import fingerprint_of, hashes_of
 from node.persistence.receipts.known_keys import KeyFilter
 from tests.node.persistence.accounts import Balance, Ledger, Pay, account, ask, restart, start

@@ -7,9 +7,9 @@ import pydantic.main  # noqa: F401 - `releases` unloads the modules that a versi
 import pytest
 
 from node import ActorFailedError, DomainError, MessageError, PersistentActor
+from node.actors.digests import digest_of
 from node.journal.store import Receipt
 from node.persistence import records
-from node.persistence.receipts.digests import digest_of
 from node.persistence.receipts.fingerprints import fingerprint_of, is_repeat
 from node.testkit import World
 from tests.node.persistence.accounts import Deposited

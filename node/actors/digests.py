@@ -1,6 +1,6 @@
 """The digest of a keyed message: one hash, which is all that release 0.2 stores and compares.
 
-A receipt with a fingerprint is judged by that instead.
+A receipt with a fingerprint is judged by that instead. `node.actors.outcomes` uses it too.
 """
 
 from __future__ import annotations

@@ -1,0 +1,77 @@
+"""The stored work of entities: a start that ends its member, long waits, and new placements."""
+
+import asyncio
+
+import pytest
+
+from node import job
+from node.testkit import World
+from tests.node.persistence.workers import Do, Durable, Endless, Note, Script, Task
+
+
+async def wait_forever(*_):
+    await asyncio.Event().wait()
+
+
+def host(cls, script, **options):
+    def setup(system):
+        start = system.cluster.sharding.start
+        start(type_name="worker", actor=cls, args=(script,), shard_count=1, **options)
+
+    return setup
+
+
+def step(world, name, entity_id="w", node="a", type_name="worker"):
+    entities = world.system(node).cluster.sharding.get(type_name)
+    return world.run(entities[entity_id].ask(Do(name), 30), node=node)
+
+
+@pytest.mark.parametrize(
+    ("work", "lost_max"),
+    [
+        (lambda actor: actor.reminders.every("r", 2, Note("rang")), 2),
+        (lambda actor: actor.jobs.start("k", Endless()), 2),  # it also runs in the first crash
+        (lambda actor: actor.jobs.start("k", Task()), 4),  # and its `JobEnded` loses two
+    ],
+)
+def test_a_start_that_ends_its_member_is_postponed_with_the_work_behind_it(work, lost_max):
+    poison, starts = [], []
+
+    class Poisoned(Durable):
+        async def pre_start(self):
+            if poison:
+                starts.append(world.now)
+                await wait_forever()
+
+    script = Script(wait_forever, steps={"set": work, "texts": lambda actor: actor.state.texts})
+    with World(1, "a", setup=host(Poisoned, script)).until_all_up() as world:
+        step(world, "set")
+        poison.append(True)
+        for lost in range(lost_max + 1):
+            world.restart("a")
+            world.until_all_up().run_for(s=4.0)
+            assert len(starts) == min(lost + 1, lost_max)
+        assert world.system("a").journal_state()["actors"] == 0
+        poison.clear()
+        script.work = lambda *_: asyncio.sleep(0)
+        world.run_for(s=125.0)
+        assert step(world, "texts")
+
+
+def test_an_entity_rests_during_a_long_backoff_and_returns_for_the_next_attempt():
+    class Patient(Durable):
+        @job(Task, backoff_s=40)
+        async def task(self, _request, run):
+            times.append(world.now)
+            return 1 / (run.attempt - 1)
+
+    times, script = [], Script(steps={"set": lambda actor: actor.jobs.start("k", Task())})
+    with World(1, "a", setup=host(Patient, script, idle_s=2)).until_all_up() as world:
+        step(world, "set")
+        world.run_for(s=5.0)
+        for _ in range(20):
+            world.run_for(s=1.0)
+            assert world.system("a").journal_state()["actors"] == 0
+        world.run_until(lambda: script.ended)
+    assert 30 <= times[1] - times[0] <= 42
+    assert script.ended[0].outcome == "done"
