@@ -12,7 +12,7 @@ from node.errors import MessageError
 from node.serialization.fields import FieldKind
 from node.serialization.schema import ValueSchema, schema_of
 from node.serialization.shape_notes import split_note
-from node.serialization.shapes import SHAPES, Shape, _local_class, _match_fields, _read
+from node.serialization.shapes import SHAPES, Shape, local_class, match_fields, read_as
 
 
 def reads_all(shape: Shape, target: type | ValueSchema) -> bool:
@@ -52,10 +52,10 @@ def _covers(written: Any, kind: FieldKind, seen: set[Any], *, is_tagged: bool = 
         return all(_covers(each, kind, seen, is_tagged=form == "tagged") for each in members)
     if form in ("enum", "literal"):
         for choice in written.choices:
-            _read(choice[1] if form == "literal" else choice, written, kind, "", 0)
+            read_as(choice[1] if form == "literal" else choice, written, kind, "", 0)
         return True
     if form == "class":
-        return _covers_class(written, _local_class(written, kind, "", is_tagged=is_tagged), seen)
+        return _covers_class(written, local_class(written, kind, "", is_tagged=is_tagged), seen)
     if form == "any":
         return kind.form in ("any", "adapted")
     local = _alternative(kind, form)
@@ -81,7 +81,7 @@ def _covers_class(written: Any, cls: Any, seen: set[Any]) -> bool:
     if (written, cls) in seen:
         return True
     seen.add((written, cls))
-    positions, unknown = _match_fields(written, cls)
+    positions, unknown = match_fields(written, cls)
     return not unknown and all(
         index is None or _covers(written.parts[index], kind, seen)
         for index, (_, kind) in zip(positions, schema_of(cls).fields, strict=True)

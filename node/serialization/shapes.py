@@ -354,7 +354,7 @@ class Shape:
         if self.data == SHAPES[schema]:
             return schema.kind.unpack(packed, depth)
         try:
-            return _read(packed, self.root(), schema.kind, schema.where, depth)
+            return read_as(packed, self.root(), schema.kind, schema.where, depth)
         except MessageError as error:
             raise MessageError(f"cannot read the {schema.where}: {error}") from error
 
@@ -408,7 +408,7 @@ def concrete(value: Any, written: _Type, where: str) -> tuple[Any, Any, bool]:
     return value, written, is_tagged
 
 
-def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:
+def read_as(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -> Any:
     """Convert a value of the writer's type `written` to the local type `kind`."""
     if kind.form == "adapted" and written is _ANY:
         return kind.unpack(value, depth)
@@ -427,7 +427,7 @@ def _read(value: Any, written: _Type, kind: FieldKind, where: str, depth: int) -
     if depth >= DEPTH_MAX:
         too_deep(where)
     if form == "class":
-        cls = _local_class(written, kind, where, is_tagged=is_tagged)
+        cls = local_class(written, kind, where, is_tagged=is_tagged)
         return _read_class(value, written, cls, depth + 1)
     if form in ("keys", "map") and (found := _members(kind, "keys")):
         return _read_keys(value, written, found[0], where, depth)
@@ -477,7 +477,7 @@ def _read_sequence(
         raise MessageError(f"{where}: expected {local.name}, got {count} items")
     inner = f"{where}[*]"
     items = [
-        _read(item, source, target, inner, depth + 1)
+        read_as(item, source, target, inner, depth + 1)
         for item, source, target in zip(value, sources, targets, strict=True)
     ]
     if local.form == "any":
@@ -496,8 +496,8 @@ def _read_dict(value: Any, written: _Type, kind: FieldKind, where: str, depth: i
         if type(pair) not in (list, tuple) or len(pair) != 2:
             _corrupt(where)
         key_type, item_type = item_types(written, pair[0], where)
-        key = _read(pair[0], key_type, key_kind, f"{where} key", depth + 1)
-        pairs.append((key, _read(pair[1], item_type, item_kind, f"{where}[*]", depth + 1)))
+        key = read_as(pair[0], key_type, key_kind, f"{where} key", depth + 1)
+        pairs.append((key, read_as(pair[1], item_type, item_kind, f"{where}[*]", depth + 1)))
     result = _collect(dict, pairs, where)
     if local.form == "any":
         local.check(dict.fromkeys(result), depth)  # a plain dict allows only some types of key
@@ -515,7 +515,7 @@ def _read_keys(value: Any, written: _Type, kind: FieldKind, where: str, depth: i
     """Read a `TypedDict`. Dropping an unknown key could hide a rename, so it is refused."""
     kinds = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
     result = {
-        key: _read(
+        key: read_as(
             item, item_types(written, key, where)[1], kinds[key], f"{where}.{key}", depth + 1
         )
         if key in kinds
@@ -537,7 +537,7 @@ def _collect(cls: type, items: list[Any], where: str) -> Any:
     return result
 
 
-def _local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -> Any:
+def local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -> Any:
     """Match by wire name if both classes have one; otherwise by class name, or the only class."""
     members = _members(kind, "class")
     for member in members:
@@ -555,7 +555,7 @@ def _read_class(values: list[Any], written: Any, cls: type, depth: int) -> Any:
     schema: Any = schema_of(cls)
     name, plan = cls.__name__, written.plans.get(cls)
     if plan is None:
-        plan = written.plans[cls] = _match_fields(written, cls)
+        plan = written.plans[cls] = match_fields(written, cls)
     positions, unknown = plan
     for position in unknown:
         stored = written.field_names[position]
@@ -568,7 +568,7 @@ def _read_class(values: list[Any], written: Any, cls: type, depth: int) -> Any:
         [
             ABSENT
             if index is None
-            else _read(values[index], written.parts[index], kind, f"{name}.{local.name}", depth)
+            else read_as(values[index], written.parts[index], kind, f"{name}.{local.name}", depth)
             for index, (local, kind) in zip(positions, schema.fields, strict=True)
         ]
     )
@@ -578,7 +578,7 @@ def _is_same(packed: object, other: object) -> bool:
     return packed == other or repr(packed) == repr(other)  # NaN is not equal to itself
 
 
-def _match_fields(written: _Definition, cls: type) -> tuple[list[int | None], list[int]]:
+def match_fields(written: _Definition, cls: type) -> tuple[list[int | None], list[int]]:
     """Return each local field's position in the writer's list, or None to use its default.
 
     The second list has the positions of the unknown fields that must have the writer's default.
