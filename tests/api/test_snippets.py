@@ -40,7 +40,10 @@ from tests.api.snippets import (
     RemindIn,
     Schedule,
 )
+from tests.support.patience import patient_members
 from tests.support.waiting import PATIENCE_S
+
+__all__ = ["patient_members"]
 
 
 class Unstartable(Actor):
