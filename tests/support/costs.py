@@ -27,6 +27,8 @@ BUDGET_ELAPSED_S = 0.5
 LIMIT_CPU_S = 1.5
 """Fails an unlisted test. The margin over the budget absorbs cold caches and a busy machine."""
 SCENARIOS = "tests/scenarios/"
+SCENARIO_CPU_S = 1.0
+"""Above this are campaigns of many seeds, large clusters and long partitions."""
 
 IMPORT_CPU_S = 0.003
 """Allowed for each module that a test imports, because only the first test to need it pays."""
@@ -65,7 +67,8 @@ def slow_tests(tests: Iterable[str], costs: Mapping[str, Cost]) -> set[str]:
     slow = set()
     for function, its_cases in cases.items():
         listed = sorted((test for test in its_cases if test in costs), key=costs.__getitem__)
-        if function.startswith(SCENARIOS) and len(listed) == len(its_cases):
+        lacks_quick_case = function.startswith(SCENARIOS) and len(listed) == len(its_cases)
+        if lacks_quick_case and costs[listed[0]].cpu_s <= SCENARIO_CPU_S:
             del listed[0]
         slow.update(listed)
     return slow

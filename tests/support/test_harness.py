@@ -161,10 +161,12 @@ def test_the_cheapest_case_of_each_scenario_stays_quick() -> None:
         "tests/scenarios/a.py::test_all_listed[1]": Cost(0.3, 0.3),
         "tests/scenarios/a.py::test_one_cheap[0]": Cost(0.3, 0.3),
         "tests/scenarios/a.py::test_one_case": Cost(0.9, 0.9),
+        "tests/scenarios/a.py::test_campaign": Cost(5.0, 5.0),
         "tests/node/a.py::test_no_scenario": Cost(0.3, 0.3),
     }
     assert slow_tests([*listed, "tests/scenarios/a.py::test_one_cheap[1]"], listed) == {
         "tests/scenarios/a.py::test_all_listed[0]",
         "tests/scenarios/a.py::test_one_cheap[0]",
+        "tests/scenarios/a.py::test_campaign",
         "tests/node/a.py::test_no_scenario",
     }

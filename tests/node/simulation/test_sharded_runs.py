@@ -1,6 +1,6 @@
 """Seeded campaigns of the sharding simulation. Injected bugs are in `test_partition_runs.py`.
 
-`make test-all` runs 12 seeds; `make test-long` runs 5,000 at each level of downing.
+`make test-all` runs 8 seeds; `make test-long` runs 5,000 at each level of downing.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ PARTS = 8
 DOWNING = Settings(downing="keep-majority")
 
 
-@pytest.mark.parametrize("part", long_after(12, range(3 * PARTS)))
+@pytest.mark.parametrize("part", long_after(8, range(3 * PARTS)))
 def test_sharding_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=24, long=5_000), 3 * PARTS)
@@ -44,7 +44,7 @@ def test_without_a_fault_each_message_is_handled_once_and_in_order(how_many: How
     assert bad == []
 
 
-@pytest.mark.parametrize("part", long_after(4, range(PARTS)))
+@pytest.mark.parametrize("part", long_after(3, range(PARTS)))
 def test_coordinator_lease_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     seeds = range(part, how_many(short=8, long=5_000), PARTS)
     runs = simulate.run_all(
