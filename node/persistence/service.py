@@ -27,6 +27,7 @@ from node.persistence.catalog import Catalog
 from node.persistence.commits.cleaning import clean_up
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.empty_streams import EmptyStreams
+from node.persistence.commits.old_snapshots import SnapshotWatch
 from node.persistence.event_samples import Samples, Source
 from node.persistence.executor import PersistentExecutor
 from node.persistence.losses import Losses
@@ -108,6 +109,7 @@ class Persistence:
         self._agreement: JournalAgreement | None = None
         self._label = self._verified = ""
         self._settings = settings
+        self._snapshots = SnapshotWatch(runtime, journal)
         self._catalog = Catalog(journal, cluster, runtime.rng)
         self._types: dict[str, _HostedType] = {}
         self._samples: dict[tuple[str, bool], list[Samples]] = {}  # by name and is_sharded
@@ -179,6 +181,8 @@ class Persistence:
             "excluded": bool(self._own_problem),
             "actors": len(self.executors),
             "pending_bytes": self.client.queue.size,
+            "snapshot_age_s": self._snapshots.age_s,
+            "snapshot_age_transactions": self._snapshots.age_transactions,
         }
 
     def work(self) -> dict[str, Any]:
@@ -239,6 +243,7 @@ class Persistence:
             self._is_running = True
             self.client.start(self.poller.run)
             self.client.start(functools.partial(clean_up, self.client))
+            self.client.start(self._snapshots.run)
 
     # Singletons and sharded types
 
