@@ -54,10 +54,11 @@ class Cancel(Ask[bool]):
 
 @message("session.transcript")
 class Transcript:
-    """The conversation as it was after the feed's item `offset`."""
+    """The conversation as it was after the feed's item at `offset`, which `cursor` names."""
 
     turns: list[Turn]
     offset: int
+    cursor: str = ""
 
 
 @message("session.status", read_only=True)
@@ -139,8 +140,8 @@ class Session(PersistentActor[Conversation]):
 
     @on(Status)
     def status(self, _status: Status) -> Transcript:
-        """A reader continues with the feed from this offset."""
-        return Transcript(self.state.turns, self.steps.offset)
+        """A reader continues with the feed from this cursor."""
+        return Transcript(self.state.turns, self.steps.offset, self.steps.cursor)
 
 
 def setup(system: ActorSystem) -> None:

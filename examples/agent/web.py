@@ -7,7 +7,7 @@ import uuid
 from collections.abc import AsyncIterator
 from typing import Annotated
 
-from fastapi import Body, FastAPI, Header, HTTPException, Path, Query
+from fastapi import Body, FastAPI, Header, HTTPException, Path
 from fastapi.responses import FileResponse, StreamingResponse
 
 from node import Client, FeedGapError
@@ -40,7 +40,7 @@ async def page() -> FileResponse:
 
 @app.get("/sessions/{session}")
 async def status(session: Id) -> Transcript:
-    """Return the conversation, and the offset from which its steps continue."""
+    """Return the conversation, and the cursor from which its steps continue."""
     return await sessions[session].ask(Status(), TIMEOUT_S)
 
 
@@ -64,18 +64,21 @@ async def cancel(session: Id) -> bool:
 @app.get("/sessions/{session}/steps")
 async def steps(
     session: Id,
-    after: Annotated[int, Query(ge=0)] = 0,
-    last_event_id: Annotated[int | None, Header(ge=0)] = None,
+    after: str = "0",
+    last_event_id: Annotated[str | None, Header()] = None,
 ) -> StreamingResponse:
-    """Stream server-sent events. A browser that reconnects sends the last offset by itself."""
-    start = after if last_event_id is None else last_event_id
+    """Stream server-sent events. A browser that reconnects sends the last cursor by itself."""
+    try:
+        subscription = sessions[session].subscribe(Session.steps, after=last_event_id or after)
+    except ValueError as error:
+        raise HTTPException(422, str(error)) from None
 
     async def events() -> AsyncIterator[str]:
         try:
-            async with sessions[session].subscribe(Session.steps, after=start) as feed:
-                async for offset, step in feed:
+            async with subscription as feed:
+                async for _, step in feed:
                     data = json.dumps({"kind": step.kind, "text": step.text})
-                    yield f"id: {offset}\ndata: {data}\n\n"
+                    yield f"id: {feed.cursor}\ndata: {data}\n\n"
         except FeedGapError:
             yield "event: gap\ndata: load the conversation again\n\n"
 

@@ -1,6 +1,6 @@
 """The chat's rooms, which run on the members."""
 
-from node import ActorSystem, Ask, DurableActor, EntityType, Feed, Joined, Left, message, on
+from node import ActorSystem, Ask, DurableActor, EntityType, Feed, Joined, Left, Reset, message, on
 
 
 @message("room.say", idempotency_key="key")
@@ -29,9 +29,12 @@ ROOM = EntityType[Say | Who]("room", shard_count=30)
 
 
 class Room(DurableActor[None]):
-    """Its feed is all the state that it needs."""
+    """Its lines are all the state that it needs."""
 
     lines = Feed[Line](keep=200)
+    # A feed of their own: a restart of the web server makes two notes per user, which would push
+    # the history out.
+    notes = Feed[Line | Reset](keep=10_000, durable=False)
 
     @on(Say)
     def say(self, say: Say) -> None:
@@ -41,12 +44,12 @@ class Room(DurableActor[None]):
     @on(Joined)
     def joined(self, joined: Joined) -> None:
         """A line without a user is the room's own."""
-        self.lines.publish(Line("", f"{joined.name} has joined"))
+        self.notes.publish(Line("", f"{joined.name} has joined"))
 
     @on(Left)
     def left(self, left: Left) -> None:
         """This also happens when the user's web worker is killed."""
-        self.lines.publish(Line("", f"{left.name} has left"))
+        self.notes.publish(Line("", f"{left.name} has left"))
 
     @on(Who)
     def who(self, _who: Who) -> list[str]:

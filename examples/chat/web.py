@@ -10,9 +10,9 @@ from typing import Annotated
 from fastapi import FastAPI, Query, WebSocket, WebSocketDisconnect
 from fastapi.responses import FileResponse
 
-from node import Client, FeedGapError
+from node import Client, FeedGapError, Reset
 
-from .rooms import ROOM, Room, Say, Who
+from .rooms import ROOM, Line, Room, Say, Who
 
 TIMEOUT_S = 60.0  # longer than a failover
 TEXT_MAX = 2000
@@ -47,13 +47,30 @@ async def who(room: Name) -> list[str]:
 
 
 @app.websocket("/lines")
-async def lines(socket: WebSocket, room: Name, user: Name, after: int | None = None) -> None:
-    """Send the room's lines after an offset, and take the user's."""
+async def lines(socket: WebSocket, room: Name, user: Name, after: str | None = None) -> None:
+    """Send the room's lines after a cursor, and its notes from now on. Take the user's lines."""
+    position: dict[str, int | str] = {}  # of the last line, from which the page continues
+    sending = asyncio.Lock()
+
+    async def send(line: Line, **following: int | str) -> None:
+        async with sending:
+            position.update(following)
+            await socket.send_json({**position, "user": line.user, "text": line.text})
+
+    async def push_notes(notes: AsyncIterator[tuple[int, Line | Reset]]) -> None:
+        async for _, note in notes:
+            if isinstance(note, Line):
+                await send(note)
 
     async def push() -> None:
-        async with rooms[room].subscribe(Room.lines, after=after, name=user) as feed:
+        async with (
+            rooms[room].subscribe(Room.notes, after="end") as notes,
+            rooms[room].subscribe(Room.lines, after=after, name=user) as feed,
+        ):
+            position.update(offset=feed.offset, cursor=feed.cursor)
+            tasks.create_task(push_notes(notes))
             async for offset, line in feed:
-                await socket.send_json({"offset": offset, "user": line.user, "text": line.text})
+                await send(line, offset=offset, cursor=feed.cursor)
 
     await socket.accept()
     try:
@@ -64,5 +81,5 @@ async def lines(socket: WebSocket, room: Name, user: Name, after: int | None = N
                 await rooms[room].ask(Say(user, text, uuid.uuid4().hex), TIMEOUT_S)
     except* WebSocketDisconnect:
         pass
-    except* FeedGapError:
+    except* (FeedGapError, ValueError):  # the second if `after` is not a cursor
         await socket.close(START_OVER)

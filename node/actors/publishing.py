@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from node.actors.handlers import Handler
+from node.actors.mailbox import Delivery
 
 if TYPE_CHECKING:
     from node.journal.store import Head
@@ -23,6 +24,9 @@ class Publishing(Protocol[C_contra]):
     async def recover(self, cell: C_contra, head: Head) -> None:
         """Prepare a new instance, whose stream has just been claimed. Raises `RecoveryError`."""
 
+    def ask_waits(self, cell: C_contra, delivery: Delivery) -> None:
+        """Note that an ask for one of `handlers` is being queued behind other work."""
+
 
 class NoFeeds:
     """Stands in for it in a runtime whose actors cannot have feeds."""
@@ -31,4 +35,7 @@ class NoFeeds:
         self.handlers: dict[type, Handler] = {}
 
     async def recover(self, cell: object, head: Head) -> None:
+        """Do nothing."""
+
+    def ask_waits(self, cell: object, delivery: Delivery) -> None:
         """Do nothing."""

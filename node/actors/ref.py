@@ -311,8 +311,8 @@ class ActorRef(Extension, Generic[M_contra]):
 
         Args:
             feed: The `Feed`, as in `Room.lines`, or its name.
-            after: The last offset that the caller has. None starts at the oldest kept item, and
-                "end" at the next one that is published.
+            after: The `cursor` or offset of the last item that the caller has. None starts at the
+                oldest kept item, and "end" at the next one that is published.
             name: Lists the caller in the feed's `subscribers()`.
             timeout_s: How long opening or reading waits while the feed has no host.
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from types import TracebackType
-from typing import Any, Literal, Protocol, Self, TypeVar
+from typing import Any, Protocol, Self, TypeVar
 
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
 
-After = int | Literal["end"] | None
+After = int | str | None  # an offset, a cursor or "end", or None for the oldest item
 TIMEOUT_S = 30.0
 
 
@@ -26,6 +26,10 @@ class Subscription(Protocol[T_co]):
     @property
     def offset(self) -> int:
         """The offset of the last item that was returned, or the one before the first."""
+
+    @property
+    def cursor(self) -> str:
+        """Like `offset`, but a subscription after it also notices a restore of the journal."""
 
     async def __aenter__(self) -> Self: ...
     async def __aexit__(

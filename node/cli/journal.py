@@ -20,6 +20,7 @@ from node.cli.dev_files import dev_settings
 from node.cli.parser import JOURNAL, JOURNAL_TEXT
 from node.cli.usage import Parser, fail, printable
 from node.errors import MessageError, SettingsError
+from node.feeds.host import markers
 from node.journal.errors import (
     JournalDamagedError,
     JournalError,
@@ -221,7 +222,8 @@ async def _streams(journal: Journal, settings: Settings, arguments: argparse.Nam
     cluster, after = None if arguments.all_clusters else settings.cluster_name, None
     while heads := await journal.streams(cluster, arguments.type, after=after):
         for head in heads:
-            if head.name.type_name != catalog.TYPE_NAME:
+            type_name = head.name.type_name
+            if type_name != catalog.TYPE_NAME and not type_name.startswith(markers.TYPE_PREFIX):
                 _print(**_names(head.name), events=head.seq - head.erased, seq=head.seq)
         after = heads[-1].name
 

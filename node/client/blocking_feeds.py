@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import inspect
 from collections import deque
 from collections.abc import Awaitable, Callable
 from types import TracebackType
@@ -10,8 +12,10 @@ from typing import Any, Generic, Protocol, Self, TypeVar
 
 from node.actors.ref import ActorRef
 from node.actors.subscribing import TIMEOUT_S, After, Readable
+from node.client import abandoned
 from node.client.api import Client
 from node.errors import DeadActorError, WrongProcessError
+from node.feeds import cursors
 from node.feeds.subscriber.reader import Reader
 from node.feeds.subscriber.service import check_arguments
 from node.feeds.topics import FEED, publication
@@ -19,17 +23,23 @@ from node.feeds.topics import FEED, publication
 T = TypeVar("T")
 R = TypeVar("R")
 
+AHEAD_BYTES = 32 << 10  # what a thread takes out of the process's budget at once
+
 
 class Worker(Protocol):
     """The thread of a client; `node.client.blocking` implements and documents it."""
 
+    @property
+    def is_own_thread(self) -> bool: ...
     def call(self, work: Callable[[Client], Awaitable[R]]) -> R: ...
+    def call_soon(self, callback: Callable[[], None]) -> None: ...
 
 
 class BlockingSubscription(Generic[T]):
     """A context manager, and inside it an iterator of `(offset, item)`, for one thread at a time.
 
-    `offset` is that of the last item that was returned, or the one before the first.
+    `offset` is that of the last item that was returned, or the one before the first. `cursor` is
+    like it, but a subscription after it also notices a restore of the journal.
     """
 
     def __init__(
@@ -47,7 +57,15 @@ class BlockingSubscription(Generic[T]):
         self._feed, self._after, self._name, self._timeout_s = feed, after, name, timeout_s
         self._worker: Worker | None = None
         self._reader: Any = None
-        self._items: deque[tuple[int, T]] = deque()  # filled on the loop, so no interrupt loses any
+        self._stamp: int | None = None
+        # With their stamps. It is filled on the loop, so that no interrupt loses any.
+        self._items: deque[tuple[tuple[int, T], int | None]] = deque()
+        self._is_reading = self._was_read = self._is_closed = False
+
+    @property
+    def cursor(self) -> str:
+        """Where to continue after the last item that was returned."""
+        return cursors.encode(self.offset, self._stamp)
 
     def __enter__(self) -> Self:
         if self._worker is not None:
@@ -58,13 +76,26 @@ class BlockingSubscription(Generic[T]):
         except BaseException:
             self.close()
             raise
+        if self._name is not None and abandoned.is_in_generator(inspect.currentframe()):
+            self._worker.call_soon(self._watch_later)
         return self
+
+    def _watch_later(self) -> None:
+        self._was_read = False
+        asyncio.get_running_loop().call_later(abandoned.UNREAD_S, self._watch)
+
+    def _watch(self) -> None:
+        if not self._is_closed:
+            if not (self._is_reading or self._was_read):
+                abandoned.COLLECTOR.collect()
+            self._watch_later()
 
     async def _open(self, client: Client) -> None:
         self._reader = self._ref(client).subscribe(
             self._feed, after=self._after, name=self._name, timeout_s=self._timeout_s
         )
         self.offset = (await self._reader.__aenter__()).offset
+        self._stamp = self._reader.stamp
 
     def __exit__(
         self,
@@ -72,21 +103,31 @@ class BlockingSubscription(Generic[T]):
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        self.close()
+        if kind is GeneratorExit and self._worker is not None:
+            # The garbage collector may do this in any thread, while that holds any lock.
+            self._items.clear()
+            self._worker.call_soon(self._close)
+        else:
+            self.close()
 
     def close(self) -> None:
         """End the iteration, also that of another thread. Idempotent."""
 
         async def close(_client: Client) -> None:
-            if self._reader is not None:
-                self._reader.close()
-            self._items.clear()
+            self._close()
 
-        try:
-            if self._worker is not None:
+        if self._worker is not None and self._worker.is_own_thread:  # in a finalizer
+            self._worker.call_soon(self._close)
+        elif self._worker is not None:
+            # The client may have closed it, or it may belong to the parent of a fork.
+            with contextlib.suppress(DeadActorError, WrongProcessError):
                 self._worker.call(close)
-        except (DeadActorError, WrongProcessError):
-            return  # the client has closed it, or it belongs to the parent of a fork
+
+    def _close(self) -> None:
+        self._is_closed = True
+        if self._reader is not None:
+            self._reader.close()
+        self._items.clear()
 
     def __iter__(self) -> Self:
         return self
@@ -103,10 +144,11 @@ class BlockingSubscription(Generic[T]):
             raise RuntimeError(
                 "a subscription is read inside its block: with ref.subscribe(…) as s"
             )
+        self._was_read = True
         if not self._items:
             self._worker.call(lambda _: self._fill(self._reader, timeout_s))
         try:
-            entry = self._items.popleft()
+            entry, self._stamp = self._items.popleft()
         except IndexError:
             return None
         self.offset = entry[0]
@@ -114,15 +156,19 @@ class BlockingSubscription(Generic[T]):
 
     async def _fill(self, reader: Reader[T], timeout_s: float | None) -> None:
         limit = asyncio.timeout(timeout_s)
+        self._is_reading = True
         try:
             async with limit:
-                self._items.append(await anext(reader))
+                entry = await anext(reader)
+                self._items.append((entry, reader.stamp))
         except StopAsyncIteration:
             return
         except TimeoutError:
             if not limit.expired():
                 raise
-        self._items += reader.take_rest()
+        finally:
+            self._is_reading = False
+        self._items += reader.take_more(AHEAD_BYTES)
 
 
 class Ref(Protocol):

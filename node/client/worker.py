@@ -120,7 +120,7 @@ class Worker:
         """
         if self._pid != os.getpid():
             raise WrongProcessError("this belongs to the parent of a fork: request it again")
-        if self._is_own_thread():
+        if self.is_own_thread:
             raise WrongThreadError(
                 "a blocking client cannot be called by its own thread, as a log handler would do: "
                 "pass the message to another thread"
@@ -174,14 +174,22 @@ class Worker:
             self._running.release()
         return True
 
-    def _is_own_thread(self) -> bool:
+    def call_soon(self, callback: Callable[[], None]) -> None:
+        """Have the loop call back, if it runs. This takes no lock, so a finalizer may use it."""
+        if self._pid == os.getpid():
+            with contextlib.suppress(RuntimeError):  # the loop is closed
+                self._loop.call_soon_threadsafe(callback)
+
+    @property
+    def is_own_thread(self) -> bool:
+        """Whether the caller runs on the loop, and so cannot wait for it."""
         return self._join is not None and asyncio._get_running_loop() is self._loop
 
     def stop(self, *, wait: bool = True) -> None:
         """Close the client and end the thread. A forked child has neither."""
         if self._pid != os.getpid():
             return
-        wait = wait and not self._is_own_thread() and not sys.is_finalizing()
+        wait = wait and not self.is_own_thread and not sys.is_finalizing()
         ended = threads.new_signal() if wait else None
         with self._lock:
             if not self._is_stopped:

@@ -24,9 +24,12 @@ from node.settings.model import is_unicode
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
+    from node.journal.store import Head, Journal
     from node.persistence.service import Persistence
 
 PAGE_STREAMS = 1000
+VALUES_TOGETHER = 50  # each may have 1 MiB
+FEED_KEYS = b"F", b"G"  # the range of the values of `node.feeds.host.stored`
 PAGE_BYTES = 32 << 10  # fits the smallest frame
 TIMEOUT_S = 30.0
 ATTEMPT_S = 12.0  # longer than a request to the journal
@@ -113,10 +116,12 @@ async def _reply(persistence: Persistence, type_name: str, after: bytes, asker: 
     from node.journal.store import Name
 
     cluster = persistence.cluster
+    journal = persistence.client.journal
     try:
-        heads = await persistence.client.journal.streams(
+        heads = await journal.streams(
             cluster, type_name, after=Name(cluster, type_name, after), limit=PAGE_STREAMS
         )
+        with_feeds = await _with_feeds(journal, heads)
     except Exception as error:  # noqa: BLE001 - a custom journal may raise anything
         is_final = not isinstance(error, JournalUnavailableError)
         asker.answer(IdPage(problem=str(error) or repr(error), is_final=is_final))
@@ -127,7 +132,24 @@ async def _reply(persistence: Persistence, type_name: str, after: bytes, asker: 
             is_last = False
             break
         after = head.name.entity_id
-        if head.seq > head.erased:  # a claim creates a stream, and so does a read
+        if (
+            head.seq > head.erased or head.id in with_feeds
+        ):  # a claim creates a stream, and so does a read
             ids.append(after.decode(errors="replace"))
             size += len(after)
     asker.answer(IdPage(tuple(ids), None if is_last else after))
+
+
+async def _with_feeds(journal: Journal, heads: list[Head]) -> set[int]:
+    """Return the ids of the streams that have no events, but items or names of a feed."""
+    from node.journal.store import Range
+
+    heads = [head for head in heads if head.version and head.seq == head.erased]
+    if not heads or journal.revision < 2:
+        return set()
+    found: set[int] = set()
+    for start in range(0, len(heads), VALUES_TOGETHER):
+        part = heads[start : start + VALUES_TOGETHER]
+        rows = await journal.values([Range(head, *FEED_KEYS, limit=1) for head in part])
+        found.update(head.id for head, first in zip(part, rows, strict=True) if first)  # or damaged
+    return found

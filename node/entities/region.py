@@ -52,6 +52,7 @@ class Region:
         type_name: str,
         settings: ShardingSettings,
         feed: Callable[[object], None],
+        shard_opened: Callable[[Region], None],
     ) -> None:
         self.type_name = type_name
         self.settings = settings
@@ -84,6 +85,7 @@ class Region:
         self.on_opened: Callable[[], None] | None = None  # called when a shard opens here
         self._runtime = runtime
         self._feed = feed
+        self._shard_opened = shard_opened
         self._requested: set[int] = set()  # shards whose host the machine is looking for
         self._wanted_shards: set[int] = set()  # this and the next: what `_reporter` will report
         self._closed_shards: set[int] = set()
@@ -280,6 +282,7 @@ class Region:
     def _opened(self, number: int) -> None:
         if self.on_opened is not None:
             self.on_opened()
+        self._shard_opened(self)
         self._requested.discard(number)
         self._flush(number)
 

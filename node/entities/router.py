@@ -36,6 +36,7 @@ class Regions(PathRouter):
     internal_messages = (DrainMark, ListIds)
     diagnostics: Diagnostics  # set once the cluster, which needs this object, has been built
     list_ids: Callable[[Region, Delivery], None]  # likewise
+    shard_opened: Callable[[Region], None]  # likewise
     reach: Callable[[Any], Any]  # `Sharding.start_proxy`, for actors; set in the same way
 
     def __init__(self, runtime: Runtime, feed: Callable[[object], None]) -> None:
@@ -48,7 +49,7 @@ class Regions(PathRouter):
         """Create or reconfigure the region of a type."""
         region = self.by_type.get(type_name)
         if region is None:
-            region = Region(self._runtime, type_name, settings, self._feed)
+            region = Region(self._runtime, type_name, settings, self._feed, self.shard_opened)
             self.by_type[type_name] = region
         region.configure(settings, kind)
         return region

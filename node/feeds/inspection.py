@@ -6,6 +6,7 @@ application's data.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from node.actors.runtime import Runtime
@@ -24,7 +25,7 @@ def served_feeds(runtime: Runtime, path: str) -> list[Row]:
     """
     host = host_of(runtime, path)
     return [
-        _row(each.name, each.position, each.names(), is_durable=each.stored is not None)
+        _row(each.name, each.position, each.presence.names(), is_durable=each.stored is not None)
         | {"processes": len(each.subscriptions)}
         for each in sorted(host.feeds_at(path) if host else (), key=lambda each: each.name)
     ]
@@ -39,7 +40,7 @@ async def stored_feeds(journal: Journal, head: Head, limit: int = 100) -> list[R
     return rows
 
 
-def _row(name: str, position: Position, names: set[str], *, is_durable: bool) -> Row:
+def _row(name: str, position: Position, names: Iterable[str], *, is_durable: bool) -> Row:
     first, last, _ = position
     return {
         "name": name,

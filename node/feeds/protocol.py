@@ -36,7 +36,8 @@ class Update(NamedTuple):
     """The news of the subscription `number`, which has `version`. `records` end at `position.last`.
 
     A higher `serial` of one link is newer. `roster` has the names of a non-durable feed if they
-    have changed. A subscription that `is_ended` must attach again.
+    have changed. A process that takes changes gets `roster_changes` instead: whether each name is
+    on it now. A subscription that `is_ended` must attach again.
     """
 
     number: int
@@ -46,16 +47,30 @@ class Update(NamedTuple):
     records: list[bytes]
     roster: list[str] | None = None
     is_ended: bool = False
+    roster_changes: dict[str, bool] | None = None
 
 
 class Attached(NamedTuple):
-    """The reply to `Attach`: the member, the token of its link and an update, or a refusal."""
+    """The reply to `Attach`: the member, the token of its link and an update, or a refusal.
+
+    A host that `takes_changes` understands `NameChange`.
+    """
 
     host: int = 0
     token: int = 0
     is_durable: bool = False
     update: Update | None = None
     refusal: str = ""
+    takes_changes: bool = False
+
+
+class NameChange(NamedTuple):
+    """How the names of `version` differ from those of the version `base`."""
+
+    base: int
+    version: int
+    added: list[str]
+    removed: list[str]
 
 
 class Records(NamedTuple):
@@ -71,6 +86,9 @@ class Attach(Ask[Attached]):
     """Create the subscription `number` of `process`, or give it the names of a higher `version`.
 
     `roster` is the last one that the process got, under the stamp `stamp`.
+
+    A request with a `change` has version 0, so a host that lacks its base or does not know the
+    field keeps the names. The version in the reply shows that, and the process sends them all.
     """
 
     feed: str
@@ -80,6 +98,8 @@ class Attach(Ask[Attached]):
     names: list[str]
     roster: list[str]
     stamp: int
+    takes_changes: bool = False
+    change: NameChange | None = None
 
 
 @message("tenure.feed.poll")

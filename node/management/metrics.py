@@ -159,7 +159,7 @@ def _feeds(system: ActorSystem) -> Iterable[Metric]:
     if isinstance(host, FeedHost):
         text = "subscriptions that this member serves, one per process and feed"
         yield _gauge("feed_subscriptions", text, host.budget.subscription_count)
-        sizes = {"kept": host.kept_bytes, "unsent": host.budget.unsent_bytes}
+        sizes = {"kept": host.kept.size, "unsent": host.budget.unsent_bytes}
         yield _gauges("feed_bytes", "items in this member's memory", "state", sizes)
 
 

@@ -2,14 +2,14 @@
 
 Members and a client write to a singleton and to entities, and subscribe to their feeds.
 `feeds_checker` applies at every protection level. After the heal, every open subscription must
-catch up, and each feed must list exactly the subscribers that are left.
+catch up, and each actor must list and have been told of exactly the subscribers that are left.
 """
 
 from __future__ import annotations
 
 import asyncio
 import random
-from collections.abc import Coroutine
+from collections.abc import Callable, Coroutine
 from typing import Any
 
 from node.actors.actor import Actor
@@ -20,7 +20,7 @@ from node.journal.store import Loaded, Name, Span
 from node.persistence import records
 from node.settings.model import Settings
 from node.simulation import feeds_checker as checker
-from node.simulation.feeds_workload import KEEP, Emit, Emitter, Record, Who, listen, write
+from node.simulation.feeds_workload import KEEP, Emit, Emitter, Record, Who, listen, visit, write
 from node.simulation.partition import Run
 from node.simulation.persistence import JOURNAL_FAULTS, PROGRESS_WITHIN_S, PersistentWorld
 from node.simulation.persistence_witness import read_now
@@ -33,6 +33,7 @@ from sharding.events import ShardsMoved
 ENTITIES = IDS[:3]
 FEEDS = (*(f"{TYPE}/{each}" for each in ENTITIES), f"{SINGLETON}/")
 CLIENT = "web"
+VISITORS = 2  # per process
 CAUGHT_UP_WITHIN_S = 50.0
 _COUNTED = {
     "journal: fenced": "fenced",
@@ -46,12 +47,15 @@ COVERED = (
     "moved by crash", "one-way", "pause", "leave", "join", "reset",
 )  # fmt: skip
 
+Refs = dict[str, ActorRef[Any]]  # by feed
+EntityRefs = Callable[[str], ActorRef[Any]]
+
 
 class _Participant(Actor):
     """Runs a member's writer and subscribers, which end with it."""
 
-    def __init__(self, world: FeedsWorld, name: str, refs: dict[str, ActorRef[Any]]) -> None:
-        for work in world.participate(name, refs):
+    def __init__(self, world: FeedsWorld, name: str, refs: Refs, entity: EntityRefs) -> None:
+        for work in world.participate(name, refs, entity):
             self.context.create_task(work)
 
 
@@ -81,7 +85,8 @@ class FeedsWorld(PersistentWorld):
         refs = [*(entities[each] for each in ENTITIES), singleton]
         self._refs[node.name] = dict(zip(FEEDS, refs, strict=True))
         system.events.subscribe(ShardsMoved, self._on_moved)
-        system.spawn(_Participant, self, f"{node.name}{node.starts}", self._refs[node.name])
+        name = f"{node.name}{node.starts}"
+        system.spawn(_Participant, self, name, self._refs[node.name], entities.__getitem__)
 
     def _entity_options(self) -> dict[str, Any]:
         return {"actor": Emitter, "supervision": RESUME}
@@ -94,21 +99,24 @@ class FeedsWorld(PersistentWorld):
                 *(client.entities(TYPE)[each] for each in ENTITIES),
                 client.singleton(SINGLETON),
             ]
-            await asyncio.gather(*self.participate(CLIENT, dict(zip(FEEDS, refs, strict=True))))
+            by_feed, entity = dict(zip(FEEDS, refs, strict=True)), client.entities(TYPE).__getitem__
+            await asyncio.gather(*self.participate(CLIENT, by_feed, entity))
 
         process = self.add_process(CLIENT)
         self._client = process.call(process.loop.create_task, run())
 
     def participate(
-        self, name: str, refs: dict[str, ActorRef[Any]]
+        self, name: str, refs: Refs, entity: EntityRefs
     ) -> list[Coroutine[Any, Any, None]]:
-        """Return the work of one process: a writer, and subscribers of which two share a feed."""
+        """Return the work of one process: a writer, visitors and three subscribers."""
         rng, node = random.Random(f"{name} {self.seed}"), self.here()
         work = [write(name, list(refs.values()), self.record, rng, self._every_s)]
         feeds = rng.sample(FEEDS, 2)
         for number, feed in enumerate([*feeds, feeds[0]]):
             self._processes_of[f"{name}-{number}"] = node, node.starts
             work.append(listen(f"{name}-{number}", feed, refs[feed], self.record, rng))
+        guests = (f"{name}-guest{number}" for number in range(VISITORS))
+        work += [visit(guest, entity, self.record, rng) for guest in guests]
         return work
 
     def _write_everywhere(self, name: str) -> None:
@@ -202,7 +210,20 @@ class FeedsWorld(PersistentWorld):
             live = sorted(each.subscriber for each in self._open_sessions() if each.feed == feed)
             if names != live:
                 problems.append(f"{feed} lists {names}, and {live} are subscribed")
-        return problems if self._is_caught_up() else ["a subscriber is behind"]
+        if not self._is_caught_up():
+            return ["a subscriber is behind"]
+        verdict = checker.Verdict()
+        self._check_presence(verdict, is_settled=True)
+        return problems + verdict.examples
+
+    def _check_presence(self, verdict: checker.Verdict, *, is_settled: bool) -> None:
+        """It reads only the journal, because a message would start a forgotten entity."""
+        sessions = self._open_sessions()
+        for feed in (*FEEDS, *(f"{TYPE}/{each}" for each in self.record.visited)):
+            live = [each.subscriber for each in sessions if each.feed == feed]
+            checker.check_presence(
+                verdict, feed, self._committed(feed), live if is_settled else None
+            )
 
     def _check_log(self) -> None:
         self._open_sessions()
@@ -210,6 +231,7 @@ class FeedsWorld(PersistentWorld):
         self.feeds_verdict = checker.check(
             self.record.sessions, committed, keep=KEEP, is_drained=self._is_drained
         )
+        self._check_presence(self.feeds_verdict, is_settled=self._is_drained)
         self.told.violations += self.feeds_verdict.examples
         self.told.covered |= self.record.errors
 

@@ -52,6 +52,8 @@ class Verdict:
     - diverged: the journal has another item at that offset.
     - false_gap: a session got `FeedGapError` for items that the feed had to keep.
     - behind: an open session lacks the last items.
+    - ghost, unreported: the actor's last report of a name is wrongly `Joined`, or is not.
+    - reported_twice: it got `Joined` or `Left` twice in a row.
     """
 
     anomalies: Counter[str] = field(default_factory=Counter)
@@ -88,6 +90,26 @@ def check(
         if is_drained and session.is_open and session.offset < len(items):
             verdict.add("behind", session, session.offset, len(items) - session.offset)
     return verdict
+
+
+def check_presence(
+    verdict: Verdict, feed: str, items: Sequence[str], live: Iterable[str] | None
+) -> None:
+    """Check the reports among a feed's items, `+name` and `-name`, against the `live` names.
+
+    Those are None unless the run has settled.
+    """
+    present = set[str]()
+    for offset, item in enumerate(items, 1):
+        sign, name = item[0], item[1:]
+        if sign in "+-":
+            if (sign == "+") == (name in present):
+                verdict.add("reported_twice", Session(name, feed, 0), offset)
+            (present.add if sign == "+" else present.discard)(name)
+    for name in () if live is None else sorted(present.symmetric_difference(live)):
+        verdict.add(
+            "ghost" if name in present else "unreported", Session(name, feed, 0), len(items)
+        )
 
 
 def _check_order(verdict: Verdict, session: Session) -> None:

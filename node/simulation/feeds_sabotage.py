@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from node.feeds.feed import Publisher
+from node.feeds.host.markers import Markers
 from node.feeds.protocol import Attached
 from node.feeds.subscriber.pages import DecodedPage
 from node.feeds.subscriber.reader import Reader
@@ -68,6 +69,10 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "reversed-pages": (
         "with feeds: the items of one reply are delivered in reverse",
         _reverse_pages,
+    ),
+    "no-presence-scan": (
+        "with feeds: a new host does not start the entities whose subscribers have gone",
+        lambda: [(Markers, "shard_opened", lambda *_args: None)],
     ),
     "no-resumption": (
         "with feeds: a subscription that has lost its host does not look for the next",

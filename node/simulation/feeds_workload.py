@@ -14,6 +14,7 @@ from node.actors.actor import on
 from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.feeds.errors import FeedGapError, FeedTimeoutError
+from node.feeds.events import Joined, Left
 from node.feeds.feed import Feed
 from node.persistence.actor import PersistentActor
 from node.serialization.messages import Ask, message
@@ -21,6 +22,7 @@ from node.simulation.feeds_checker import Received, Session
 
 KEEP = 40
 ASK_S = 5.0
+VISIT_S, VISITS_MAX = 10.0, 100
 FAILING_SHARE, BURST_SHARE = 0.03, 0.1
 
 
@@ -67,6 +69,13 @@ class Emitter(PersistentActor[None]):
             raise RuntimeError("an injected failure after publish()")
         return self.sequence_number
 
+    @on(Joined, Left)
+    def changed(self, change: Joined | Left) -> None:
+        """Make the report an item, so that the journal shows what the actor has been told."""
+        item = Item(f"{'+' if isinstance(change, Joined) else '-'}{change.name}")
+        self.persist(item)
+        self.items.publish(item)
+
     @on(Who)
     def who(self, who: Who) -> list[str]:
         """Reply with the names."""
@@ -79,6 +88,7 @@ class Record:
 
     stored: Callable[[str], int | None] = lambda _: None
     sessions: list[Session] = field(default_factory=list)
+    visited: list[str] = field(default_factory=list)  # the entity ids of `visit`
     errors: set[str] = field(default_factory=set)
     is_closed: bool = False  # the writers stop, and the subscribers keep their subscriptions
     slow_share: float = 0.01  # of the items, after which a subscriber pauses for one of `slow_s`
@@ -99,6 +109,19 @@ async def write(
         emit = Emit(f"{name}-{number}", count, rng.random() < FAILING_SHARE)
         with contextlib.suppress(TenureError):
             await rng.choice(refs).ask(emit, ASK_S)
+
+
+async def visit(
+    name: str, ref_of: Callable[[str], ActorRef[Any]], record: Record, rng: random.Random
+) -> None:
+    """Be the only subscriber of one new entity after another. Nothing else ever starts those."""
+    for number in range(VISITS_MAX):
+        if record.is_closed:
+            return
+        record.visited.append(entity_id := f"{name}-visit-{number}")
+        with contextlib.suppress(FeedTimeoutError):
+            async with ref_of(entity_id).subscribe(Emitter.items, name=name, timeout_s=20):
+                await asyncio.sleep(rng.uniform(0.5, VISIT_S))
 
 
 async def listen(

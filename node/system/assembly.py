@@ -192,6 +192,7 @@ class ClusterNode:
         self.host = host = SingletonHost(runtime, proxies, held, self.feed)
         self.regions = regions = Regions(runtime, self._region_event)
         self.feeds = FeedHost(runtime, self.view, environment.wall_clock, settings.frame_bytes_max)
+        regions.shard_opened = self.feeds.markers.shard_opened
         self.subscriber = runtime.feeds = Subscriber(runtime)
         self.daemon = Daemon(
             environment=environment,

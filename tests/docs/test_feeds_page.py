@@ -57,10 +57,14 @@ async def test_a_blocking_client_reads_feeds_and_topics(tmp_path) -> None:
         with BlockingClient(seeds=[seed], connect_timeout_s=60) as client:
             room = client.entities("room")["r"]
             room.ask(Say(["a", "b", "c"]), 60)
-            events = load(PAGE, "blocking").server_sent_events(client, "r", 1)
+            events = load(PAGE, "blocking").server_sent_events(client, "r", "1")
             with contextlib.closing(events):
                 data = (event for event in events if event.startswith("id"))
-                assert [next(data), next(data)] == ["id: 2\ndata: b\n\n", "id: 3\ndata: c\n\n"]
+                (_, second, _, b), (_, third, _, c) = next(data).split(), next(data).split()
+                assert (b, c) == ("b", "c")
+            for cursor, offset in ((second, 2), (third, 3)):
+                with room.subscribe(Room.lines, after=cursor) as lines:
+                    assert (lines.offset, lines.cursor) == (offset, cursor)
             with room.subscribe(Room.lines, after="end") as lines:
                 assert (lines.offset, lines.get(0.01)) == (3, None)
                 room.tell(Say(["d"]))

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import contextlib
+import http.server
 import json
 import os
 import signal
 import sys
+import threading
+import time
+from pathlib import Path
 
 import httpx
 import pytest
@@ -88,8 +92,9 @@ def test_the_chat_shows_every_line_once_although_its_room_is_killed(members, tmp
             page.screenshot(tmp_path / "chat.png")
             bob.send(MARKUP)
             shows(f"bob{MARKUP}")
-            shown = page.texts("main p")
-            lines = [json.loads(bob.recv(LONG_S)) for _ in shown]
+            shown, lines = page.texts("main p:not(.note)"), []
+            while len(lines) < len(shown):
+                lines += [line for line in [json.loads(bob.recv(LONG_S))] if line["user"]]
         assert [line["offset"] for line in lines] == list(range(1, len(shown) + 1))
         assert [line["user"] + line["text"] for line in lines] == shown
         said = [line["text"] for line in lines if line["user"] == "bob"]
@@ -123,5 +128,45 @@ def test_the_agents_answer_survives_a_reload_and_a_crash(members, tmp_path):
 
         url, headers = f"http://{address}/sessions/one/steps?after=0", {"Last-Event-ID": "40"}
         with httpx.stream("GET", url, headers=headers, trust_env=False, timeout=LONG_S) as events:
-            assert next(events.iter_lines()) == "id: 41"
+            assert next(events.iter_lines()).startswith("id: 41-")
         assert page.seen("Runtime.exceptionThrown") == []
+
+
+def test_the_agents_page_goes_on_after_a_bad_gateway(tmp_path):
+    """The server stands for a proxy whose upstream fails every other request."""
+    requests = []
+    turn = {"question": "?", "answer": "", "outcome": "running"}
+    replies = {
+        "/": ("text/html", (Path(__file__).parents[2] / "examples/agent/page.html").read_text()),
+        "/sessions/one": ("application/json", json.dumps({"turns": [turn], "cursor": "1-a"})),
+        "/sessions/one/steps?after=1-a": (
+            "text/event-stream",
+            'retry: 10\nid: 2-a\ndata: {"kind": "token", "text": "yes"}\n\n',
+        ),
+        "/sessions/one/steps?after=2-a": (
+            "text/event-stream",
+            'retry: 600000\nid: 3-a\ndata: {"kind": "ended", "text": "done"}\n\n',
+        ),
+    }
+
+    class Proxy(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            requests.append(self.path)
+            kind, body = replies[self.path]
+            self.send_response(200 if len(requests) % 2 else 502)
+            self.send_header("Content-Type", kind)
+            self.end_headers()
+            self.wfile.write(body.encode())
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            with chromium(tmp_path) as page:
+                page.call("Page.navigate", url=f"http://127.0.0.1:{server.server_port}/#one")
+                until = time.monotonic() + LONG_S
+                while page.texts(".note") != ["done"]:
+                    assert time.monotonic() < until, requests
+                    time.sleep(0.1)
+                assert page.texts(".answer") == ["yes"]
+        finally:
+            server.shutdown()

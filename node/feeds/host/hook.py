@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from typing import Any, cast
 
+from node.actors.call import Call
 from node.actors.cell import Cell
 from node.actors.handlers import Handler
+from node.actors.mailbox import Delivery, message_of
 from node.actors.runtime import Runtime
 from node.feeds.declaration import feeds_of
+from node.feeds.host.overtaking import Overtaking
 from node.feeds.host.publisher import Publisher
+from node.feeds.host.reporting import Waiting, executor_of
 from node.feeds.host.service import host_of
 from node.feeds.protocol import Attach, Attached, Recount
 from node.journal.errors import JournalDamagedError, JournalUnsupportedError
@@ -21,36 +25,68 @@ class FeedHook:
     """Implements `node.actors.publishing.Publishing`."""
 
     def __init__(self, runtime: Runtime) -> None:
-        self.handlers: dict[type, Handler] = {Attach: _attach, Recount: _recount}
+        self.handlers: dict[type, Handler] = {Attach: self._attach, Recount: _recount}
         self._runtime = runtime
+        self._overtaking = Overtaking(runtime, _attach_early)
 
     async def recover(self, cell: Cell, head: Head) -> None:
         """Load the durable feeds, and empty the others if the stream was erased."""
-        for name, feed in feeds_of(cell.actor.__class__).items():
+        feeds = feeds_of(cell.actor.__class__)
+        host = host_of(self._runtime, cell.path) if feeds else None
+        if host is not None:
+            host.markers.forget(cell.path)  # another writer may have removed it
+        for name, feed in feeds.items():
             if feed.durable:
                 client = cast(Persistence, self._runtime.persistence()).client
                 try:
-                    await _publisher(cell.actor, name).recover(client, head)
+                    await _publisher(cell, name)._recover(client, head)
                 except (JournalDamagedError, JournalUnsupportedError) as error:
                     raise RecoveryError(head.name, None, f"its feed {name}: {error}") from None
-            elif head.seq == head.erased:  # not every erasure leaves a mark, so this counts as one
-                host = host_of(self._runtime, cell.path)
-                if host is not None and (hosted := host.feeds.get((cell.path, name))):
-                    hosted.drop_items()
+            # Not every erasure leaves a mark, so any stream without events counts as erased.
+            elif host and head.seq == head.erased and (hosted := host.feeds.get((cell.path, name))):
+                hosted.drop_items()
+        has_names = host and any(each.presence.roster for each in host.durable_at(cell.path))
+        if host and has_names and host.markers.lacks(cell.path):
+            await host.markers.claim(cell.path, executor_of(cell).name)
+
+    def ask_waits(self, cell: Cell, delivery: Delivery) -> None:
+        """Let an `Attach` overtake a suspended handler."""
+        if type(delivery.message) is Attach:
+            self._overtaking.add(cell, delivery)
+
+    def _attach(self, actor: Any, request: Attach) -> Waiting:
+        cell = actor.context._cell
+        self._overtaking.remove(cell)
+        publisher = _subscribe(Call.of(cell), request)
+        return None if publisher is None else publisher._recount(is_own_turn=True)
 
 
-def _publisher(actor: object, name: str) -> Publisher[Any]:
-    return cast(Publisher[Any], getattr(actor, name))
+def _publisher(cell: Cell, name: str) -> Publisher[Any]:
+    return cast(Publisher[Any], getattr(cell.actor, name))
 
 
-def _attach(actor: Any, request: Attach) -> Attached | None:
+def _subscribe(call: Call, request: Attach) -> Publisher[Any] | None:
+    """Reply to a request, and return the feed's publisher unless it was refused."""
+    actor = call.cell.actor
     feeds = feeds_of(actor.__class__)
-    if request.feed not in feeds:
-        known = ", ".join(feeds) or "none"
-        return Attached(refusal=f"{type(actor).__qualname__} has no such feed; it has {known}")
-    return _publisher(actor, request.feed).attach(request)
+    if request.feed in feeds:
+        publisher = _publisher(call.cell, request.feed)
+        if not (refusal := publisher._attach(request, call)):
+            return publisher
+    else:
+        refusal = (
+            f"{type(actor).__qualname__} has no such feed; it has {', '.join(feeds) or 'none'}"
+        )
+    call.answer(Attached(refusal=refusal))
+    return None
 
 
-def _recount(actor: Any, request: Recount) -> None:
-    if request.feed in feeds_of(actor.__class__):
-        _publisher(actor, request.feed).recount()
+def _attach_early(call: Call) -> None:
+    if publisher := _subscribe(call, cast(Attach, message_of(call.item))):
+        publisher._recount(is_own_turn=False)
+
+
+def _recount(actor: Any, request: Recount) -> Waiting:
+    if request.feed not in feeds_of(actor.__class__):
+        return None
+    return _publisher(actor.context._cell, request.feed)._recount(is_own_turn=True)

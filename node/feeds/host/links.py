@@ -8,20 +8,21 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from node.actors.ask import Asker
+from node.feeds.host.presence import Presence, size_of_names
 from node.feeds.items import OVERHEAD_BYTES
 from node.feeds.protocol import Poll, Position, Update
 
 LINK_PAGES = 4  # the unsent items of one process; one subscription has at most one page
 MEMBER_PAGES = 64  # beyond this total, a process has only `CROWDED_PART` of a page
 CROWDED_PART = 1 / 16
-NO_NAMES: frozenset[str] = frozenset()
+ROSTER_CHANGES_MAX = 1000  # unsent; beyond it a process gets the whole roster
 
 
 class SubscribedFeed(Protocol):
     """A feed on its host; `node.feeds.host.hosted_feed` implements and documents it."""
 
     position: Position
-    roster: set[str]
+    presence: Presence
 
     def detach(self, subscription: HostedSubscription) -> None: ...
 
@@ -46,10 +47,13 @@ class HostedSubscription:
     hosted: SubscribedFeed
     number: int
     version: int = 0
-    names: frozenset[str] = NO_NAMES
+    names: set[str] | None = None
     records: list[bytes] | None = None
     size: int = 0
+    # A non-durable feed's roster: whole, or as changes if the process `takes_changes`.
     owes_roster: bool = False
+    takes_changes: bool = False
+    roster_changes: dict[str, bool] | None = None
     is_ended: bool = False
 
 
@@ -128,22 +132,40 @@ class SubscriberLink:
             self._is_flushing = True
             self._budget.ready(self._flush)
 
-    def update(self, subscription: HostedSubscription) -> Update:
-        """Take the news of a subscription."""
+    def roster_changed(
+        self, subscription: HostedSubscription, changes: list[tuple[str, bool]]
+    ) -> None:
+        """Have the next reply bring the process's copy of a roster up to date."""
+        unsent = subscription.roster_changes = subscription.roster_changes or {}
+        unsent.update(changes)
+        if not subscription.takes_changes or len(unsent) > ROSTER_CHANGES_MAX:
+            subscription.owes_roster = True
+            subscription.roster_changes = None
+        self.notify(subscription)
+
+    def update(self, subscription: HostedSubscription, *, is_poll: bool = True) -> Update:
+        """Take the news of a subscription. Only the replies to polls arrive in order, so only they
+        carry a roster that changes will follow."""
         records, hosted = subscription.records or [], subscription.hosted
-        roster = sorted(hosted.roster) if subscription.owes_roster else None
-        subscription.owes_roster = False
+        roster = changes = None
+        if is_poll or not subscription.takes_changes:
+            if subscription.owes_roster:
+                roster = sorted(hosted.presence.roster)
+            elif subscription.roster_changes:
+                changes = subscription.roster_changes
+            subscription.owes_roster = False
+            subscription.roster_changes = None
         self.discard(subscription)
         self._budget.count("feeds: items sent", len(records))
-        serial, position = next(self._budget.serials), hosted.position
         return Update(
             subscription.number,
             subscription.version,
-            serial,
-            position,
+            next(self._budget.serials),
+            hosted.position,
             records,
             roster,
             subscription.is_ended,
+            changes,
         )
 
     # Polls
@@ -161,6 +183,8 @@ class SubscriberLink:
             self.drop(number, version)
         if poll.received != self._answered:  # a reply was lost
             self._news = dict.fromkeys(self.subscriptions.values())
+            for subscription in self._news:
+                subscription.owes_roster |= subscription.takes_changes
         if not self.subscriptions:
             self.refuse()
         elif self._news:
@@ -181,7 +205,9 @@ class SubscriberLink:
             taken.append(subscription)
             left -= subscription.size + OVERHEAD_BYTES
             if subscription.owes_roster:
-                left -= sum(len(name.encode()) + 4 for name in subscription.hosted.roster)
+                left -= size_of_names(subscription.hosted.presence.roster)
+            elif subscription.roster_changes:
+                left -= size_of_names(subscription.roster_changes)
             if left <= 0:
                 break
         for subscription in taken:

@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING, Generic, TypeVar, cast
 from node.actors.call import Call
 from node.actors.cell import Cell
 from node.actors.runtime import Runtime
+from node.entities.entity import PREFIX as SHARDED
 from node.errors import MessageError
-from node.feeds import items
+from node.feeds import cursors, items
 from node.feeds.declaration import NAME_MAX, Declaration, not_persistent
-from node.feeds.events import Joined, Left
+from node.feeds.host import reporting
 from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.host.links import HostedSubscription
+from node.feeds.host.presence import Presence, size_of_names
 from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of
 from node.feeds.host.stored import Storage, stored_feed
 from node.feeds.protocol import Attach, Attached, Position
@@ -27,7 +29,6 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 NAMES_MAX = 10_000  # per feed; they must also fit a page
-RECOUNTED_TOGETHER = 1000  # changes of a stored roster in one commit
 ADOPT_S = 10.0  # for this long, a new non-durable feed takes the roster that a subscriber brings
 
 
@@ -84,13 +85,18 @@ class Publisher(Generic[T]):
             )
         return self._position.last
 
+    @property
+    def cursor(self) -> str:
+        """Like `offset`, but a subscription after it also notices a restore of the journal."""
+        return cursors.encode(self.offset, self._position.stamp)
+
     def subscribers(self) -> list[str]:
         """Return the sorted names of the live subscriptions. Those without a name are left out."""
         host, hosted = self._host, self._hosted
         if hosted is None and host is not None and not self._feed.durable:
             is_running = self._cell.actor is not None
             hosted = self._open(host) if is_running else None  # it may inherit a roster
-        return [] if hosted is None else sorted(hosted.names())
+        return [] if hosted is None else hosted.presence.names()
 
     @property
     def _hosted(self) -> HostedFeed | None:
@@ -145,29 +151,27 @@ class Publisher(Generic[T]):
 
     def _check_claim(self) -> None:
         """A commit that was given up may be durable. Attaching again finds out."""
-        executor = self._cell.executor
-        assert isinstance(executor, PersistentExecutor)
-        claim = executor.writer.claim
-        if (claim is None or claim.is_fenced) and (hosted := self._hosted):
+        if reporting.is_fenced(self._cell) and (hosted := self._hosted):
             hosted.close()
 
-    # The recovery
+    # For `node.feeds.host.hook`
 
-    async def recover(self, client: JournalClient, head: Head) -> None:
-        """Read the position and the roster of a durable feed. For internal use."""
+    async def _recover(self, client: JournalClient, head: Head) -> None:
+        """Read the position and the roster of a durable feed."""
         client.journal.require("durable feeds")
         storage = Storage(stored_feed(self._feed.name), client, head, self._feed.keep)
         found = await storage.feed.load(storage.values, head)
-        self._storage, self._position = storage, found.position
+        self._storage = storage
+        self._position = found.position
         self._confirmed = storage.kept(found.position)
         host, hosted = self._host, self._hosted
         if host is not None and hosted is not None:
-            self._open(host).roster = found.roster
+            reporting.reload(self._open(host), found.roster)
             if hosted.position != self._confirmed and hosted.position.stamp < head.epoch:
                 hosted.advance(self._confirmed, [])
             host.recount(hosted)
         elif host is not None and found.roster:
-            self._open(host).expect(sorted(found.roster))
+            self._open(host).expect(found.roster)
 
     def _open(self, host: FeedHost) -> HostedFeed:
         position = None if self._storage is None else self._confirmed
@@ -175,91 +179,75 @@ class Publisher(Generic[T]):
         hosted.stored = self._storage
         return hosted
 
-    # Subscribers
-
-    def attach(self, request: Attach) -> Attached | None:
-        """Handle `Attach`, and return a refusal, if any. For internal use.
+    def _attach(self, request: Attach, call: Call) -> str:
+        """Reply to `Attach`, or else return why it is refused.
 
         A persistent actor replies after its claim has been checked, so a superseded one never does.
         """
-        host, call = self._host, Call.of(self._cell)
+        host, change = self._host, request.change
+        names = request.names if change is None else change.added
         if host is None:
-            return Attached(refusal="its actor is not a singleton or an entity")
-        if not all(0 < len(name) <= NAME_MAX for name in request.names):
-            return Attached(refusal=f"invalid name: expected 1 to {NAME_MAX} characters")
+            return "its actor is not a singleton or an entity"
+        if not all(0 < len(name) <= NAME_MAX for name in names):
+            return f"invalid name: expected 1 to {NAME_MAX} characters"
         if self._feed.durable and self._storage is None:
-            return Attached(refusal=not_persistent(f"the feed {request.feed!r}"))
-        hosted, names = self._open(host), frozenset(request.names)
-        subscription = None
-        if not (refusal := _too_many(hosted, names, host.budget.page_bytes)):
-            subscription = host.subscription(hosted, request)
+            return not_persistent(f"the feed {request.feed!r}")
+        hosted = self._open(host)
+        refusal = _too_many(hosted.presence, names, host.budget.page_bytes)
+        subscription = None if refusal else host.subscription(hosted, request)
         if subscription is None:
             hosted.close_if_unused()
-            return Attached(
-                refusal=refusal or f"its host has {SUBSCRIPTIONS_MAX} subscriptions already"
-            )
-        if request.version > subscription.version:
+            return refusal or f"its host has {SUBSCRIPTIONS_MAX} subscriptions already"
+        if change is None and request.version > subscription.version:
             self._adopt(hosted, subscription, request)
             subscription.version = request.version
-            hosted.rename(subscription, names)
-        asker = call.asker
+            hosted.rename(subscription, names, (subscription.names or set()).difference(names))
+        elif change is not None and change.base == subscription.version:
+            subscription.version = change.version
+            hosted.rename(subscription, names, change.removed)
+        asker, link = call.asker, subscription.link
         call.owes_reply = False
-        self.recount()
 
         def reply() -> None:
-            subscription.link.notify(
-                subscription
-            )  # so that a process which misses this reply can drop the subscription
+            link.notify(subscription)  # so that a process which misses this reply can drop it
             if asker is not None:
-                uid, update = host.runtime.here.uid, subscription.link.update(subscription)
-                asker.answer(Attached(uid, subscription.link.token, self._feed.durable, update))
+                uid, update = host.runtime.here.uid, link.update(subscription, is_poll=False)
+                asker.answer(Attached(uid, link.token, self._feed.durable, update, "", True))
 
         call.emit(reply)
-        return None
+        return ""
 
     def _adopt(self, hosted: HostedFeed, subscription: HostedSubscription, request: Attach) -> None:
         """After a crash, the subscribers of a non-durable feed bring its roster."""
         if not self._feed.durable:
-            subscription.owes_roster |= not subscription.version
+            subscription.takes_changes = request.takes_changes
+            subscription.owes_roster |= request.takes_changes or not subscription.version
             is_new = self._cell.runtime.clock() - hosted.created_at < ADOPT_S
             is_moved = request.roster and request.stamp != hosted.position.stamp
             if is_new and is_moved and not hosted.has_expected:
                 hosted.expect(request.roster)
 
-    def recount(self) -> None:
-        """Send `Joined` and `Left` for the changes of the names. For internal use."""
+    def _recount(self, *, is_own_turn: bool) -> reporting.Waiting:
+        """Report the changes of the names. Storing them needs a turn of the actor."""
         host, hosted, cell = self._host, self._hosted, self._cell
-        if host is None or hosted is None:
-            return
-        changed = sorted(hosted.names() ^ hosted.roster)
-        if len(changed) > RECOUNTED_TOGETHER:
+        if host is None:
+            return None
+        if not self._feed.durable:
+            reporting.report_kept(host, cell, hosted or self._open(host))
+        elif hosted is not None and is_own_turn:
+            return reporting.report_stored(host, cell, hosted)
+        elif hosted is not None:
             host.recount(hosted)
-        for name in changed[:RECOUNTED_TOGETHER]:
-            kind = Left if name in hosted.roster else Joined
-            hosted.roster ^= {name}
-            send = functools.partial(_report, host, cell, kind(hosted.name, name))
-            if self._feed.durable:
-                transaction = self._writable("record a subscriber")
-                stored_feed(hosted.name).record_name(transaction, name, is_present=kind is Joined)
-                transaction.emit(send, self._check_claim)
-            else:
-                send()
-        for subscription in hosted.subscriptions if changed and not self._feed.durable else ():
-            subscription.owes_roster = True
-            subscription.link.notify(subscription)
-        hosted.close_if_unused()
+        elif cell.path.startswith(SHARDED) and not host.durable_at(cell.path):
+            return reporting.drop_marker(host, cell)
+        return None
 
 
-def _report(host: FeedHost, cell: Cell, change: Joined | Left) -> None:
-    if cell.handler_for(type(change)) is not None:
-        host.tell(cell.path, change)
-
-
-def _too_many(hosted: HostedFeed, names: frozenset[str], limit_bytes: int) -> str:
-    present = hosted.names() if names else set()
-    if names <= present:
-        return ""
-    present |= names
-    if len(present) <= NAMES_MAX and len("    ".join(present).encode()) <= limit_bytes:
+def _too_many(presence: Presence, names: list[str], limit_bytes: int) -> str:
+    new = {name for name in names if name not in presence}
+    fits = (
+        len(presence) + len(new) <= NAMES_MAX and presence.size + size_of_names(new) <= limit_bytes
+    )
+    if fits or not new:
         return ""
     return f"a feed has at most {NAMES_MAX} named subscribers, with {limit_bytes} bytes of names"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from gossip.membership import MembershipView, NodeId, Status
@@ -20,7 +20,9 @@ from node.entities.entity import PREFIX as SHARDED
 from node.errors import DeadActorError, MessageError
 from node.feeds import protocol
 from node.feeds.host.hosted_feed import HostedFeed
+from node.feeds.host.kept import KeptBudget
 from node.feeds.host.links import HostedSubscription, LinkBudget, SubscriberLink
+from node.feeds.host.markers import Markers
 from node.feeds.host.rosters import RosterExchange
 from node.feeds.host.split_watch import SplitWatch
 from node.feeds.items import page_bytes
@@ -34,7 +36,7 @@ READS_MAX = 64  # pages that are being read from the journal
 
 
 class FeedHost(PathRouter):
-    """`feeds` are by path and feed, and `kept_bytes` is the size of all non-durable feeds."""
+    """`feeds` are by path and name."""
 
     prefix = protocol.PREFIX
     internal_messages = (Attach, Poll, Drop, Read, Recount, Rosters)
@@ -49,16 +51,18 @@ class FeedHost(PathRouter):
         self.runtime = runtime
         self.feeds: dict[tuple[str, str], HostedFeed] = {}
         self.budget = LinkBudget(page_bytes(frame_bytes_max), runtime.ready, runtime.count)
-        self.kept_bytes = 0
+        self.kept = KeptBudget()
+        self.markers = Markers(runtime, self._marker_found)
         self._view, self._wall_clock = view, wall_clock
         self._members: tuple[MembershipView | None, dict[str, NodeId]] = (None, {})
         self._links: dict[int, SubscriberLink] = {}  # by process
         self._places: dict[object, dict[HostedFeed, None]] = {}  # by shard or singleton
+        self._durable: dict[str, list[HostedFeed]] = {}  # by path
         self._recounts: dict[HostedFeed, None] = {}
         self._reads: dict[asyncio.Task[None], None] = {}
         self._read_slots = asyncio.Semaphore(READS_MAX)
         self._context = runtime.context.copy()
-        self._rosters = RosterExchange(runtime, view, self.budget.page_bytes)
+        self._rosters = RosterExchange(runtime, view, self.budget.page_bytes, self._wake)
         self._split_watch = SplitWatch(runtime, view, self.feeds)
         self._sweeper: asyncio.TimerHandle | None = None
         self._suspended_sweeps = 0
@@ -159,13 +163,38 @@ class FeedHost(PathRouter):
             start = position or Position(now_us + 1, now_us, self.runtime.rng.getrandbits(63) or 1)
             hosted = self.feeds[cell.path, name] = HostedFeed(self, cell.path, name, start)
             self._places.setdefault(self._place(cell.path), {})[hosted] = None
-            if position is None and (roster := self._rosters.take(cell.path, name)):
+            if position is not None:
+                self._durable.setdefault(cell.path, []).append(hosted)
+            elif roster := self._rosters.take(cell.path, name):
                 hosted.expect(roster)
-        is_singleton = not cell.path.startswith(SHARDED)
-        if not hosted.has_instance and (position is None or is_singleton):
+        if position is None or not cell.path.startswith(SHARDED):
+            self.watch(cell, hosted)
+        return hosted
+
+    def watch(self, cell: Cell, hosted: HostedFeed) -> None:
+        """Keep a feed open while its actor runs, and tell it when that stops."""
+        if not hosted.has_instance:
             hosted.has_instance = True
             cell.on_stopped = [hosted.instance_stopped, *(cell.on_stopped or ())]
-        return hosted
+
+    def durable_at(self, path: str) -> Sequence[HostedFeed]:
+        """Return the open durable feeds of one actor. Its other ones have no stored names."""
+        return self._durable.get(path, ())
+
+    def discard_marker(self, path: str) -> None:
+        """Remove the marker of an entity, unless it has an open durable feed."""
+        if not self.durable_at(path):
+            self.markers.discard(path)
+
+    def _marker_found(self, path: str, feed: str) -> None:
+        for hosted in self.durable_at(path):
+            self.recount(hosted)
+        if not self.durable_at(path):
+            self._wake(path, feed)
+
+    def _wake(self, path: str, feed: str) -> None:
+        if not self._is_closed:
+            self.tell(path, Recount(feed))
 
     def _hand_over(self, feeds: list[HostedFeed]) -> None:
         self._rosters.send(each for each in feeds if each.stored is None and not each.is_closed)
@@ -197,7 +226,9 @@ class FeedHost(PathRouter):
     # For the feeds
 
     def recount(self, hosted: HostedFeed) -> None:
-        """Have a feed's actor compare the names with the roster soon."""
+        """Have a feed's actor report its changes of presence soon, if there are any."""
+        if not hosted.needs_recount:
+            return
         if not self._recounts:
             self.runtime.loop.call_soon(self._send_recounts, context=self._context)
         self._recounts[hosted] = None
@@ -205,8 +236,8 @@ class FeedHost(PathRouter):
     def _send_recounts(self) -> None:
         feeds, self._recounts = self._recounts, {}
         for hosted in feeds:
-            if not hosted.is_closed and hosted.names() != hosted.roster:
-                self.tell(hosted.path, Recount(hosted.name))
+            if not hosted.is_closed and hosted.needs_recount:
+                self._wake(hosted.path, hosted.name)
 
     def stopped(self, hosted: HostedFeed) -> None:
         """Close a feed whose actor has stopped, unless it outlives a passivation."""
@@ -215,13 +246,21 @@ class FeedHost(PathRouter):
         else:
             self._hand_over([hosted])
 
-    def remove(self, hosted: HostedFeed) -> None:
+    def remove(self, hosted: HostedFeed, *, is_unused: bool) -> None:
         """Forget a closed feed."""
         del self.feeds[hosted.path, hosted.name]
         place = self._place(hosted.path)
         del self._places[place][hosted]
         if not self._places[place]:
             del self._places[place]
+        if hosted.stored is not None:
+            self._durable[hosted.path].remove(hosted)
+            if not self._durable[hosted.path]:
+                del self._durable[hosted.path]
+            if is_unused:
+                self.discard_marker(hosted.path)
+            else:
+                self.markers.forget(hosted.path)
 
     def feeds_at(self, path: str) -> list[HostedFeed]:
         """Return the feeds of one actor."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import OrderedDict
 from collections.abc import Callable
-from typing import Any
+from typing import Any, Protocol
 
 from node.errors import MessageError
 from node.feeds.items import STAMPS, UNNAMED, size_of
@@ -12,6 +12,12 @@ from node.feeds.items import STAMPS, UNNAMED, size_of
 CACHE_BYTES_MAX = 32 << 20
 
 Decode = Callable[[bytes], Any]
+
+
+class Holder(Protocol):
+    """A reader that has a page in hand; `node.feeds.subscriber.reader` implements it."""
+
+    def page_evicted(self) -> None: ...
 
 
 class DecodedPage:
@@ -29,6 +35,7 @@ class DecodedPage:
         "end",
         "failure",
         "has_errors",
+        "holders",
         "items",
         "size",
         "stamps",
@@ -39,6 +46,7 @@ class DecodedPage:
         self.items: list[tuple[int, Any]] = []
         self.stamps: list[int] = [STAMPS.unpack_from(records[0])[1]] if records else []
         self.has_errors, self.failure = False, ""
+        self.holders: dict[Holder, None] | None = None
         self._decode = decode
         self._records: list[bytes] | None = None  # kept if an item depends on `decode`
         self._others: dict[Decode, DecodedPage] = {}
@@ -66,30 +74,63 @@ Shelf = OrderedDict[int, DecodedPage]
 
 
 class Cache:
-    """Evicts the oldest pages of all feeds. A reader that needs one reads it from the host."""
+    """The pages on a shelf or in a reader's hand. It evicts the oldest of all feeds, and a reader
+    that needs one reads it from the host again."""
 
     def __init__(self) -> None:
         self.size = 0
-        self._pages: OrderedDict[DecodedPage, Shelf] = OrderedDict()
+        self._pages: OrderedDict[DecodedPage, Shelf | None] = OrderedDict()
 
     def add(self, shelf: Shelf, page: DecodedPage) -> None:
-        """Add a page."""
+        """Put a page on a shelf."""
         if former := shelf.get(page.after):
             self.remove(former)
-        shelf[page.after], self._pages[page] = page, shelf
-        self.size += page.size
-        while self.size > CACHE_BYTES_MAX:
-            self.remove(next(iter(self._pages)))
+        shelf[page.after] = page
+        self._charge(page, shelf)
 
     def remove(self, page: DecodedPage) -> None:
-        """Remove a page."""
-        del self._pages.pop(page)[page.after]
-        self.size -= page.size
+        """Take a page off its shelf. It counts for as long as a reader holds it."""
+        shelf = self._pages[page]
+        if shelf is not None:
+            del shelf[page.after]
+        if page.holders:
+            self._pages[page] = None
+        else:
+            del self._pages[page]
+            self.size -= page.size
 
     def clear(self, shelf: Shelf) -> None:
-        """Remove the pages of a feed."""
+        """Take all pages off a shelf."""
         for page in list(shelf.values()):
             self.remove(page)
+
+    def hold(self, page: DecodedPage, holder: Holder) -> None:
+        """Note that a reader has unread items in a page."""
+        if page.holders is None:
+            page.holders = {}
+        page.holders[holder] = None
+        if page not in self._pages:
+            self._charge(page, None)
+
+    def release(self, page: DecodedPage, holder: Holder) -> None:
+        """Reverse `hold`."""
+        if page.holders and holder in page.holders:
+            del page.holders[holder]
+            if not page.holders and self._pages[page] is None:
+                self.remove(page)
+
+    def _charge(self, page: DecodedPage, shelf: Shelf | None) -> None:
+        self._pages[page] = shelf
+        self.size += page.size
+        while self.size > CACHE_BYTES_MAX:
+            oldest = next(iter(self._pages))
+            holders = oldest.holders
+            if oldest is page and holders:
+                break  # its reader is about to take an item
+            oldest.holders = None
+            self.remove(oldest)
+            for holder in holders or ():
+                holder.page_evicted()
 
 
 def find(shelf: Shelf, offset: int) -> DecodedPage | None:

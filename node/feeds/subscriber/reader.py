@@ -13,14 +13,17 @@ from node.actors.gating.hook import GATED_CELL
 from node.actors.runtime import Runtime
 from node.actors.subscribing import After
 from node.errors import MessageError, TenureError
+from node.feeds import cursors
 from node.feeds.errors import FeedError, FeedGapError, FeedTimeoutError
 from node.feeds.events import Reset
 from node.feeds.protocol import Position
-from node.feeds.subscriber.pages import Decode, DecodedPage, find
+from node.feeds.subscriber.pages import Cache, Decode, DecodedPage, find
 from node.feeds.subscriber.shared import SharedSubscription
 
 T = TypeVar("T")
 
+_COUNT_MAX = 1 << 20  # more than a page has
+_NO_ITEMS: list[tuple[int, Any]] = []
 _NOT_OPEN = "a subscription is read inside its block: async with ref.subscribe(…) as items"
 _DIVERGED = "the journal has lost or erased items that this subscriber has received"
 
@@ -29,11 +32,14 @@ class Reader(Generic[T]):
     """Implements `Subscription`. `join` adds it to its `SharedSubscription`, and returns that.
 
     `_offset` and `_stamp` are those of the last of `_items`, of which `_left` are unread.
+    Those belong to `_page`, which the cache may take back at any time.
     """
 
     __slots__ = (
         "_after",
         "_authority",
+        "_cache",
+        "_count",
         "_decode",
         "_error",
         "_floats_until",
@@ -43,6 +49,7 @@ class Reader(Generic[T]):
         "_join",
         "_left",
         "_offset",
+        "_page",
         "_runtime",
         "_shared",
         "_stamp",
@@ -54,6 +61,7 @@ class Reader(Generic[T]):
     def __init__(
         self,
         runtime: Runtime,
+        cache: Cache,
         join: Callable[[Reader[Any]], SharedSubscription],
         decode: Decode,
         after: After,
@@ -66,6 +74,9 @@ class Reader(Generic[T]):
         self._shared: SharedSubscription | None = None
         self._authority: Authority | None = None
         self._items: list[tuple[int, Any]] = []
+        self._page: DecodedPage | None = None
+        self._cache = cache
+        self._count = _COUNT_MAX  # the items to fetch at once; few if it cannot finish its pages
         self._left = self._offset = 0
         self._stamp: int | None = None  # unknown before the first item, if it began in the middle
         self._floats_until = 0  # without an offset, it may skip the items up to this one
@@ -77,6 +88,16 @@ class Reader(Generic[T]):
     def offset(self) -> int:
         """See `Subscription`."""
         return self._offset - self._left
+
+    @property
+    def cursor(self) -> str:
+        """The offset, with the stamp of its item if that is known."""
+        return cursors.encode(self.offset, self.stamp)
+
+    @property
+    def stamp(self) -> int | None:
+        """The stamp of the item at `offset`."""
+        return self._stamp if self._page is None else self._page.stamps[-1 - self._left]
 
     # Opening and closing
 
@@ -111,27 +132,49 @@ class Reader(Generic[T]):
     def close(self) -> None:
         """End the iteration. Idempotent."""
         shared, self._shared = self._shared, None
-        self._offset, self._left, self._items = self.offset, 0, []
+        self._put_down()
         if shared is not None:
             shared.remove(self)
             self.wake(None)
 
-    # For the shared subscription
+    def _put_down(self) -> None:
+        """Let go of the page in hand, and stay at the last item that was returned."""
+        page, self._stamp = self._page, self.stamp
+        self._offset -= self._left
+        self._left = 0
+        self._items = _NO_ITEMS
+        self._page = None
+        if page is not None:
+            self._cache.release(page, self)
+
+    # For the cache and the shared subscription
+
+    def page_evicted(self) -> None:
+        """Give up the unread items, and fetch only as many next time as it has managed to read."""
+        self._count = max(1, len(self._items) - self._left)
+        self._put_down()
 
     def begin(self, position: Position) -> None:
         """Choose the starting point."""
         assert self._shared is not None
         after, (first, last, stamp), shared = self._after, position, self._shared
         self._is_begun = True
-        self._offset = first - 1 if after is None else last if after == "end" else after
-        self._floats_until = last if after is None else 0
-        is_kept = first - 1 <= self._offset <= last
+        if after is None:
+            self._offset = first - 1
+            self._floats_until = last
+        elif after == "end":
+            self._offset = last
+        else:
+            self._offset, self._stamp = cursors.decode(after)
+        is_kept, is_same = first - 1 <= self._offset <= last, self._stamp in (None, stamp)
         if not shared.is_durable:
-            self._stamp = stamp if is_kept else 0  # no feed has this stamp, so `Reset` follows
-        elif self._offset == last:
-            self._stamp = stamp
+            self._stamp = stamp if is_kept and is_same else 0  # no feed has 0, so `Reset` follows
         elif not is_kept:
             self._error = self._gap(shared, position)
+        elif self._offset == last and not is_same:
+            self._error = self._gap(shared, position, _DIVERGED)
+        elif self._offset == last:
+            self._stamp = stamp
         self.wake(None)
 
     def fail(self, error: TenureError) -> None:
@@ -161,19 +204,30 @@ class Reader(Generic[T]):
         left = self._left
         self._left = left - 1
         entry = self._items[-left]
+        if left == 1:  # its task may never come back for more
+            self._items = _NO_ITEMS
+            if self._page is not None:
+                self._put_down()
         if self._has_errors and isinstance(entry[1], MessageError):
             raise MessageError(f"cannot read item {entry[0]} of {self._shared}: {entry[1]}")
         return entry
 
-    def take_rest(self) -> list[tuple[int, T]]:
-        """Take the items that it has in hand, unless one of them is an error."""
-        if self._has_errors or not self._left:
+    def take_more(self, limit_bytes: int) -> list[tuple[tuple[int, T], int]]:
+        """Take about that much of the items in hand, with their stamps, unless one is an error."""
+        page, left = self._page, self._left
+        if page is None or self._has_errors:
             return []
-        left, self._left = self._left, 0
-        return self._items[-left:]
+        count = min(left, limit_bytes * len(page.items) // page.size)
+        taken = list(zip(self._items[-left:][:count], page.stamps[-left:], strict=False))
+        self._left -= count
+        if not self._left:
+            self._put_down()
+        return taken
 
     async def _refill(self) -> None:
         deadline, page = math.inf, None
+        if self._count < _COUNT_MAX:
+            self._count *= 2
         while True:
             shared = self._shared
             if self._error is not None:
@@ -182,7 +236,7 @@ class Reader(Generic[T]):
                 raise RuntimeError(_NOT_OPEN) if self._join else StopAsyncIteration
             if (page is not None and self._enter(shared, page)) or self._look(shared):
                 return
-            self._items = []  # an idle reader holds no page
+            page = None  # an idle reader holds no page
             if shared.link is not None and self._offset == shared.position.last:
                 deadline = math.inf
             elif deadline == math.inf:
@@ -199,9 +253,15 @@ class Reader(Generic[T]):
             if shared.is_durable:
                 raise self._gap(shared, shared.position, _DIVERGED)
             return False
-        page = page.read_by(self._decode)
-        self._items, self._left = page.items, page.end - self._offset
-        self._offset, self._stamp, self._has_errors = page.end, page.stamps[-1], page.has_errors
+        typed = page.read_by(self._decode)
+        self._items = typed.items
+        self._has_errors = typed.has_errors
+        self._left = page.end - self._offset
+        self._offset = page.end
+        self._stamp = page.stamps[-1]
+        if self._left > 1:  # the first is returned at once
+            self._page = page
+            self._cache.hold(page, self)
         self._floats_until = 0
         return True
 
@@ -225,7 +285,7 @@ class Reader(Generic[T]):
         page = find(shared.shelf, self._offset)
         if page is not None and self._enter(shared, page):
             return True
-        shared.read(self._offset)
+        shared.read(self._offset, self._count)
         return False
 
     async def _wait(self, shared: SharedSubscription, deadline: float) -> DecodedPage | None:

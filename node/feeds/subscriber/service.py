@@ -11,6 +11,7 @@ from node.actors.ref import TIMEOUT_MAX_S
 from node.actors.runtime import Runtime
 from node.actors.subscribing import After, Readable
 from node.errors import DeadActorError
+from node.feeds import cursors
 from node.feeds.declaration import NAME_MAX, Declaration
 from node.feeds.errors import FeedError
 from node.feeds.items import decode_any
@@ -24,7 +25,6 @@ from node.settings.model import is_unicode
 
 FEEDS_MAX = 50_000
 ATTACHES_TOGETHER, READS_TOGETHER = 512, 32
-_OFFSET_MAX = 2**63 - 1
 
 
 class Subscriber:
@@ -50,7 +50,7 @@ class Subscriber:
         check_arguments(feed, after, name, timeout_s)
         named, decode = (feed, decode_any) if isinstance(feed, str) else (feed.name, feed.decode)
         join = functools.partial(self._join, path, named, decode)
-        return Reader(self._runtime, join, decode, after, name, timeout_s)
+        return Reader(self._runtime, self.cache, join, decode, after, name, timeout_s)
 
     def _join(
         self, path: str, feed: str, decode: Callable[[bytes], Any], reader: Reader[Any]
@@ -114,8 +114,8 @@ def check_arguments(feed: object, after: object, name: object, timeout_s: object
             f"invalid feed {feed!r:.80}: expected the attribute of an actor class, as in "
             f"subscribe(Room.lines), or its name"
         )
-    if after not in (None, "end") and not (type(after) is int and 0 <= after <= _OFFSET_MAX):
-        raise ValueError(f"invalid after={after!r:.80}: expected an offset (an int), 'end' or None")
+    if after not in (None, "end"):
+        cursors.decode(after)
     if name is not None and not _is_text(name, NAME_MAX):
         raise ValueError(f"invalid name={name!r:.80}: expected 1 to {NAME_MAX} characters, or None")
     if not isinstance(timeout_s, int | float) or not 0 < timeout_s < TIMEOUT_MAX_S:

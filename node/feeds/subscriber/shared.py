@@ -20,6 +20,7 @@ from node.errors import (
 from node.feeds.errors import FeedError
 from node.feeds.protocol import Attach, Attached, Position, Read, Records, Update
 from node.feeds.subscriber.links import HostLink
+from node.feeds.subscriber.names import NameCopy
 from node.feeds.subscriber.pages import Cache, DecodedPage, Shelf
 from node.feeds.subscriber.requests import Lane, Requests
 
@@ -76,7 +77,7 @@ class SharedSubscription:
         self.trouble = ""
         self._owner = owner
         self._opening: dict[Reading, int] = {}  # with the version whose reply each waits for
-        self._roster: list[str] = []
+        self._names = NameCopy()
         self._reading: set[int] = set()
         self._version = self._serial = self._failures = 0
         self._is_attaching = self._is_stale = False
@@ -86,6 +87,8 @@ class SharedSubscription:
     def add(self, reader: Reading) -> None:
         """Add a reader, which begins at the position that the next request finds."""
         self.readers[reader] = None
+        if reader.name is not None:
+            self._names.add(reader.name)
         self._opening[reader] = self._version + 1
         self._attach_soon()
 
@@ -98,6 +101,7 @@ class SharedSubscription:
             self._owner.cache.clear(self.shelf)
             self._owner.subscription_ended(self)
         elif reader.name is not None:
+            self._names.remove(reader.name)
             self._attach_soon()
 
     def _wake(self, page: DecodedPage | None) -> None:
@@ -117,12 +121,14 @@ class SharedSubscription:
         if not self.readers:
             owner.attaches.done()
             return
-        self._version, self._is_stale = self._version + 1, False
-        names = sorted({each.name for each in self.readers if each.name is not None})
-        roster = self._roster if self.link is None else []
-        request = Attach(
-            self.feed, owner.process, self.number, self._version, names, roster, self.position.stamp
-        )
+        self._version += 1
+        self._is_stale = False
+        names, address = self._names, (self.feed, owner.process, self.number)
+        if change := names.take_change(self._version):
+            request = Attach(*address, 0, [], [], 0, True, change)
+        else:
+            roster, stamp = sorted(names.roster), self.position.stamp
+            request = Attach(*address, self._version, names.own(), roster, stamp, True)
         ref = owner.requests.runtime.ref_at(None, self.path)
         owner.requests.ask(ref, request, self._attached, self._attach_failed)
 
@@ -135,16 +141,31 @@ class SharedSubscription:
         if not self.readers:
             link.drop(self.number, self._version)
             return
-        if link is not self.link:
-            self._leave_link(self._version - 1)
-            self.link, self._serial, link.subscriptions[self] = link, 0, None
-        self.is_durable, self.trouble, self._failures = reply.is_durable, "", 0
-        self._apply(reply.update)
-        for reader in self._answered():
-            reader.begin(reply.update.position)
+        if reply.update.version < self._version:  # the host has not applied the change
+            self._is_stale = True
+            if link is self.link:
+                self._apply(reply.update)
+        else:
+            self._accept(link, reply, reply.update)
         self._is_attaching = False
         if self._is_stale:
             self._attach_soon()
+
+    def _accept(self, link: HostLink, reply: Attached, update: Update) -> None:
+        if link is not self.link:
+            self._leave_link(self._version - 1)
+            self.link = link
+            link.subscriptions[self] = None
+            self._serial = self._names.roster_serial = 0
+            self._wake(None)
+        self.is_durable = reply.is_durable
+        self.trouble = ""
+        self._failures = 0
+        if reply.takes_changes:
+            self._names.confirm(self._version)
+        self._apply(update)
+        for reader in self._answered():
+            reader.begin(update.position)
 
     def _answered(self) -> list[Reading]:
         """Take the readers that waited for the latest request."""
@@ -177,8 +198,9 @@ class SharedSubscription:
         assert self.link is not None
         del self.link.subscriptions[self]
         self.link, self.trouble = None, why
+        self._names.start_over()
         if is_expired:
-            self._roster = []
+            self._names.roster.clear()
         self._owner.requests.runtime.count("feeds: resumptions")
         self._attach_soon()
         self._wake(None)
@@ -191,26 +213,29 @@ class SharedSubscription:
             self._apply(update)
         elif self._is_attaching and not update.is_ended:
             self._is_stale = True  # it may have overtaken the reply that names this link
+            self._names.start_over()
         else:
             self._is_stale |= self._is_attaching
+            self._names.start_over()
             link.drop(self.number, update.version)
 
     def _apply(self, update: Update) -> None:
         cache, shelf, position, page = self._owner.cache, self.shelf, update.position, None
+        former = self.position
         if update.records:
             page = DecodedPage(position.last - len(update.records), update.records, self.decode)
         if update.serial > self._serial:
-            stamp, former = page.stamps[0] if page else position.stamp, self.position
+            stamp = page.stamps[0] if page else position.stamp
             if self.is_durable and stamp != former.stamp:
                 cache.clear(shelf)  # another writer's history may differ
             self._serial, self.position = update.serial, position
-            if update.roster is not None:
-                self._roster = update.roster
+        self._names.updated(update)
         while shelf and self._is_trimmed(oldest := next(iter(shelf.values()))):
             cache.remove(oldest)
         if page is not None:
             cache.add(shelf, page)
-        self._wake(page)
+        if page is not None or self.position != former:  # a join must not wake every reader
+            self._wake(page)
         if update.is_ended and self.link is not None:
             self.link.drop(self.number, update.version)
             self.detached("the feed has moved")
@@ -222,14 +247,19 @@ class SharedSubscription:
             return page.end < first
         return last - first > len(page.items)
 
-    def read(self, after: int) -> None:
-        """Fetch the page after an offset, and wake the readers."""
+    @property
+    def cache(self) -> Cache:
+        """The budget of this process's pages."""
+        return self._owner.cache
+
+    def read(self, after: int, count: int) -> None:
+        """Fetch a page of up to `count` items after an offset, and wake the readers."""
         if after not in self._reading and self.link is not None:
             self._reading.add(after)
-            self._owner.reads.add(functools.partial(self._read, after))
+            self._owner.reads.add(functools.partial(self._read, after, count))
 
-    def _read(self, after: int) -> None:
-        owner, link, until = self._owner, self.link, self.position.last
+    def _read(self, after: int, count: int) -> None:
+        owner, link, until = self._owner, self.link, min(self.position.last, after + count)
 
         def retry() -> None:
             self._reading.discard(after)

@@ -21,7 +21,7 @@ from node import (
     message,
     on,
 )
-from node.feeds.host import hosted_feed, publisher
+from node.feeds.host import kept, publisher
 from node.feeds.host import service as host
 from node.feeds.protocol import Attach
 from node.feeds.subscriber import pages
@@ -78,7 +78,7 @@ def test_wrong_declarations_and_arguments_are_refused() -> None:
     assert "durable=False" in str(raised.value.__cause__ or raised.value)
     with chat() as room:
         ref, world = room.ref(), room.world
-        for wrong in ({"after": -1}, {"after": "1"}, {"name": ""}, {"timeout_s": 0}):
+        for wrong in ({"after": -1}, {"after": "1-x"}, {"name": ""}, {"timeout_s": 0}):
             with pytest.raises(ValueError, match=next(iter(wrong))):
                 ref.subscribe(Room.lines, **wrong)
         with pytest.raises(TypeError, match="invalid feed"):
@@ -126,7 +126,7 @@ def test_each_limit_refuses_only_the_subscription_beyond_it(monkeypatch) -> None
 
 def test_a_subscriber_reads_again_what_no_buffer_could_hold(monkeypatch) -> None:
     monkeypatch.setattr(pages, "CACHE_BYTES_MAX", 50_000)
-    monkeypatch.setattr(hosted_feed, "KEPT_BYTES_MAX", 100_000)
+    monkeypatch.setattr(kept, "FEED_BYTES_MAX", 100_000)
     with chat(settings=Settings(frame_bytes_max=1 << 18)) as room:
         world, texts = room.world, [letter * 30_000 for letter in "abcdefgh"]
         listeners = [room.listen(), room.listen("a")]

@@ -7,7 +7,7 @@ import pytest
 from node import Settings
 from node.simulation import command as simulate
 from node.simulation.feeds import FeedsWorld
-from node.simulation.feeds_checker import Received, Session, check
+from node.simulation.feeds_checker import Received, Session, Verdict, check, check_presence
 from node.simulation.feeds_sabotage import SABOTAGES
 from node.simulation.sabotage import sabotage
 
@@ -37,6 +37,21 @@ def test_the_checker_counts_each_anomaly(deliveries, options, anomalies):
     assert check([session], {"room": "abcd"}, keep=2).anomalies == anomalies
 
 
+@pytest.mark.parametrize(
+    ("items", "live", "anomalies"),
+    [
+        ("+ann x +bob -ann", ["bob"], {}),
+        ("+ann", None, {}),
+        ("+ann", [], {"ghost": 1}),
+        ("+ann -ann", ["ann"], {"unreported": 1}),
+        ("+ann +ann -bob", ["ann"], {"reported_twice": 2}),
+    ],
+)
+def test_the_checker_counts_each_anomaly_of_presence(items, live, anomalies):
+    check_presence(verdict := Verdict(), "room", items.split(), live)
+    assert verdict.anomalies == anomalies
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("level", ["none", "downing+lease"])
 def test_no_level_has_a_violation(level, tmp_path):
@@ -51,6 +66,7 @@ ANOMALY_OF = {
     "resume-at-end": "skipped",
     "resume-early": "repeated",
     "reversed-pages": "reordered",
+    "no-presence-scan": "ghost",
     "no-resumption": "behind",
 }
 
