@@ -1,4 +1,4 @@
-"""`python -m node journal`: inspect or adopt a journal, or erase a stream, without a member.
+"""`python -m node journal`: inspect, adopt or copy a journal, or erase a stream.
 
 Every output line is one JSON object in ASCII, so stored text cannot control the terminal.
 """
@@ -58,13 +58,12 @@ _shape = functools.lru_cache(maxsize=1024)(Shape)
 def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run a subcommand and return its exit code. argparse may raise `SystemExit`."""
     arguments = _parser().parse_args(argv)
-    flags = {key: getattr(arguments, key) for key in ("journal", "cluster_name", "lease", "store")}
-    config = arguments.config or environ.get("TENURE_CONFIG") or None
     try:
         try:
-            is_named = load_values(flags, environ, config).keys() & {"journal", "store", "lease"}
-            dev = {} if is_named else dev_settings("journal", "cluster_name")
-            asyncio.run(_run(arguments, load_settings(flags, environ, config, defaults=dev)))
+            if arguments.run is _copy:
+                asyncio.run(_copy(arguments))
+            else:
+                asyncio.run(_run(arguments, _settings(arguments, environ)))
         finally:
             sys.stdout.flush()
     except (JournalError, SettingsError, ValueError) as error:
@@ -78,6 +77,14 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     except KeyboardInterrupt:
         return exit_codes.INTERRUPTED
     return exit_codes.OK
+
+
+def _settings(arguments: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
+    flags = {key: getattr(arguments, key) for key in ("journal", "cluster_name", "lease", "store")}
+    config = arguments.config or environ.get("TENURE_CONFIG") or None
+    is_named = load_values(flags, environ, config).keys() & {"journal", "store", "lease"}
+    dev = {} if is_named else dev_settings("journal", "cluster_name")
+    return load_settings(flags, environ, config, defaults=dev)
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -96,7 +103,8 @@ def _parser() -> argparse.ArgumentParser:
             name, help=text, description=text, epilog=EXIT_CODES, allow_abbrev=False
         )
         command.set_defaults(run=run)
-        _add_settings(command)
+        if run is not _copy:
+            _add_settings(command)
         return command
 
     stream = "TYPE/ID of an entity, or TYPE of a singleton"
@@ -133,6 +141,9 @@ def _parser() -> argparse.ArgumentParser:
         "--replaces", metavar="ID", help="the id of a lost journal that the members wait for"
     )
     command.add_argument("--yes", action="store_true", help="confirm")
+    command = add("copy", _copy, "copy a stopped cluster's journal to a new file or database")
+    command.add_argument("source", metavar="FROM", help="the journal's URL; it is not changed")
+    command.add_argument("target", metavar="TO", help="the URL of a journal without streams")
     return parser
 
 
@@ -158,6 +169,14 @@ async def _run(arguments: argparse.Namespace, settings: Settings) -> None:
         await arguments.run(journal, settings, arguments)
     finally:
         await journal.close()
+
+
+async def _copy(arguments: argparse.Namespace) -> None:
+    from node.cli.journal_copy import copy  # lazy: it loads the code of both stores
+
+    if arguments.journal or arguments.cluster_name or arguments.config:
+        raise ValueError("copy takes only FROM and TO, and copies all clusters: omit the flags")
+    _print(**await copy(arguments.source, arguments.target))
 
 
 async def _info(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:

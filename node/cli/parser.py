@@ -25,7 +25,7 @@ DEMO_TEXT = "run a small cluster on this host and show a failover"
 DEV = "dev"
 DEV_TEXT = "run three members with the dashboard, and restart them when a file changes"
 JOURNAL = "journal"
-JOURNAL_TEXT = "list, print or erase the streams of persistent actors"
+JOURNAL_TEXT = "list, print, erase or copy the streams of persistent actors"
 SIMULATE = "simulate"
 SIMULATE_TEXT = "inject random faults into a simulated cluster and check its guarantees"
 

@@ -43,7 +43,7 @@ INT_MAX = 2**63 - 1
 _STREAM_FACTOR = 0x9E3779B1  # odd, so streams differ in the 32 bits that `crc32` uses
 HELD_US = INT_MAX
 """The time of a receipt that has a hold, so that expiry by time passes over it."""
-_VALUE = 1  # keeps the checksums of values apart from those of receipts
+VALUE_NUMBER = 1  # keeps the checksums of values apart from those of receipts
 _RESTORE = "restore the journal from a backup, or erase the stream"
 
 
@@ -85,7 +85,8 @@ def _checksum(stream: int, number: int, label: bytes, *parts: bytes) -> int:
     return checksum
 
 
-def _matches(checksum: object, stream: int, number: int, label: bytes, *parts: bytes) -> bool:
+def matches(checksum: object, stream: int, number: int, label: bytes, *parts: bytes) -> bool:
+    """Return whether a row has its checksum. `label` and `parts` are its bytes, in order."""
     try:
         return checksum == _checksum(stream, number, label, *parts)
     except TypeError:
@@ -95,6 +96,14 @@ def _matches(checksum: object, stream: int, number: int, label: bytes, *parts: b
 def _reminder_label(key: bytes) -> bytes:
     """Release 0.2 would deliver a job as a message. Another checksum makes it refuse the stream."""
     return key + b"\xff" if key[:1] == b"\xff" else key
+
+
+def reminder_matches(checksum: object, stream: int, number: int, key: bytes, data: bytes) -> bool:
+    """As `matches`. It also accepts the checksum that release 0.2 gave to any key."""
+    label = _reminder_label(key)
+    return matches(checksum, stream, number, label, data) or matches(
+        checksum, stream, number, key, data
+    )
 
 
 def _check_text(what: str, text: str, size_max: int = NAME_BYTES_MAX) -> None:
@@ -225,7 +234,7 @@ class Additions:
                 self.cleared.append((stream, key, key + b"\0"))
             else:
                 _check_bytes("value", data, DATA_BYTES_MAX)
-                self.values.append((stream, key, _checksum(stream, _VALUE, key, data), data))
+                self.values.append((stream, key, _checksum(stream, VALUE_NUMBER, key, data), data))
         if commit.superseded or commit.released:
             check_number("superseded", commit.superseded, 0)
             check_number("released", commit.released, 0)
@@ -349,7 +358,7 @@ def _event_fault(stream: int, row: Row, kinds: Mapping[int, Kind]) -> str | None
     seq, kind, checksum, data = row
     if not isinstance(seq, int) or not isinstance(kind, int):
         return "is missing" if data is None else "is damaged"
-    if not _matches(checksum, stream, seq + kind, data):
+    if not matches(checksum, stream, seq + kind, data):
         return "does not match its checksum"
     return None if kind in kinds else "has a kind that is missing or damaged"
 
@@ -384,7 +393,7 @@ def start_of(span: Span, row: Row | None) -> Loaded:
     if row is None or span.shape is None:
         return Loaded(None, [], after, {})
     seq, checksum, shape, data = row
-    if not _matches(checksum, head.id, seq, shape, data):
+    if not matches(checksum, head.id, seq, shape, data):
         text = f"the snapshot of stream {head.name} at event {seq} does not match its checksum"
         return Loaded(None, [], after, {}, JournalDamagedError(text, head.name, seq=seq))
     if shape != span.shape or not after <= seq <= head.seq:
@@ -416,7 +425,7 @@ def start_after_marks(
             "start from its snapshot, or after that event"
         )
         return JournalTrimmedError(text, head.name, seq=released)
-    if row is None or not _matches(row[1], head.id, row[0], *row[2:]) or row[0] < released:
+    if row is None or not matches(row[1], head.id, row[0], *row[2:]) or row[0] < released:
         text = (
             f"the snapshot of stream {head.name} is missing or damaged, and its retention policy "
             f"has deleted the events up to {released}: {_RESTORE}"
@@ -457,10 +466,8 @@ def loaded(
     found = {}
     for key, delay_us, shard, kind, checksum, data in reminders:
         is_typed = isinstance(shard, int) and isinstance(delay_us, int) and kind in kinds
-        if not (is_typed and isinstance(key, bytes)) or not (
-            _matches(checksum, head.id, kind + shard, _reminder_label(key), data)
-            or _matches(checksum, head.id, kind + shard, key, data)  # as release 0.2 wrote it
-        ):
+        is_typed = is_typed and isinstance(key, bytes)
+        if not (is_typed and reminder_matches(checksum, head.id, kind + shard, key, data)):
             return _damaged_key(head.name, "reminder", key)
         found[key] = Reminder(kinds[kind], data, delay_us / 1e6, shard)
     return Loaded(start.snapshot, decoded, start.seq + len(decoded), found, start.snapshot_error)
@@ -479,7 +486,7 @@ def receipt(head: Head, key: bytes, row: Row | None) -> Receipt | JournalDamaged
     if row is None:
         return None
     checksum, digest, answer = row
-    if not _matches(checksum, head.id, 0, key, digest, answer):
+    if not matches(checksum, head.id, 0, key, digest, answer):
         return _damaged_key(head.name, "receipt", key)
     return Receipt(digest, answer)
 
@@ -488,7 +495,7 @@ def values(head: Head, found: Iterable[Row]) -> list[tuple[bytes, bytes]] | Jour
     """Verify and decode rows of (key, checksum, data)."""
     pairs = []
     for key, checksum, data in found:
-        if not _matches(checksum, head.id, _VALUE, key, data):
+        if not matches(checksum, head.id, VALUE_NUMBER, key, data):
             return _damaged_key(head.name, "value", key)
         pairs.append((key, data))
     return pairs

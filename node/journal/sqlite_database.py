@@ -217,21 +217,22 @@ class FileDatabase(Database):
             raise errors.replaced_error(self._location, self._replaced)
 
     def _translate(self, error: sqlite3.Error | OSError) -> errors.JournalError:
-        code, reason = getattr(error, "sqlite_errorcode", 0), str(error)
-        if code in (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE) or (
-            isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT)
-        ):
-            return errors.full_error(self._location, reason)
-        if code & 0xFF in (
-            sqlite3.SQLITE_CORRUPT,
-            sqlite3.SQLITE_NOTADB,
-            sqlite3.SQLITE_CONSTRAINT,
-        ):
-            return errors.corrupt_error(self._location, reason)
-        if reason.startswith("no such table"):  # its code is the generic SQLITE_ERROR
-            self._replaced = reason
-            return errors.replaced_error(self._location, reason)
-        return errors.unavailable_error(self._location, reason)
+        if str(error).startswith("no such table"):  # its code is the generic SQLITE_ERROR
+            self._replaced = str(error)
+            return errors.replaced_error(self._location, self._replaced)
+        return storage_error(self._location, error)
+
+
+def storage_error(location: str, error: sqlite3.Error | OSError) -> errors.JournalError:
+    """Build the journal's error for one of SQLite or of the file system."""
+    code, reason = getattr(error, "sqlite_errorcode", 0), str(error)
+    if code in (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE) or (
+        isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT)
+    ):
+        return errors.full_error(location, reason)
+    if code & 0xFF in (sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB, sqlite3.SQLITE_CONSTRAINT):
+        return errors.corrupt_error(location, reason)
+    return errors.unavailable_error(location, reason)
 
 
 def create_tables(connection: sqlite3.Connection, identity: str) -> None:

@@ -143,6 +143,12 @@ def _own(system: ActorSystem) -> Iterable[Metric]:
         yield _gauge("journal_excluded", "1 if the journal cannot be used", journal["excluded"])
         yield _gauge("journal_actors", "persistent actors on this member", journal["actors"])
         yield _gauge("journal_pending_bytes", "unconfirmed commits", journal["pending_bytes"])
+        for unit, key in (
+            ("seconds", "snapshot_age_s"),
+            ("transactions", "snapshot_age_transactions"),
+        ):
+            text = "age of the oldest snapshot in the journal's PostgreSQL database"
+            yield _gauge(f"journal_snapshot_age_{unit}", text, journal[key] or 0)
     if (work := system._work()) is not None:
         for name, key, text in (
             ("work_pending", "pending", "jobs, outbox messages and failing reminders"),

@@ -23,6 +23,7 @@ from node.actors.actor import on
 from node.actors.authority import is_loss
 from node.actors.supervision import StopReason, describe
 from node.journal.errors import JournalError
+from node.journal.stored_format import lineage_of
 from node.persistence.actor import DurableActor
 from node.persistence.errors import RecoveryError
 from node.projections.crashes import Crashes
@@ -260,7 +261,7 @@ class Runner(DurableActor[Progress]):
                 await self._register(0)
             self._origin = f"{plan.source} in journal {await self._journal.identity()}"
         found = await self._opened().load()
-        if found.origin not in ("", self._origin):
+        if found.origin and not _has_same_positions(found.origin, self._origin):
             raise ProjectionError(
                 f"its position belongs to {found.origin}, but it reads {self._origin}: rebuild "
                 "it, or give it another name"
@@ -354,6 +355,12 @@ class Runner(DurableActor[Progress]):
         self._position = 0
         self._step_now()
         return ""
+
+
+def _has_same_positions(first: str, second: str) -> bool:
+    """Return whether two origins name one type, in one journal or in copies of it."""
+    parts = [origin.partition(" in journal ") for origin in (first, second)]
+    return len({(source, lineage_of(identity)) for source, _, identity in parts}) == 1
 
 
 def _is_interruption(error: BaseException) -> bool:

@@ -1,5 +1,8 @@
 """Upgrades of a PostgreSQL journal under privileges and triggers that its owner has set."""
 
+import os
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -20,12 +23,14 @@ from node.journal.conformance import (
     write,
 )
 from node.journal.conformance_full import TYPE, compact, values
+from node.journal.copying.postgresql import PostgresRows
 from node.journal.postgresql_tables import SCHEMA
 from node.journal.postgresql_upgrade import PREDECESSORS
 from node.journal.store import Span
 from node.persistence.reader import erase_stream
 from tests import compat
 from tests.compat import record_journal
+from tests.compat import release as releases
 from tests.support.servers.postgresql import PASSWORD
 
 pytestmark = pytest.mark.postgresql
@@ -206,3 +211,44 @@ def test_each_added_procedure_has_a_predecessor_in_0_2(schema, sql, install):
     released = executable(sql, schema, "public")
     assert PREDECESSORS.keys() == SCHEMA.procedures.keys() - released
     assert set(PREDECESSORS.values()) <= released
+
+
+@pytest.fixture
+def old(url, tmp_path):
+    """Evaluate a call in a process of release 0.3, and return the text of its result."""
+    with subprocess.Popen(
+        [sys.executable, "-m", "tests.compat.journal_shell", url],
+        env=os.environ | releases.environment(releases.extract(tmp_path, "0.3")),
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        text=True,
+    ) as process:
+
+        def evaluate(call):
+            print(call, file=process.stdin, flush=True)
+            return process.stdout.readline().strip()
+
+        yield evaluate
+
+
+async def test_process_of_0_3_keeps_working_through_the_upgrade(old, connect, sql):
+    old("claim(journal)")
+    assert "seq=1" in old("write(journal, _, b'old')")
+    new = connect()
+    identity, (_, position) = await new.identity(), await new.read(*TYPE)
+    assert "seq=2" in old("write(journal, _, b'old')")
+    await write(new, await claim(new), b"new", values={b"k": b"v"})
+    assert old("journal.identity()") == repr(identity)
+    assert old(f"read_all(journal, {position})") == repr(await read_all(new, position))
+    assert len(await read_all(new, position)) == 2
+    source = sql("SELECT prosrc FROM pg_proc WHERE oid = 'tenure_journal_read2_v1'::regproc")
+    assert "pg_database" in "".join(source)  # its setup script has not run again
+
+
+async def test_process_of_0_3_refuses_the_target_of_an_unfinished_copy(old, url):
+    target = PostgresRows(url)
+    try:
+        assert await target.reserve()
+    finally:
+        await target.close()
+    assert "JournalFormatError" in old("claim(journal)")

@@ -4,6 +4,7 @@ import asyncpg
 import pytest
 
 from node import ActorSystem
+from node.management.metrics import families
 from node.persistence.commits import old_snapshots
 from tests.node.persistence.accounts import Account, Deposit
 from tests.support.servers.postgresql import PASSWORD, Postgresql
@@ -47,7 +48,8 @@ async def test_snapshot_of_another_role_is_reported_until_it_ends(
             await until(lambda: WARNING in caplog.text)
             state = system.journal_state()
             assert (state["snapshot_age_s"] >= 0.1, state["problem"]) == (True, "")
-            assert state["snapshot_age_transactions"] >= 20
+            gauges = {each.name: each.samples[0].value for each in families(system) if each.samples}
+            assert gauges["tenure_journal_snapshot_age_transactions"] >= 20
             await other.execute("ROLLBACK")
             await until(lambda: "has ended" in caplog.text)
             await until(lambda: system.journal_state()["snapshot_age_s"] == 0)

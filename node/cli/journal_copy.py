@@ -1,0 +1,111 @@
+"""`tenure journal copy`: copy a stopped cluster's journal to another file or database."""
+
+from __future__ import annotations
+
+import math
+import time
+
+from node.cli.usage import printable
+from node.entity_stores.urls import entity_store_of
+from node.errors import EntityStoreUnavailableError
+from node.journal.copying.copier import Copier, Report
+from node.journal.copying.postgresql import PostgresRows
+from node.journal.copying.sqlite import SqliteRows
+from node.journal.copying.tables import RowStore
+from node.journal.errors import JournalUnavailableError
+from node.journal.postgresql import PostgresJournal
+from node.journal.sqlite import SqliteJournal
+from node.journal.urls import journal_from_url
+from node.logs import print_error
+from node.persistence import admission, catalog
+
+PROGRESS_EVERY_S = 2.0
+
+# The lease store usually moves too, so the copy admits the first deployment that starts on it.
+_OMITTED = {(catalog.TYPE_NAME.encode(), admission.KEY.encode())}
+
+
+async def copy(source_url: str, target_url: str) -> dict[str, object]:
+    """Copy, with progress on stderr, and return the fields of the result.
+
+    Raises `JournalError`, or ValueError for an unusable URL.
+    """
+    source, target = _store_at(source_url, read_only=True), _store_at(target_url, read_only=False)
+    copier = Copier(
+        source,
+        target,
+        omitted=_OMITTED,
+        create_entities=lambda: _create_entities(target_url),
+        progress=_ProgressLines().show,
+    )
+    try:
+        report = await copier.run()
+    finally:
+        if copier.is_reserved:
+            _say(f"members refuse {target.location} until this command is repeated and succeeds")
+    _explain(report)
+    return {
+        "source": source.location,
+        "location": target.location,
+        "id": report.identity,
+        "rows": report.rows,
+        "damaged_rows": report.damaged_rows,
+        "positions_kept": report.keeps_positions,
+        "not_copied": report.left,
+    }
+
+
+def _store_at(url: str, *, read_only: bool) -> RowStore:
+    journal = journal_from_url(url, read_only=read_only)  # it checks the URL, and opens nothing
+    if isinstance(journal, SqliteJournal):
+        return SqliteRows(journal.path, journal.location)
+    if isinstance(journal, PostgresJournal):
+        return PostgresRows(url)
+    raise ValueError(f"cannot copy from or to {journal.location}: name SQLite or PostgreSQL")
+
+
+async def _create_entities(url: str) -> None:
+    store = entity_store_of(url)
+    try:
+        await store.load("any", 0)
+    except EntityStoreUnavailableError as error:
+        raise JournalUnavailableError(str(error)) from None
+    finally:
+        await store.close()
+
+
+class _ProgressLines:
+    """Prints a line at the end of each table, and at intervals during a long one."""
+
+    def __init__(self) -> None:
+        self._shown_at = -math.inf
+
+    def show(self, step: str, table: str, done: int, total: int) -> None:
+        if done == total or time.monotonic() - self._shown_at >= PROGRESS_EVERY_S:
+            self._shown_at = time.monotonic()
+            _say(f"{step} {table}: {done:,} of {total:,} rows")
+
+
+def _explain(report: Report) -> None:
+    if report.damaged_rows:
+        _say(
+            f"warning: {report.damaged_rows:,} rows of the source fail their checksums, and are "
+            f"damaged in the copy too; their streams include "
+            f"{', '.join(map(str, report.damaged_streams))}"
+        )
+    if report.left:
+        _say(f"these tables are not part of the journal, and stay: {', '.join(report.left)}")
+    if report.rows.get("entities"):
+        _say("remembered entities were copied: point remember= at the target")
+    if report.keeps_positions:
+        _say("projections continue where they were")
+    else:
+        _say("events have new positions: rebuild each projection, and start other readers from 0")
+    done = (
+        "the target was already a complete copy" if report.was_complete else "the copy is complete"
+    )
+    _say(f"{done}, and verified: start all members with it as their journal")
+
+
+def _say(text: str) -> None:
+    print_error(printable(text))
