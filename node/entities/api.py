@@ -24,6 +24,7 @@ from node.control.core import COORDINATOR_PREFIX, NodeCore
 from node.entities import listing
 from node.entities.declaration import EntityType, resolve_entities
 from node.entities.entity import Kind
+from node.entities.hosted_types import hosted_type
 from node.entities.ref import EntityRef
 from node.entities.region import Region
 from node.entities.router import Regions
@@ -143,6 +144,7 @@ class Sharding:
         self._stores: dict[str, EntityStore] = {}
         self._regions.list_ids = functools.partial(listing.list_ids, self._runtime, self._core)
         self._regions.reach = self._reach
+        self._regions.find_hosted = lambda name: hosted_type(self._core.gossip.view, name)
 
     @overload
     def start(

@@ -16,6 +16,7 @@ from node.entities.entity import PREFIX, Entity, Kind, escaped, unescaped
 from node.entities.listing import ListIds
 from node.entities.ref import EntityRef
 from node.entities.region import DrainMark, Region
+from node.errors import SettingsError
 from sharding.effects import AbortShards, CloseShards, DrainRoute, FailAsks, OpenShards, RouteShards
 from sharding.settings import ShardingSettings
 
@@ -38,6 +39,7 @@ class Regions(PathRouter):
     list_ids: Callable[[Region, Delivery], None]  # likewise
     shard_opened: Callable[[Region], None]  # likewise
     reach: Callable[[Any], Any]  # `Sharding.start_proxy`, for actors; set in the same way
+    find_hosted: Callable[[str], EntityType[Any] | None]  # likewise
 
     def __init__(self, runtime: Runtime, feed: Callable[[object], None]) -> None:
         self.by_type: dict[str, Region] = {}
@@ -112,10 +114,16 @@ class Regions(PathRouter):
         return [region.count, region.settings.role, region.settings.daemons] if region else []
 
     def follow(self, path: str, directions: list[Any]) -> None:
-        """Start a proxy, unless the type is known here."""
+        """Start a proxy, unless the type is known here.
+
+        The directions may be from an earlier deployment, and a proxy with the wrong number of
+        shards is refused for good. So the type's hosts decide.
+        """
         if directions and self.parse(path)[0] is None:
-            name, (count, role, daemons) = path[len(PREFIX) :].partition("/")[0], directions
-            self.reach(EntityType(name, shard_count=count, role=role, daemons=daemons))
+            name = path[len(PREFIX) :].partition("/")[0]
+            if (declared := self.find_hosted(name)) is None:
+                raise SettingsError(f"no reachable member hosts the sharded type {name!r}")
+            self.reach(declared)
 
     def host_of(self, path: str) -> NodeId | None:
         """Return the host of the shard of the entity at `path`."""

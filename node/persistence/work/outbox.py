@@ -58,7 +58,7 @@ class Undeliverable:
 @dataclass(slots=True, eq=False)
 class OutboxEntry(WorkItem):
     """One message for the actor at `path`. Its data also has the directions to the recipient's
-    type, which the sender's next host may not have started."""
+    type, which the sender's next host may not have started. They can be out of date."""
 
     PREFIX = b"\xffO"
     WHAT = "an outbox message"

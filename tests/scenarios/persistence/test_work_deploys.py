@@ -1,10 +1,11 @@
 """The stored work of entities: a start that ends its member, long waits, and new placements."""
 
 import asyncio
+import dataclasses
 
 import pytest
 
-from node import job
+from node import EntityType, Settings, SingletonType, job
 from node.testkit import World
 from tests.node.persistence.workers import Do, Durable, Endless, Note, Script, Task
 
@@ -75,3 +76,47 @@ def test_an_entity_rests_during_a_long_backoff_and_returns_for_the_next_attempt(
         world.run_until(lambda: script.ended)
     assert 30 <= times[1] - times[0] <= 42
     assert script.ended[0].outcome == "done"
+
+
+class Roles(World):
+    def settings_of(self, where):
+        roles = ("back", "new") if self[where].name == "back" else ("front",)
+        return dataclasses.replace(super().settings_of(where), roles=roles)
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        (EntityType("ledger", shard_count=8, role="back"), {"shard_count": 3}),
+        (EntityType("ledger", shard_count=8, role="back"), {"shard_count": 16, "role": "new"}),
+        (SingletonType("ledger", role="back"), {"role": "new"}),
+    ],
+)
+def test_an_outbox_message_arrives_after_the_placement_of_its_recipient_has_changed(before, after):
+    ledger, booked = [before], []
+
+    def send(actor):
+        context, is_sharded = actor.context, isinstance(before, EntityType)
+        ref = context.entities(ledger[0])["main"] if is_sharded else context.singleton(ledger[0])
+        actor.outbox.send(ref, Note(context.entity_id))
+
+    def setup(system):
+        script = Script(steps={"send": send}, check=lambda _, note: booked.append(note.text))
+        if system.settings.name == "front":
+            host(Durable, script, role="front")(system)
+        elif isinstance(before, EntityType):
+            system.cluster.sharding.start(ledger[0], actor=Durable, args=(script,))
+        else:
+            system.cluster.singleton.start(ledger[0], actor=Durable, args=("", script))
+
+    with Roles(1, "front back", settings=Settings(), setup=setup).until_all_up() as world:
+        world.leave("back")
+        step(world, "send", "stored", "front")
+        world.leave("front")
+        ledger[0] = dataclasses.replace(before, **after)
+        world.restart(["front", "back"])
+        world.until_all_up(within_s=120)
+        world.run_until(lambda: booked, within_s=30.0)
+        step(world, "send", "new", "front")
+        world.run_until(lambda: len(booked) == 2)
+    assert booked == ["stored", "new"]
