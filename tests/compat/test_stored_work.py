@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import asyncio
 import datetime as dt
+import secrets
 import shutil
 import sqlite3
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from types import SimpleNamespace
 
@@ -16,6 +18,7 @@ import pytest
 import pytest_asyncio
 
 from node import ActorSystem, FeedGapError
+from node.cli.journal_copy import copy
 from node.journal.errors import JournalTrimmedError
 from tests.compat import work_app as app
 from tests.compat.journal_app import SAMPLE, Noted
@@ -36,7 +39,13 @@ def folder(request):
     return FOLDERS[request.param]
 
 
-@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+@pytest.fixture(
+    params=[
+        "sqlite",
+        pytest.param("postgresql", marks=pytest.mark.postgresql),
+        pytest.param("copied to postgresql", marks=pytest.mark.postgresql),
+    ]
+)
 def stored(request, folder, tmp_path):
     """The URLs of a copy of the journal and the read model, and a way to read the latter."""
     if request.param == "postgresql":
@@ -55,9 +64,12 @@ def stored(request, folder, tmp_path):
 
     journal, view = (shutil.copy(folder / f"{name}.sqlite", tmp_path) for name in ("work", "view"))
     execute(journal, MAKE_DUE)
-    return SimpleNamespace(
-        journal=f"sqlite://{journal}", view=f"sqlite://{view}", select=lambda s: execute(view, s)
-    )
+    url = f"sqlite://{journal}"
+    if request.param != "sqlite":
+        source, url = url, request.getfixturevalue("server").url(f"schema=c{secrets.token_hex(4)}")
+        with ThreadPoolExecutor(1) as thread:  # `asyncio.run` would unset the test's event loop
+            thread.submit(asyncio.run, copy(source, url)).result()
+    return SimpleNamespace(journal=url, view=f"sqlite://{view}", select=lambda s: execute(view, s))
 
 
 @pytest_asyncio.fixture
