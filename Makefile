@@ -50,7 +50,7 @@ unexport PYTHONDONTWRITEBYTECODE
 .PHONY: help setup setup-all demo demo-sharding check docs clean \
 	test test-all test-rest test-uvloop test-slow test-virtual-time test-real-time test-alone \
 	test-stock-loop test-python test-long test-costs test-style test-etcd test-kubernetes \
-	test-deployment \
+	test-deployment mutants \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
 	bench-scale bench-overload bench-persistence-faults bench-persistence-speed bench-feeds
 
@@ -63,6 +63,7 @@ help:
 	@echo 'make test             the fast tests; needs no root and no server'
 	@echo 'make test-all         also slow tests, the stock event loop, servers and Python $(VERSION)'
 	@echo 'make test-long        large seed and round counts'
+	@echo 'make mutants          plant bugs and report those that no test catches; ONLY=names'
 	@echo 'make test-costs       measure which tests are quick, and write tests/costs.txt'
 	@echo 'make test-etcd        install etcd if needed and run its tests'
 	@echo 'make test-kubernetes  install an API server if needed and run its tests'
@@ -132,6 +133,9 @@ test: $(TEST_STAMP)
 test-costs: $(STAMP)
 	rm -f tests/costs.txt
 	$(PYTEST) --record-costs $(PARALLEL) -m 'not alone'
+
+mutants: $(STAMP)
+	$(BIN)/python -m tests.mutants $(ONLY)
 
 test-all: test test-style test-rest
 

@@ -1,0 +1,88 @@
+"""No grant looks newer than it is, and no takeover skips a wait that applies to its subject."""
+
+import functools
+from dataclasses import replace
+
+import pytest
+
+from downing.events import ArbiterGranted, AskArbiter, DownedListUpdated, UpdateDownedList
+from downing.machine import DowningMachine
+from downing.messages import ContactAck, Grant, GrantsShared
+from downing.promises import Promises
+from gossip.events import PortRefused
+from gossip.membership import Member, Status
+from tests.downing import driven
+from tests.downing.cases import node_of
+from tests.downing.test_arbitration import leased
+from tests.downing.test_contact import Asking
+from tests.downing.test_hubs import NAMES, exchange, hubs_of
+from tests.downing.test_promises import SETTINGS, Asked, B, C, D, E
+
+
+def test_a_hub_rounds_every_age_towards_the_past():
+    sent = []
+    hub, grantor = hubs_of("a", sent), hubs_of("c", sent)
+    exchange(grantor, hub, sent, 0.0, 0.0)
+    exchange(grantor, hub, sent, 0.0, 0.0)
+    for step in range(70):
+        now = 0.001 * 1.115**step  # up to 1.8 s
+        assert -0.06 < exchange(hubs_of("d", sent), hub, sent, now, now)[C] <= 0.0
+
+
+def test_a_grant_through_a_hub_is_waited_for_like_a_direct_one():
+    asking = Asking()
+    members = tuple(Member(node_of(each), status=Status.UP, protocol_max=5) for each in NAMES)
+    asking.show(members, agreed=True)
+    for now in (1.0, 2.0):
+        asking.round(now)
+        assert any(isinstance(send.message, GrantsShared) for send in asking.sent)
+        assert {asking.contact.given.get(member.id) for member in members[1:]} == {now}
+
+
+@pytest.mark.parametrize(("recorded_s", "until"), [(1.0, 1.0), (1e6, 20.0)])
+def test_a_peers_report_of_the_store_counts_from_the_ping_and_is_bounded(recorded_s, until):
+    asking = Asking(run_without_store_s=20.0)
+    seq = asking.round(0.0)["b"].seq
+    for peer in (B, C):
+        ack = ContactAck(seq, Grant.GIVEN, asking.contact.base_digest, recorded_s)
+        assert asking.contact.answered(peer, ack, 0.2)
+    assert asking.contact.recorded_until == until
+    assert asking.contact.until == min(until, asking.settings.contact_s)
+
+
+def test_only_a_subject_without_the_grace_period_has_the_short_wait():
+    short_s, long_s = SETTINGS.short_quiet_s, SETTINGS.quiet_needed_s
+    promises = Promises(SETTINGS)
+    promises.promise([D, E], {D: 0.0, E: 0.0}, 0.0, without_grace={D})
+    assert promises.made == {D: short_s, E: long_s}
+    asked = Asked(D, E)
+    asked.ask(B)
+    asked.round.promised(B, [(D, 0.0), (E, 0.0)], 0.0, without_grace={D})
+    assert [asked.marked(at) for at in (short_s - 0.01, long_s - 0.01, long_s)] == [[], [D], [D, E]]
+
+
+@pytest.mark.parametrize(("refusing", "early"), [("", ""), ("d", ""), ("de", "d e")])
+def test_the_wait_for_a_stable_view_is_short_only_if_every_lost_port_refuses(refusing, early):
+    side = driven.Driven("a b c d e")
+    side.see("a b c | d e")
+    for name in refusing:
+        side.handle(PortRefused(node_of(name)))
+    side.go(side.settings.down_after_s - 0.1)
+    assert side.marked == early
+    side.go(0.5)
+    assert side.marked == "d e"
+
+
+def test_a_minority_with_the_lease_downs_only_members_that_the_store_has_listed(monkeypatch):
+    monkeypatch.setattr(driven, "DowningMachine", functools.partial(DowningMachine, has_store=True))
+    side = leased()
+    side.go(2.0)
+    side.handle(ArbiterGranted(side.of(AskArbiter)[-1].attempt, side.now + 10.0))
+    side.go(1.0)
+    (request,) = side.of(UpdateDownedList)
+    side.handle(DownedListUpdated(replace(request, add=frozenset({C})), lists_us=False))
+    side.go(1.0)
+    assert side.marked == ""
+    side.handle(DownedListUpdated(request, lists_us=False))
+    side.go(0.1)
+    assert side.marked == "c d e"
