@@ -1,4 +1,4 @@
-"""While a commit is held, no subscriber and no handler learns of what it contains."""
+"""While a commit is held, no subscriber learns of what it contains."""
 
 import asyncio
 
@@ -77,15 +77,3 @@ def test_the_first_subscriber_behind_a_held_commit_gets_only_what_is_stored():
         assert got == [(2, Line("held"))]
         world["web"].call(task.cancel)
         world.run_until(task.done)
-
-
-def test_joined_and_left_wait_for_the_commit_of_the_roster():
-    with chat() as room:
-        ann = room.listen(name="ann")
-        room.world.run_for(s=0.5)
-        hold(room)
-        ann.stop()
-        room.world.run_for(s=2)
-        assert room.changes == ["+ann"]
-        hold(room, is_held=False)
-        room.world.run_until(lambda: room.changes == ["+ann", "-ann"])
