@@ -69,7 +69,7 @@ def test_the_job_of_an_entity_that_stops_slowly_resumes_without_a_periodic_scan(
     attempts = []
     steps = {
         "start": lambda actor: actor.jobs.start("job", Endless()),
-        "stop": lambda actor: actor.context.stop(),
+        "stop": lambda actor: actor.context.stop(actor.context.self),
     }
 
     async def work(_actor, _request, _run):
@@ -85,7 +85,7 @@ def test_the_job_of_an_entity_that_stops_slowly_resumes_without_a_periodic_scan(
         ask(world, b, Do("start"))
         world.run_for(s=2)
         world.journal_faults().busy = {RECIPIENT}
-        ask(world, b, Do("stop"))
+        start(world, b, Do("stop"))
         world.run_for(s=3)
         world.journal_faults().busy = set()
         world.run_until(lambda: len(attempts) == 2, within_s=5)
