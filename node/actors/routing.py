@@ -69,6 +69,14 @@ class PathRouter:
         return None
 
 
+class Starter(Protocol):
+    """The local entities of a type. `node.entities.waking.Waking` implements and documents it."""
+
+    def make_room(self, wanted: int) -> int: ...
+
+    def start(self, entity_id: str) -> None: ...
+
+
 class Persisting(Protocol):
     """A system's journal and persistent actors; `node.persistence.service` documents it."""
 
@@ -83,7 +91,7 @@ class Persisting(Protocol):
         type_name: str,
         shard_count: int,
         shards: Callable[[], list[int]],
-        start: Callable[[str], None],
+        start: Starter,
         report_busy: Callable[[dict[str, float]], None],
     ) -> Callable[[], None]: ...
 

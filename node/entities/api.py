@@ -506,7 +506,7 @@ class Sharding:
             self._follow(type_name, proxy)
         if not region.settings.daemons:  # they always run
             region.on_opened = persistence.poll_shards(
-                type_name, region.count, region.local_shards, region.wake, region.report_busy
+                type_name, region.count, region.local_shards, region.waking, region.report_busy
             )
         key = COORDINATOR_PREFIX + type_name
         persistence.host(key, type_name, actor, start, lambda: self._evacuate(type_name))

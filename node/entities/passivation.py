@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import math
 from collections import OrderedDict
 from collections.abc import Iterator
 
@@ -28,10 +29,11 @@ class Passivation:
     ) -> None:
         self.tick = 0
         self.lru: OrderedDict[Entity, None] | None = None
+        self.woken = OrderedDict[Entity, None]()  # those of `lru` that stored work has started
         self._runtime = runtime
         self._authority = authority
         self._shards = shards
-        self._limit: int | None = None
+        self.limit: int | None = None
         self._idle_s: float | None = None
         self._is_exempt = False
         self._counts_any = False
@@ -42,39 +44,80 @@ class Passivation:
 
     def configure(self, settings: ShardingSettings, *, is_remembered: bool) -> None:
         """Apply new settings. Daemons and remembered entities never count as idle."""
-        self._limit, self._idle_s = settings.entities_max, settings.idle_s
+        self.limit, self._idle_s = settings.entities_max, settings.idle_s
         self._is_exempt = is_remembered or settings.daemons
         self._counts_any = settings.activity == "any"
-        if self._limit is not None and self.lru is None:
+        if self.limit is not None and self.lru is None:
             self.lru = OrderedDict.fromkeys(self._entities())
         self.evict()
         if self._sweeper is None:
             self._sweep_later()
 
+    @property
+    def sweep_s(self) -> float:
+        """The interval between two sweeps."""
+        return max(SWEEP_MIN_S, (self._idle_s or 0.0) / SWEEPS)
+
+    def quiet_sweeps(self) -> float:
+        """Return how many of the next sweeps cannot stop an entity, unless one changes.
+
+        A simulation may leave those out, and adds their number to `tick`.
+        """
+        resting = (entity.used for entity in self._entities() if not entity.is_busy)
+        used = math.inf if self._is_exempt else min(resting, default=math.inf)
+        if self._counts_any and used < math.inf:
+            return 0  # only a sweep notices their activity
+        return max(0, used + SWEEPS - self.tick)
+
     def track(self, entity: Entity) -> None:
         """Count an entity towards `entities_max`."""
         if self.lru is not None:
+            if self.limit is not None and entity.cell is None and self.count >= self.limit:
+                self.shrink(self.limit - 1)  # so that the stop precedes the start
             self.lru[entity] = None
 
     def forget(self, entity: Entity) -> None:
         """Undo `track`."""
         if self.lru is not None:
             self.lru.pop(entity, None)
+            self.woken.pop(entity, None)
+
+    def mark_woken(self, entity: Entity) -> None:
+        """Note that no caller has asked for an entity, so that `shrink` stops it first."""
+        if self.lru is not None and entity in self.lru:
+            self.woken[entity] = None
+
+    @property
+    def count(self) -> int:
+        """The entities that count towards `entities_max`. Those that are stopping do not."""
+        return len(self.lru or ())
+
+    def shrink(self, count: int) -> bool:
+        """Passivate entities that are not busy until `count` remain. Return whether any stopped.
+
+        It checks a bounded number, and moves the busy ones back for the next call.
+        """
+        before = self.count
+        for entities in (self.woken, self.lru) if self.lru and self._authority.is_open else ():
+            for _ in range(min(LOOKS, len(entities))):
+                if self.count <= count:
+                    break
+                entity = next(iter(entities))
+                if entity.is_busy:
+                    entities.move_to_end(entity)
+                else:
+                    self._passivate(entity)
+        return self.count < before
 
     def evict(self) -> None:
         """Passivate the least recently used entities beyond the limit. A busy one is left for
         later, because its remaining messages would start it again."""
-        limit, lru = self._limit, self.lru
-        if limit is None or lru is None or len(lru) <= limit:
+        limit = self.limit
+        if limit is None or self.count <= limit:
             return
-        for _ in range(min(LOOKS, len(lru)) if self._authority.is_open else 0):
-            entity = next(iter(lru))
-            if entity.is_busy:
-                lru.move_to_end(entity)
-                continue
-            self._passivate(entity)
-            if len(lru) <= limit:
-                return
+        self.shrink(limit)
+        if self.count <= limit:
+            return
         if self._evictor is None and not self._is_closed:
             self._evictor = self._runtime.loop.call_later(ROOM_PAUSE_S, self._evict_again)
 
@@ -98,8 +141,7 @@ class Passivation:
     def _sweep_later(self) -> None:
         self._sweeper = None
         if self._idle_s is not None and not self._is_closed:
-            delay_s = max(SWEEP_MIN_S, self._idle_s / SWEEPS)
-            self._sweeper = self._runtime.loop.call_later(delay_s, self._sweep)
+            self._sweeper = self._runtime.loop.call_later(self.sweep_s, self._sweep)
 
     def _sweep(self) -> None:
         self.tick += 1

@@ -19,6 +19,7 @@ from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
 from node.entities.entity import ID_MAX, PREFIX, Entity, Kind, unescaped
 from node.entities.lifecycle import EntityLifecycle
+from node.entities.waking import Waking
 from node.routing.hold_queue import Held, HoldQueue, move_ahead
 from node.routing.markers import DRAIN_TIMEOUT_S
 from node.routing.table import RouteTable
@@ -82,6 +83,7 @@ class Region:
             requeue=self._requeue,
         )
         self.here, self.homes = self.lifecycle.here, self.routes.homes
+        self.waking = Waking(runtime, self.prefix[:-1], self.lifecycle, self._wake)
         self.on_opened: Callable[[], None] | None = None  # called when a shard opens here
         self._runtime = runtime
         self._feed = feed
@@ -130,14 +132,15 @@ class Region:
         shards = {shard_of(each, self.count) for each in drains_s}
         self._feed(ShardsBusy(self.type_name, tuple(sorted(shards)), max(drains_s.values())))
 
-    def wake(self, entity_id: str) -> None:
+    def _wake(self, entity_id: str) -> Entity | None:
         """Start an entity of a local shard without a message, unless it is known here already."""
         try:
             shard = self.here[self.shard_of(entity_id)]
         except ValueError:
-            return
-        if shard is not None and entity_id not in shard.entities:
-            self.lifecycle.create(shard, entity_id)
+            return None
+        if shard is None or entity_id in shard.entities:
+            return None
+        return self.lifecycle.create(shard, entity_id)
 
     # Messages
 

@@ -112,8 +112,10 @@ class PersistentExecutor:
     @property
     def is_settled(self) -> bool:
         """See `Executor`."""
-        queues = self._work and self._work.queues
-        return self.writer.is_settled and not (queues and queues.sending)
+        work = self._work
+        if work is None or not self.writer.is_settled:
+            return self.writer.is_settled
+        return not (work.queues and work.queues.sending) and not work.is_starting
 
     @property
     def is_reliable(self) -> bool:

@@ -16,6 +16,7 @@ from typing import Any, Protocol
 
 from gossip.membership import MembershipView, Status
 from node.actors.lifecycle import Lifecycle
+from node.actors.routing import Starter
 from node.actors.runtime import Runtime
 from node.errors import SettingsError
 from node.journal.errors import JournalError, JournalReplacedError
@@ -281,7 +282,7 @@ class Persistence:
         type_name: str,
         shard_count: int,
         shards: Callable[[], list[int]],
-        start: Callable[[str], None],
+        start: Starter,
         report_busy: Callable[[dict[str, float]], None],
     ) -> Callable[[], None]:
         """Start the entities of the local `shards` whenever they have due work, and report

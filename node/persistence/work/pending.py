@@ -198,6 +198,18 @@ class PendingWork:
         soon = self.now() + within_s
         return bool(self._deleted) or any(entry.due <= soon for entry in self)
 
+    @property
+    def is_starting(self) -> bool:
+        """Whether a due row is about to begin an attempt, which a passivation would put off."""
+        now = self.now()
+        return any(
+            (entry.timer is not None or not entry.is_known)
+            and entry.next_at <= now
+            and entry.status.phase not in (Phase.RUNNING, Phase.PARKED)
+            for rows in self._rows.values()
+            for entry in rows.values()
+        )
+
     # Instances
 
     def load(self, entries: list[WorkItem]) -> None:

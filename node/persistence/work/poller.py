@@ -6,6 +6,8 @@ what another writer stored before it disappeared. The actor decides from what it
 The rows of running jobs stay due, so that the next host finds them at once. If there are many, a
 poll reads only the rows that have become due since the last one. A scan of all rows follows when a
 shard opens, when an actor stops with due work, and otherwise at a bounded rate.
+
+The next page of a type is read only when its `Backlog` has started the entities of the last one.
 """
 
 from __future__ import annotations
@@ -15,13 +17,13 @@ import contextlib
 import functools
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Protocol
 
 from lease.backoff import doubled_s
-from node.actors.cell import Cell
+from node.actors.routing import Starter
 from node.journal.store import Due, Name
 from node.persistence.commits.client import JournalClient
 from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.work.backlog import Backlog, Wakeable
 from node.persistence.work.jobs import longest_drain_s
 from node.persistence.work.pending import PendingWork
 
@@ -34,27 +36,21 @@ OTHER_TYPES_PER_POLL = 20  # singletons and plain actors take turns
 WAKE_BACKOFF_S, WAKE_BACKOFF_MAX_S = 2.0, 60.0
 
 
-class Wakeable(Protocol):
-    """A running actor. `PersistentExecutor` implements and documents it."""
-
-    cell: Cell
-
-    def wake(self) -> None: ...
-
-
 @dataclass(slots=True)
 class PolledType:
     """One type to poll. A sharded type also has its local `shards` and a way to `start` an id."""
 
     shards: Callable[[], list[int]] | None = None
     shard_count: int | None = None
-    start: Callable[[str], None] | None = None
+    start: Starter | None = None
+    backlog: Backlog | None = None  # from its first poll
     report_busy: Callable[[dict[str, float]], None] | None = None  # `drain_s` by id
     actors: int = 0
     cursor: Due | None = None
     scanned: int | None = None  # the rows so far of a scan that is in progress
     scan_at: float = 0.0
     must_scan: bool = False
+    has_more: bool = False  # another page should follow the last one soon
     # For each reminder that stays due: how often it has started its entity, and when it may again.
     starts: dict[Due, tuple[int, float]] = field(default_factory=dict)
     still_due: dict[Due, tuple[int, float]] = field(default_factory=dict)
@@ -83,8 +79,8 @@ class DuePoller:
         """Scan all due rows of a type again, at the next poll or `at_once`."""
         if source := self.sources.get(type_name):
             source.must_scan = True
-            if at_once:
-                self._hurried.set()
+            if at_once:  # a little later, because shards open in groups
+                self._client.runtime.loop.call_later(HURRIED_S, self._hurried.set)
 
     @property
     def stalled_count(self) -> int:
@@ -95,11 +91,18 @@ class DuePoller:
 
     async def run(self) -> None:
         """Poll until cancelled. Each round also shows whether the journal is available."""
+        try:
+            await self._poll_for_ever()
+        finally:
+            for source in self.sources.values():
+                if source.backlog is not None:
+                    source.backlog.pause()
+
+    async def _poll_for_ever(self) -> None:
         has_more = False
         while True:
-            await asyncio.sleep(HURRIED_S)
             with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout((NEXT_PAGE_S if has_more else POLL_S) - HURRIED_S):
+                async with asyncio.timeout(NEXT_PAGE_S if has_more else POLL_S):
                     await self._hurried.wait()
             self._hurried.clear()
             self._report_busy()
@@ -134,8 +137,19 @@ class DuePoller:
         self._turn = start + OTHER_TYPES_PER_POLL
         return sharded + others[start : self._turn]
 
+    def _backlog_of(self, source: PolledType) -> Backlog | None:
+        def emptied() -> None:
+            if source.has_more:
+                self._hurried.set()
+
+        if source.backlog is None and source.start is not None:
+            source.backlog = Backlog(self._client.runtime, source.start, self._executors, emptied)
+        return source.backlog
+
     async def _poll(self, type_name: str, source: PolledType, shards: list[int] | None) -> bool:
         """Handle one page of a type's due reminders, and return whether more should follow soon."""
+        if source.backlog is not None and source.backlog.waiting:
+            return False
         is_due = source.must_scan or self._client.runtime.clock() >= source.scan_at
         if is_due and source.scanned is None:
             source.cursor, source.scanned, source.must_scan = None, 0, False
@@ -150,14 +164,14 @@ class DuePoller:
         page, limit = await self._client.attempt_up_to("poll", PAGE, lambda n: request(limit=n))
         if page is None:
             return False
-        now = self._client.runtime.clock()
+        now, backlog = self._client.runtime.clock(), self._backlog_of(source)
         for due in page:
             count, allowed_at = source.starts.get(due) or source.still_due.get(due, (0, now))
             if executor := self._executors.get(due.name):
                 executor.wake()
                 source.must_scan |= executor.cell.closed
-            elif source.start is not None and due.name.entity_id and now >= allowed_at:
-                source.start(due.name.entity_id.decode(errors="replace"))
+            elif backlog is not None and due.name.entity_id and now >= allowed_at:
+                backlog.waiting.append(due.name)
                 delay_s = doubled_s(WAKE_BACKOFF_S, count, WAKE_BACKOFF_MAX_S)
                 count, allowed_at = count + 1, now + delay_s
             if count:
@@ -169,4 +183,8 @@ class DuePoller:
                 source.scan_at = now + min(source.scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S)
                 has_more = source.must_scan and source.scanned >= limit
                 source.starts, source.still_due, source.scanned = source.still_due, {}, None
-        return has_more and source.start is not None
+        source.has_more = has_more
+        if backlog is None:
+            return False
+        backlog.advance()
+        return has_more and not backlog.waiting
