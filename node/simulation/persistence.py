@@ -7,6 +7,8 @@ every transfer must finish and the reader and the projection must catch up.
 Nothing may happen before its commit is durable. So a purse whose effect has just been seen is
 sometimes held: its commits wait, while those of all other streams proceed. Most runs end with a
 crash of a held purse's host, which loses those commits.
+
+A third of the seeds play the scenario of `persistence_deploys` instead, with its own application.
 """
 
 from __future__ import annotations
@@ -27,6 +29,7 @@ from node.journal.memory import Faults
 from node.journal.store import Name
 from node.settings.model import Settings
 from node.simulation import persistence_checker as checker
+from node.simulation import persistence_deploys as deploys
 from node.simulation.partition import Run
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_transfers import (
@@ -63,6 +66,7 @@ HELD_SHARE, HELD_S = 0.05, (0.3, 0.3, 1.0, 3.0)  # of the effects
 ALL_HELD_S = 0.15
 HELD_CRASH_SHARE, EFFECT_WITHIN_S = 0.7, 10.0  # of the runs
 READ_EVERY_S = 2.0
+DEPLOY_EVERY = 3  # seeds
 PROGRESS_WITHIN_S = 30.0
 DRAINED_WITHIN_S = 270.0  # a reminder that has lost three members is postponed by 240 s
 JOURNAL_FAULTS = (
@@ -74,6 +78,7 @@ _COUNTED = {
     "journal: repeated keys": "repeated key",
     "journal: snapshots": "snapshot",
     "journal: events replayed": "replay",
+    "journal: work parked": "parked",
     "outbox: repeats": "outbox repeat",
     "sharding: passivations": "passivation",
 }
@@ -86,6 +91,7 @@ COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "refusal", "cancelled",
     "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
     "reset", "returned", "refund", "outbox repeat", "held stream", "crash while held",
+    *deploys.COVERED,
 )  # fmt: skip
 
 
@@ -118,9 +124,19 @@ class PersistentWorld(ShardedWorld):
         self._holds = Counter[str]()  # by purse
         self._awaited: Effect | None = None  # the next one of these has its purse held for a crash
         self._doomed: str | None = None  # that purse
+        self._deploys: deploys.Deploys | None = None
+        # The other kinds have changed the settings, or test the store.
+        if seed % DEPLOY_EVERY == DEPLOY_EVERY - 1 and self.told.kind in self.kinds:
+            own = self._deploys = deploys.Deploys(self)
+            self.told.kind = deploys.KIND
+            self.scenarios = {deploys.KIND: lambda _: own.play()}
         self._heal_journal(self.core + self.spare)
         self.every(1.0, self._disturb_journal)
         self.every(1.0, self._reset_connections)
+
+    def _play(self) -> None:
+        with self._deploys.hiding_new_classes() if self._deploys else contextlib.nullcontext():
+            super()._play()
 
     @property
     def is_graceful(self) -> bool:
@@ -149,6 +165,8 @@ class PersistentWorld(ShardedWorld):
             system.spawn(Caller, name, refs, self.history, self._pace)
         for type_name in (TYPE, SINGLETON):
             system.spawn(Follower, system.journal, type_name, self.history, READ_EVERY_S)
+        if self._deploys is not None:
+            self._deploys.set_up(system)
 
     def _on_moved(self, moved: ShardsMoved) -> None:
         if moved.type_name == TYPE:
@@ -291,6 +309,8 @@ class PersistentWorld(ShardedWorld):
             self._crash_while_held()
         self.history.is_closed = True
         if not self.told.is_empty:
+            if self._deploys is not None:
+                self._deploys.close()
             self._drain()
 
     def _down_vanished(self) -> None:
@@ -324,7 +344,7 @@ class PersistentWorld(ShardedWorld):
             stored = read_now(stored_events(self.journal))
             is_read = before == len(stored) <= len(self.history.seen)
             is_done = is_read and not checker.pending_reminders(stored)
-            if is_done:
+            if is_done and (self._deploys is None or self._deploys.is_drained()):
                 steps = read_now(stored_steps(self.journal))
                 if not steps.pending and len(self._projected()) >= len(steps.steps):
                     return
@@ -350,6 +370,8 @@ class PersistentWorld(ShardedWorld):
         )
         check_transfers(self.verdict, steps, is_drained=self._is_drained)
         self._witness.check(self.verdict, steps, self._projected(), is_drained=self._is_drained)
+        if self._deploys is not None:
+            self._deploys.check(self.verdict, is_drained=self._is_drained)
         run.violations += self.verdict.describe()
         run.covered.update(self.verdict.compensated)
         if self.verdict.reminders:

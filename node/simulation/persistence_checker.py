@@ -42,6 +42,12 @@ ANOMALIES = {
 WITNESSED = {
     "premature": "effects that happened before their commit was durable",
     "misprojected": "events that a projection missed or counted twice",
+    # From `persistence_deploy_checker`.
+    "runs_dropped": "runs of a schedule that never took place",
+    "runs_doubled": "runs of a schedule that took place twice or early",
+    "work_repeated": "reminders, jobs and outbox messages of an order that took effect twice",
+    "work_unfinished": "orders whose reminder, job or outbox message never took effect",
+    "unanswered": "asks that a subscription failed or left without a reply",
 }
 
 # The errors that promise that the command is not stored, and never will be.

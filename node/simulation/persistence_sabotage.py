@@ -7,14 +7,19 @@ from typing import Any
 
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
+from node.entities.declaration import EntityType
+from node.entities.entity import PREFIX
+from node.entities.router import Regions
 from node.errors import DeadActorError
 from node.journal.postgresql import PostgresJournal
 from node.journal.sqlite_operations import SqliteOperations
 from node.journal.store import Commit, Journal, Outcome
 from node.persistence.commits.client import Claim, JournalClient
 from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import RecoveryError
 from node.persistence.receipts import keys as receipts
-from node.persistence.work import inbox
+from node.persistence.work import inbox, reminders
+from node.persistence.work.pending import PendingWork, WorkItem
 from node.persistence.work.runs import Progress
 from node.remote.endpoint import Remote
 from node.remote.unsent import delivery_of
@@ -72,6 +77,29 @@ def _fail_unsent_asks() -> Patches:
     return [(Remote, "dropped", without_asker)]
 
 
+def _fail_on_unreadable_work() -> Patches:
+    def fail(self: PendingWork, _entry: WorkItem, why: str) -> None:
+        raise RecoveryError(self.name, None, why)
+
+    return [(PendingWork, "_parked", fail)]
+
+
+def _drop_unreadable_work() -> Patches:
+    def drop(self: PendingWork, entry: WorkItem, _why: str) -> None:
+        self.write({entry.key: None})
+
+    return [(PendingWork, "park", drop)]
+
+
+def _follow_stored_directions() -> Patches:
+    def follow(self: Regions, path: str, directions: list[Any]) -> None:
+        if directions and self.parse(path)[0] is None:
+            name = path.removeprefix(PREFIX).partition("/")[0]
+            self.reach(EntityType(name, shard_count=directions[0]))
+
+    return [(Regions, "follow", follow)]
+
+
 SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "no-fence": (
         "with persistence: the journal appends the commits of a stale writer",
@@ -100,5 +128,21 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "superseded-job-commits": (
         "with persistence: the messages of a job's cancelled attempt are handled",
         lambda: [(Progress, "open", lambda progress: progress.message)],
+    ),
+    "deploy-drops-due-run": (
+        "with persistence: a schedule that pre_start changes loses the run that is due",
+        lambda: [(reminders, "_with_run_of", lambda _old, new, _message: new)],
+    ),
+    "unreadable-work-stops-actor": (
+        "with persistence: an actor does not start if it cannot read some of its stored work",
+        _fail_on_unreadable_work,
+    ),
+    "unreadable-work-dropped": (
+        "with persistence: stored work that cannot be read is deleted instead of parked",
+        _drop_unreadable_work,
+    ),
+    "stored-shard-count": (
+        "with persistence: an outbox message is routed by the shard count of its commit",
+        _follow_stored_directions,
     ),
 }

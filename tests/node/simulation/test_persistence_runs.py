@@ -17,8 +17,8 @@ SPLIT_BRAIN = 0
 """A seed in which two instances of one stream compete at level none."""
 
 
-def play(seed):
-    with PersistentWorld(seed, Settings(downing="none")) as world:
+def play(seed, nodes=None):
+    with PersistentWorld(seed, Settings(downing="none"), nodes) as world:
         return world.run_scenario(), world
 
 
@@ -50,12 +50,32 @@ ANOMALY_OF = {
     "outbox-without-deduplication": "money",
     "superseded-job-commits": "superseded_commits",
 }
+DEPLOY_ANOMALY_OF = {
+    "deploy-drops-due-run": "runs_dropped",
+    "unreadable-work-stops-actor": "unanswered",
+    "unreadable-work-dropped": "work_unfinished",
+    "stored-shard-count": "work_unfinished",
+}
+DEPLOY_SEEDS = (2, 11, 14, 8, 5, 20)
 
 
-@pytest.mark.parametrize("bug", SABOTAGES)
+@pytest.mark.parametrize("bug", [bug for bug in SABOTAGES if bug not in DEPLOY_ANOMALY_OF])
 def test_an_injected_bug_causes_its_anomaly(bug):
     with sabotage(bug):
         assert any(play(seed)[1].verdict.anomalies[ANOMALY_OF[bug]] for seed in range(20))
+
+
+@pytest.mark.parametrize(("bug", "anomaly"), DEPLOY_ANOMALY_OF.items())
+def test_a_deploy_exposes_an_injected_bug(bug, anomaly, monkeypatch):
+    monkeypatch.setattr("node.simulation.persistence.DRAINED_WITHIN_S", 20.0)
+    with sabotage(bug):
+        assert any(play(seed, 3)[1].verdict.anomalies[anomaly] for seed in DEPLOY_SEEDS)
+
+
+def test_deploys_and_rollbacks_lose_no_stored_work():
+    run, _ = play(DEPLOY_SEEDS[0], 3)
+    assert run.violations == []
+    assert run.covered >= {"mixed releases", "rollback", "parked", "new shard count"}
 
 
 def test_the_command_reports_an_injected_bug(capsys):
