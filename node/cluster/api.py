@@ -56,7 +56,7 @@ class Cluster:
     _feed: Callable[[object], None]
 
     def __post_init__(self) -> None:
-        self._clock = self._runtime.clock
+        self._clock = self._runtime.gate.clock  # that of the state machines
         self._exit: Exit | None = None
         self._waiters: list[tuple[Callable[[MembershipView], bool], asyncio.Future[None]]] = []
 

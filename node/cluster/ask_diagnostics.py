@@ -35,5 +35,5 @@ class AskDiagnostics:
         if machine.coordinator is None:
             words.append(self._cluster.explain_singleton(COORDINATOR_PREFIX + type_name)[1])
         elif machine.coordinator == self._runtime.here and coordinator is not None:
-            words.append(f"coordinator: {coordinator.explain(self._runtime.clock())}")
+            words.append(f"coordinator: {coordinator.explain(self._runtime.gate.clock())}")
         return ": ".join(words)

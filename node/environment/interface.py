@@ -102,6 +102,10 @@ class Environment:
     open_journal: Callable[[str], Journal] = open_journal
     is_real_time: bool = False  # the loop may be watched from a thread
     stand_in_database: Callable[[str], sqlite3.Connection] | None = None  # for a projection's store
+    # The actors' clocks, if they include the time that a simulation has skipped. The state
+    # machines, the leases and the gate always use `clock` and `wall_clock`.
+    actor_clock: Callable[[], float] | None = None
+    actor_wall_clock: Callable[[], float] | None = None
 
 
 @dataclass(slots=True)

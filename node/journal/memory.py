@@ -6,6 +6,7 @@ It uses no threads and is deterministic if it is given a clock and an identity.
 from __future__ import annotations
 
 import asyncio
+import math
 import secrets
 import sqlite3
 import threading
@@ -35,6 +36,9 @@ _COUNTERS = "SELECT epoch, version, seq FROM tenure_journal_streams WHERE id = ?
 _NEWEST = "SELECT coalesce(max(position), 0) FROM tenure_journal_events"
 _HIGHEST_EPOCH = """SELECT coalesce(max(epoch), 0) FROM (
     SELECT epoch FROM tenure_journal_streams UNION ALL SELECT epoch FROM tenure_journal_claims)"""
+_NEXT_DUE = "SELECT min(due_us) FROM tenure_journal_reminders WHERE due_us > ?"
+_DUE = """SELECT r.type, entity_id, due_us FROM tenure_journal_reminders r
+    CROSS JOIN tenure_journal_streams ON id = stream WHERE due_us <= ?"""
 _LAST_CLAIMS = "SELECT epoch FROM tenure_journal_claims ORDER BY rowid DESC LIMIT ?"
 
 
@@ -95,6 +99,15 @@ class MemoryDatabase(Database):
                 return work()
         except sqlite3.IntegrityError as error:
             raise corrupt_error("memory:", str(error)) from error
+
+    def next_due_s(self) -> float:
+        """Return the time at which the next reminder becomes due, or `math.inf`."""
+        (due_us,) = self.transact(lambda: self.execute(_NEXT_DUE, self.now_us()).fetchone())
+        return math.inf if due_us is None else due_us / 1e6
+
+    def due_streams(self) -> list[tuple[int, bytes, int]]:
+        """Return the type's number, the entity id and the due time of each due reminder."""
+        return self.transact(lambda: self.execute(_DUE, self.now_us()).fetchall())
 
     def copy(self) -> MemoryDatabase:
         """Return a database with the same rows."""

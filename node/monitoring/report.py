@@ -223,7 +223,7 @@ def _singleton(sources: Sources, name: str) -> SingletonRow:
     machine, lease = sources.core.singletons[name], sources.leases.leases.get(name)
     state, explain = sources.cluster.explain_singleton(name)
     running_for_s = (
-        sources.runtime.clock() - machine.started_at if machine.running_attempt else None
+        sources.runtime.gate.clock() - machine.started_at if machine.running_attempt else None
     )
     row = None
     if lease is not None:
@@ -247,7 +247,7 @@ def _shards(sources: Sources, name: str) -> ShardsRow:
     coordinator = sources.core.coordinators.get(name)
     singleton = sources.core.singletons.get(COORDINATOR_PREFIX + name)
     if coordinator is not None and singleton is not None and singleton.running_attempt:
-        words = [coordinator.explain(sources.runtime.clock()), *words[1:]]
+        words = [coordinator.explain(sources.runtime.gate.clock()), *words[1:]]
     shards, entities = len(machine.owned()), region.lifecycle.entity_count
     return ShardsRow(
         name, region.count, shards, entities, region.buffer.count, _explanation("; ".join(words))

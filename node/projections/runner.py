@@ -121,6 +121,11 @@ class Runner(DurableActor[Progress]):
         stuck_at = ("", 0, False) if self._stuck_at is None else identify(self._stuck_at)
         return Status(plan.name, plan.source, *values, warning, *stuck_at)
 
+    @property
+    def is_idle(self) -> bool:
+        """Whether it has caught up, and its next step is only a poll."""
+        return not self._failures and POLL_S / 2 < self._step_at - self._earliest < math.inf
+
     @on(GetStatus)
     def _get_status(self, _query: GetStatus) -> Status:
         return self.status()

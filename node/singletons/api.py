@@ -356,14 +356,14 @@ class Singletons:
             who = f"to {to}: " if to is not None and host is not None else ""
             why = f"it can move to {', '.join(able) or 'no other member'}"
             if host is None:
-                why = f"it has no host now: {machine.explain(self._runtime.clock())}"
+                why = f"it has no host now: {machine.explain(self._runtime.gate.clock())}"
             raise LookupError(f"{type_name} was not moved; {who}{why}")
         target = able[to] if to is not None else next(iter(able.values()))
         try:
             async with asyncio.timeout(timeout_s):
                 await self._request_until_moved(machine, target)
         except TimeoutError:
-            explain = machine.explain(self._runtime.clock())
+            explain = machine.explain(self._runtime.gate.clock())
             raise TimeoutError(
                 f"{type_name} is not at {target.address} after {timeout_s:g} s: {explain}"
             ) from None

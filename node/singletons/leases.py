@@ -37,7 +37,7 @@ class SingletonLeases:
         """Put a singleton under this lease."""
         self.leases[type_name] = lease
         runtime = self._runtime
-        gate = self._gates[type_name] = Gate(runtime.clock, runtime.ready, runtime.count)
+        gate = self._gates[type_name] = Gate(runtime.gate.clock, runtime.ready, runtime.count)
         gate.extend(-math.inf)
         gate.longest_s = runtime.gate.longest_s
         # Another member can take the lease a margin after this one stops using it, less the drift.

@@ -119,7 +119,7 @@ def build_runtime(
 
     runtime = Runtime(
         loop=asyncio.get_running_loop(),
-        clock=environment.clock,
+        clock=environment.actor_clock or environment.clock,
         rng=environment.rng,
         remoting=functools.partial(
             Remote, data_link=data_link, refused=refused, envelope_bytes_max=limit
@@ -130,7 +130,8 @@ def build_runtime(
         journal_problem=lambda: persistence.problem,
         persistence=persistence.get,
     )
-    runtime.wall_clock = environment.wall_clock
+    runtime.wall_clock = environment.actor_wall_clock or environment.wall_clock
+    runtime.gate.clock = environment.clock
     runtime.windows.size = settings.send_window_bytes
     if settings.keep_expired_asks:
         runtime.sweeper.late_part = math.inf

@@ -55,7 +55,10 @@ def readiness(node: ClusterNode, leases: Leases) -> tuple[bool, str]:
         return True, f"up, but {troubles[0]}"
     if view.blocked_by and view.unreachable:
         return True, f"up, but {state['explain']}"
-    if view.suspects and (why := node.core.gossip.explain(node.runtime.clock())) != "converged":
+    if (
+        view.suspects
+        and (why := node.core.gossip.explain(node.runtime.gate.clock())) != "converged"
+    ):
         return True, f"up, but {why}"
     return True, "up"
 

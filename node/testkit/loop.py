@@ -15,7 +15,7 @@ import sys
 import threading
 from asyncio import events
 from collections import deque
-from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable
 from contextvars import Context
 from itertools import count
 from typing import Any, NoReturn, TypeVar, TypeVarTuple, Unpack
@@ -35,14 +35,18 @@ _IGNORED_ON_CLOSE = (Exception, BaseExceptionGroup, asyncio.CancelledError, Auth
 
 
 class SimClock:
-    """A host's CLOCK_BOOTTIME, with an offset and a rate relative to the world's time."""
+    """A host's CLOCK_BOOTTIME, with an offset and a rate relative to the world's time.
 
-    __slots__ = ("_base", "_rate", "_since")
+    `skipped_s` is the part of its reading that `World.skip` has jumped over.
+    """
+
+    __slots__ = ("_base", "_rate", "_since", "skipped_s")
 
     def __init__(self, offset_s: float = 0.0, rate: float = 1.0) -> None:
         self._base = offset_s
         self._since = 0.0
         self._rate = rate
+        self.skipped_s = 0.0
 
     @property
     def rate(self) -> float:
@@ -187,6 +191,28 @@ class SimLoop(asyncio.AbstractEventLoop):
     def rearm(self) -> None:
         """Reschedule the next step after a clock change."""
         self._schedule(self._next_due())
+
+    @property
+    def timers(self) -> list[asyncio.TimerHandle]:
+        """The timers that have yet to fire."""
+        return [timer for _, _, timer in self._timers if not timer._cancelled]
+
+    def postpone(self, delays_s: Iterable[tuple[asyncio.TimerHandle, float]]) -> None:
+        """Make some of `timers` fire later. Call it only between two steps."""
+        for timer, delay_s in delays_s:
+            timer._when += delay_s  # type: ignore[attr-defined]
+        self._timers[:] = [(timer.when(), order, timer) for _, order, timer in self._timers]
+        heapq.heapify(self._timers)
+        self.rearm()
+
+    @staticmethod
+    def is_step(action: object) -> bool:
+        """Return whether an action of the timeline only runs the timers of a loop."""
+        return getattr(action, "__func__", None) is SimLoop._due
+
+    def unskipped_time(self) -> float:
+        """Return `time` without the jumps of `World.skip`."""
+        return self.time() - self.clock.skipped_s
 
     def _schedule(self, when: float) -> None:
         # Timeline entries cannot be removed, so `_due` ignores outdated ones.

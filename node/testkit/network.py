@@ -132,6 +132,11 @@ class SimNetwork:
 
     # -- faults
 
+    @property
+    def has_fault(self) -> bool:
+        """Whether a path is cut or loses frames."""
+        return any(path.is_cut or path.loss for path in self._paths.values())
+
     def cut(
         self, source: str, target: str, *, severed: bool = False, rejects: bool = False
     ) -> None:

@@ -77,6 +77,8 @@ class Stage:
         self.one_host = one_host
         self.closed = False
         self.wall_start_s = WALL_CLOCK_START_S
+        self._skipped_s = 0.0  # by the jumps of `World.skip`
+        self._changed_at = 0.0  # of the latest fault, start or exit
         self._boot = boot
         self._loops: list[SimLoop] = []
         names = _names(nodes)
@@ -236,13 +238,15 @@ class Stage:
                     self.network, loop, node.name, node.host.address, node.port
                 )
             node.environment = Environment(
-                clock=loop.time,
+                clock=loop.unskipped_time,
                 rng=random.Random(f"{self.seed}/{node.name}/{node.starts}"),
                 transport=node.transport,
                 processes=SimProcessWatch(node.host, loop),
                 state=node.state,
                 host=node.host.start_process(self.now),
-                wall_clock=partial(self._wall_clock, node.host),
+                wall_clock=partial(self._unskipped_wall_clock, node.host),
+                actor_clock=loop.time,
+                actor_wall_clock=partial(self._wall_clock, node.host),
             )
             loop.client_environment = partial(self._client_environment, node)
             self._note(node, "start")
@@ -278,6 +282,9 @@ class Stage:
 
     def _wall_clock(self, host: SimHost) -> float:
         return self.wall_start_s + self.now + host.wall_offset_s
+
+    def _unskipped_wall_clock(self, host: SimHost) -> float:
+        return self._wall_clock(host) - self._skipped_s
 
     async def _run_process(self, node: SimNode) -> None:
         try:
@@ -507,6 +514,7 @@ class Stage:
         self.close()
 
     def _note(self, node: SimNode, kind: str, *details: float | int | str) -> None:
+        self._changed_at = self.now
         self.trace.note(self.now, node.name, kind, *details)
 
 

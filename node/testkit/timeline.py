@@ -99,6 +99,11 @@ class Timeline:
         entry = (when if when > now else now, next(self._order), action, args)
         heapq.heappush(self._agenda, entry)
 
+    def next_at(self, *, ignoring: Callable[[object], bool]) -> float:
+        """Return the time of the next action that is not ignored, or `math.inf`."""
+        times = (when for when, _, action, _ in self._agenda if not ignoring(action))
+        return min(times, default=math.inf)
+
     def run(self, until: float, done: Callable[[], bool] | None = None) -> bool:
         """Run the actions due by `until`. Return True as soon as `done()` holds, otherwise False.
 

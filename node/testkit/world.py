@@ -5,9 +5,10 @@ from __future__ import annotations
 import dataclasses
 import functools
 import itertools
+import math
 import operator
 from collections.abc import Iterable
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from types import TracebackType
 from typing import TYPE_CHECKING, Any
 
@@ -166,6 +167,7 @@ class World(Stage):
             if self.has_network:
                 cluster = system.cluster
                 node.read_view = lambda: cluster.view
+                system.events.subscribe(MembershipView, self._view_changed)
                 if self.supervised:
                     supervisor = self.supervisors[node.name] = SimSupervisor(self, node)
                     inform_supervisor(system, supervisor.write)
@@ -182,6 +184,22 @@ class World(Stage):
         self.timeline.at(self.now, self.exit, node)
         if node.ended.exit_code and node.name in self.supervisors:
             self.timeline.at(self.now, self.supervisors[node.name].send_report)
+
+    def _view_changed(self, _view: MembershipView) -> None:
+        self._changed_at = self.now
+
+    def skip(self, s: float | timedelta) -> None:
+        """Advance time like `run_for`, but leave out the cluster's housekeeping while it is idle.
+
+        Actors, their timers and their stored work see all of the time. Gossip and leases see only
+        the part that is not left out. docs/testing.md has the exact rule.
+        """
+        from node.testkit.skipping import Skipper
+
+        seconds = s.total_seconds() if isinstance(s, timedelta) else s
+        if type(seconds) not in (int, float) or not 0 <= seconds < math.inf:
+            raise WorldError(f"invalid s={s!r}: expected 0 or more seconds, or such a timedelta")
+        Skipper(self).skip(seconds)
 
     def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
         """Kill the processes, like `Stage.crash`. A lost host takes its supervisor with it."""
