@@ -194,6 +194,26 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'tenure_journal_snapshot_age_seconds{job="shop", instance="a"}'
+        values: 0+60x10 0x5
+      - series: 'tenure_journal_snapshot_age_transactions{job="shop", instance="a"}'
+        values: 0+900x10 0x5
+      - series: 'tenure_journal_snapshot_age_seconds{job="idle", instance="b"}'
+        values: 0+60x15
+      - series: 'tenure_journal_snapshot_age_transactions{job="idle", instance="b"}'
+        values: 3x15
+    alert_rule_test:
+      - {alertname: TenureJournalOldSnapshot, eval_time: 4m}
+      - alertname: TenureJournalOldSnapshot
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop}
+            exp_annotations:
+              summary: "An old snapshot in PostgreSQL slows down commits. The members' logs name its process."
+      - {alertname: TenureJournalOldSnapshot, eval_time: 12m}
+
+  - interval: 1m
+    input_series:
       - series: 'tenure_projection_failing{job="bank", instance="a", projection="totals"}'
         values: 0 1 0x3 1x10
       - series: 'tenure_projection_failing{job="bank", instance="b", projection="totals"}'

@@ -99,6 +99,14 @@ groups:
         annotations:
           summary: "Persistent actors on {{ $labels.instance }} cannot commit. /journal gives the reason."
 
+      - alert: TenureJournalOldSnapshot
+        expr: >
+          max by (job) (tenure_journal_snapshot_age_seconds) > 300
+          and max by (job) (tenure_journal_snapshot_age_transactions) > 1000
+        labels: {severity: warning}
+        annotations:
+          summary: "An old snapshot in PostgreSQL slows down commits. The members' logs name its process."
+
       - alert: TenureProjectionFailing
         expr: max by (job, projection) (tenure_projection_failing) == 1
         for: 2m
