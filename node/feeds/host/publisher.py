@@ -208,13 +208,18 @@ class Publisher(Generic[T]):
         asker, link = call.asker, subscription.link
         call.owes_reply = False
 
+        def notify() -> None:
+            """A process that gets no reply learns of the subscription by its poll, and drops it."""
+            if link.subscriptions.get(subscription.number) is subscription:
+                link.notify(subscription)
+
         def reply() -> None:
-            link.notify(subscription)  # so that a process which misses this reply can drop it
+            notify()
             if asker is not None:
                 uid, update = host.runtime.here.uid, link.update(subscription, is_poll=False)
                 asker.answer(Attached(uid, link.token, self._feed.durable, update, "", True))
 
-        call.emit(reply)
+        call.emit(reply, notify)
         return ""
 
     def _adopt(self, hosted: HostedFeed, subscription: HostedSubscription, request: Attach) -> None:

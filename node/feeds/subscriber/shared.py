@@ -78,6 +78,9 @@ class SharedSubscription:
         self._owner = owner
         self._opening: dict[Reading, int] = {}  # with the version whose reply each waits for
         self._names = NameCopy()
+        # Other links that have a subscription for it, with its version. A reply that names one may
+        # have been lost, and an idle feed would never mention it again.
+        self._strays: dict[HostLink, int] | None = None
         self._reading: set[int] = set()
         self._version = self._serial = self._failures = 0
         self._is_attaching = self._is_stale = False
@@ -98,6 +101,7 @@ class SharedSubscription:
         self._opening.pop(reader, None)
         if not self.readers:
             self._leave_link()
+            self._drop_strays(self._version)
             self._owner.cache.clear(self.shelf)
             self._owner.subscription_ended(self)
         elif reader.name is not None:
@@ -158,6 +162,7 @@ class SharedSubscription:
             link.subscriptions[self] = None
             self._serial = self._names.roster_serial = 0
             self._wake(None)
+        self._drop_strays(self._version - 1)
         self.is_durable = reply.is_durable
         self.trouble = ""
         self._failures = 0
@@ -193,6 +198,12 @@ class SharedSubscription:
             del link.subscriptions[self]
             link.drop(self.number, self._version if version is None else version)
 
+    def _drop_strays(self, version_max: int) -> None:
+        strays, self._strays = self._strays, None
+        for link, version in (strays or {}).items():
+            if link is not self.link:
+                link.drop(self.number, min(version, version_max))
+
     def detached(self, why: str, *, is_expired: bool = False) -> None:
         """Look for the feed again. If the link `is_expired`, its names have been reported gone."""
         assert self.link is not None
@@ -213,6 +224,7 @@ class SharedSubscription:
             self._apply(update)
         elif self._is_attaching and not update.is_ended:
             self._is_stale = True  # it may have overtaken the reply that names this link
+            self._strays = {**(self._strays or {}), link: update.version}
             self._names.start_over()
         else:
             self._is_stale |= self._is_attaching

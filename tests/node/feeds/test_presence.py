@@ -7,9 +7,11 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from node import DurableActor, Feed, Joined, Left, Restart, Resume, Stop, on
+from node import DurableActor, Feed, FeedTimeoutError, Joined, Left, Restart, Resume, Stop, on
 from node.feeds.host import markers, presence
 from node.feeds.protocol import Attach, NameChange
+from node.feeds.subscriber.shared import SharedSubscription
+from sharding.settings import shard_of
 from tests.node.feeds.rooms import Board, Room, Say, Who, chat
 
 KINDS = pytest.mark.parametrize(("actor", "feed"), [(Room, "lines"), (Board, "marks")])
@@ -244,3 +246,21 @@ def test_a_change_of_names_without_its_base_changes_nothing() -> None:
             change = NameChange(base, 6, ["bob"], ["ann"])
             reply = room.ask(Attach("lines", 1, 1, 0, [], [], 0, True, change))
             assert (reply.update.version, room.ask(Who())) == (version, names)
+
+
+@KINDS
+def test_a_subscriber_that_gives_up_after_a_lost_reply_has_left(actor, feed, monkeypatch) -> None:
+    async def give_up(subscription) -> None:
+        with pytest.raises(FeedTimeoutError):
+            await subscription.__aenter__()
+
+    with chat(actor) as room:
+        room.listen(feed=feed, room=neighbour())
+        monkeypatch.setattr(SharedSubscription, "_attached", lambda *_: None)
+        room.world.run(give_up(room.ref().subscribe(feed, name="ann", timeout_s=1)), node="web")
+        room.world.run_until(lambda: room.changes == ["+ann", "-ann"], within_s=5)
+
+
+def neighbour() -> str:
+    """Return another room on the same member, whose subscriber keeps the link to it alive."""
+    return next(name for name in map(str, range(100)) if shard_of(name, 6) == shard_of("r", 6))
