@@ -103,7 +103,7 @@ class Entities(Generic[M_contra]):
         return await self[entity_id_of(message)].ask(message, timeout_s)
 
     def ids(self, *, after: str = "", timeout_s: float = listing.TIMEOUT_S) -> AsyncIterator[str]:
-        """Yield the ids that have stored state or events, without starting their entities.
+        """Yield the ids that have stored state, events or feeds, without starting their entities.
 
         They come in the order of their UTF-8 bytes, and include every id that existed at the call
         and has not been erased. Raises `JournalUnavailableError` if a page takes more than

@@ -62,6 +62,8 @@ class _Participant(Actor):
 class FeedsWorld(PersistentWorld):
     """One seeded run, with the arguments of `ShardedWorld`. `feeds_verdict` is set at its end."""
 
+    plays_deploys = False
+
     held_crash_share = 0.0  # it has no purses, and checks each delivery against the journal
 
     def __init__(

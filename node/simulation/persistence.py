@@ -99,6 +99,7 @@ class PersistentWorld(ShardedWorld):
     """One seeded run, with the arguments of `ShardedWorld`. `verdict` is set at its end."""
 
     held_crash_share = HELD_CRASH_SHARE
+    plays_deploys = True  # False in a subclass with another application
 
     def __init__(
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
@@ -126,7 +127,8 @@ class PersistentWorld(ShardedWorld):
         self._doomed: str | None = None  # that purse
         self._deploys: deploys.Deploys | None = None
         # The other kinds have changed the settings, or test the store.
-        if seed % DEPLOY_EVERY == DEPLOY_EVERY - 1 and self.told.kind in self.kinds:
+        is_deploy = self.plays_deploys and seed % DEPLOY_EVERY == DEPLOY_EVERY - 1
+        if is_deploy and self.told.kind in self.kinds:
             own = self._deploys = deploys.Deploys(self)
             self.told.kind = deploys.KIND
             self.scenarios = {deploys.KIND: lambda _: own.play()}

@@ -57,6 +57,7 @@ _HOUSEKEEPING = {
     "node.discovery.": Timer.FROZEN,
     "node.entities.remembering.": Timer.FROZEN,
     "node.entities.passivation.Passivation._sweep": Timer.SWEEP,
+    "node.feeds.host.markers.": Timer.POLL,
     "node.leases.": Timer.FROZEN,
     "node.persistence.commits.cleaning.": Timer.POLL,
     "node.persistence.service.": Timer.FROZEN,
