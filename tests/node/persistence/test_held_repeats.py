@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 
+from node.journal.memory import MemoryJournal
 from node.journal.store import Name
 from node.persistence.work import inbox, poller
 from node.testkit import World
@@ -15,7 +16,14 @@ RECIPIENT = Name("tenure", "worker", b"b")
 
 
 @pytest.mark.parametrize("count", [2, 30], ids=["looked up", "while all keys are loaded"])
-def test_a_key_is_used_from_its_handler_on(world, count):
+def test_a_key_is_used_from_its_handler_on(world, count, monkeypatch):
+    async def load_slowly(journal, *args):
+        found = await receipt_keys(journal, *args)
+        await asyncio.sleep(0.1)
+        return found
+
+    receipt_keys = MemoryJournal.receipt_keys
+    monkeypatch.setattr(MemoryJournal, "receipt_keys", load_slowly)
     log, faults = [], world.journal_faults()
     ref = account(world, log)
     ask(world, ref, Pay("old", 0))
