@@ -128,10 +128,12 @@ _ENDED_HOLDS = """SELECT stream, key FROM tenure_journal_holds h WHERE at_us <= 
 EXPIRE_HELD = f"""DELETE FROM tenure_journal_receipts WHERE rowid IN (
     SELECT r.rowid FROM ({_ENDED_HOLDS}) CROSS JOIN tenure_journal_receipts r USING (stream, key)
     WHERE +at_us = {HELD_US})"""
-END_HOLDS = f"DELETE FROM tenure_journal_holds WHERE (stream, key) IN ({_ENDED_HOLDS})"
+# With `(stream, key) IN`, SQLite searches by `stream` alone, and reads all rows of the stream.
+END_HOLDS = f"""DELETE FROM tenure_journal_holds WHERE (key, stream) IN (
+    SELECT key, stream FROM ({_ENDED_HOLDS}))"""
 
-CLEAR_VALUES = """DELETE FROM tenure_journal_values WHERE (stream, key) IN (
-    SELECT stream, key FROM ({values}) CROSS JOIN tenure_journal_values
+CLEAR_VALUES = """DELETE FROM tenure_journal_values WHERE (key, stream) IN (
+    SELECT key, stream FROM ({values}) CROSS JOIN tenure_journal_values
     ON stream = column1 AND key >= column2 AND key < column3)"""
 SET_VALUES = """INSERT OR REPLACE INTO tenure_journal_values
     SELECT * FROM ({values}) WHERE column1"""

@@ -232,6 +232,8 @@ def test_no_statement_scans_a_growing_table(count):
             for *_, step in db.execute(f"EXPLAIN QUERY PLAN {text}", [1] * numbers):
                 scan = r"SCAN (tenure_\w+|[cefhmrs])\b(?!.*_pending)|.*TEMP B-TREE FOR .*ORDER"
                 assert not re.match(scan, step), text
+                if "key, stream) IN" in text or "stream, key) IN" in text:
+                    assert not step.endswith("(stream=?)"), text
 
 
 async def test_documented_backup_and_restore(connect, path):
