@@ -129,6 +129,8 @@ def _message(row: Json) -> str:
 
 def _work(row: Json) -> str:
     due_s, status = row["due_in_s"], row["status"]
+    if "waiting" in row:
+        return f"{row['key']}: {row['waiting']:,} waiting in its queue"
     if status == "pending":
         status = f"due in {_span(due_s)}" if due_s > 0 else f"due for {_span(-due_s)}"
     line = f"{row['key']}: {status}, {_message(row)}"

@@ -38,6 +38,7 @@ from node.persistence.work.jobs import longest_drain_s
 from node.persistence.work.pending import PendingWork
 from node.persistence.work.poller import DuePoller, PolledType
 from node.persistence.work.rows import summarize
+from node.persistence.work.slots import Slots
 from node.persistence.work.threads import JobThreads
 from node.settings.model import Settings, is_unicode
 
@@ -100,6 +101,7 @@ class Persistence:
         self._own_uid = runtime.rng.getrandbits(64) or 1  # for a system that is not a member
         self.working: dict[PendingWork, None] = {}  # with jobs, an outbox or a failing reminder
         self.numbers: Iterator[int] = itertools.count()  # of outbox messages
+        self.slots: dict[object, Slots] = {}  # by `@job` method with a `running_max`
         self.threads = JobThreads(runtime)
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
         self.recoveries = asyncio.Semaphore(RECOVERIES_MAX)

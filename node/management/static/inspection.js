@@ -63,6 +63,7 @@ function failureLine(failure) {
 }
 
 function progress(row) {
+  if (row.waiting !== undefined) return `${plural(row.waiting, "job")} waiting in its queue`;
   const due = row.due_in_s > 0 ? `due in ${age(row.due_in_s)}` : `due for ${age(-row.due_in_s)}`;
   const failures = [badge(plural(row.failures, "failure"), "bad"), row.error && [" ", code(row.error)]];
   return [row.status === "pending" ? due : row.status, row.failures > 0 && element("div", "", failures)];

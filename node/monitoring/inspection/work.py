@@ -11,6 +11,7 @@ from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.attempts import read_record, record_key
+from node.persistence.work.job_queues import QueueEntry
 from node.persistence.work.jobs import EndedEntry, JobEntry
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 DECODED_BYTES_MAX = 1 << 20  # a list ends with the row that brings it to this size
 LISTS = {
     "reminders": (ReminderEntry.PREFIX,),
-    "jobs": (JobEntry.PREFIX, EndedEntry.PREFIX),
+    "jobs": (JobEntry.PREFIX, EndedEntry.PREFIX, QueueEntry.PREFIX),
     "outbox": (RefusedEntry.PREFIX, OutboxEntry.PREFIX),
 }
 
@@ -42,6 +43,8 @@ def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
             row = _row(entry.key, Reminder(entry.kind, entry.data, entry.next_at - now), is_private)
             if isinstance(entry, JobEntry) and entry.run is not None:
                 row["status"] = "running"
+            elif isinstance(entry, JobEntry) and entry.is_throttled:
+                row["status"] = "throttled"
             rows.append(row | _trouble(entry.status, is_private))
         found[name] = {"count": sum(map(len, tables)), "rows": rows}
     return found
@@ -91,7 +94,9 @@ def _row(key: bytes, stored: Reminder, is_private: bool) -> Json:
     found = describe_row(key, stored)
     row: Json = {"key": short(found["key"], PATH_MAX), "status": found["state"]}
     row |= {"due_in_s": round(stored.delay_s, 3), "message": found["type"], "failures": 0}
-    if is_private:
+    if "waiting" in found:
+        row |= {"waiting": found["waiting"], "due_in_s": 0.0}
+    elif is_private:
         unreadable = found["error"] and f"<unreadable: {found['error']}>"
         row["data"] = preview(unreadable or found["message"], MESSAGE_BYTES)
     return row

@@ -7,7 +7,7 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from node.actors.ref import ActorRef
 from node.persistence.commits.transaction import Transaction
-from node.persistence.work import jobs, outbox
+from node.persistence.work import job_queues, jobs, outbox
 from node.persistence.work.pending import PendingWork
 
 M = TypeVar("M")
@@ -27,7 +27,7 @@ class WorkOwner(Protocol):
 class Jobs:
     """Stored work that runs beside the mailbox, and resumes on the actor's next host.
 
-    `start` and `cancel` are part of the current message's commit. Each job ends once, with a
+    Changes are part of the current message's commit. Each job ends once, with a
     `JobEnded` message. docs/jobs.md has the guarantees and limits.
     """
 
@@ -45,14 +45,38 @@ class Jobs:
         transaction = self._executor.writable("start a job")
         jobs.start_job(self._executor.work, transaction, key, request)
 
+    def enqueue(self, key: str, request: object) -> None:
+        """Add a job to the queue `key`, whose jobs run one at a time and in order.
+
+        Each starts once the previous one's `JobEnded` is handled. Raises `PersistError` if the
+        queue is full.
+        """
+        transaction = self._executor.writable("enqueue a job")
+        job_queues.enqueue(self._executor.work, transaction, key, request)
+
+    def pending(self, key: str) -> int:
+        """Return the number of jobs under `key` that have not ended, including a running one."""
+        return job_queues.pending(self._executor.work, self._executor.transaction, key)
+
+    def clear(self, key: str) -> int:
+        """Delete the jobs of the queue `key` that have not started, and return their number.
+
+        They get no `JobEnded`.
+        """
+        transaction = self._executor.writable("clear a job queue")
+        return job_queues.clear(self._executor.work, transaction, key)
+
     def cancel(self, key: str) -> bool:
-        """End the job under `key` as "cancelled", and return whether there was one."""
+        """End the job under `key` as "cancelled", and return whether there was one.
+
+        A queue goes on with its next job.
+        """
         transaction = self._executor.writable("cancel a job")
         return jobs.cancel_job(self._executor.work, transaction, key)
 
     def is_active(self, key: str) -> bool:
         """Return whether a job has been started under `key`, and the actor has neither cancelled it
-        nor received its `JobEnded`."""
+        nor received its `JobEnded`, or whether any job waits under it."""
         return jobs.is_active(self._executor.work, self._executor.transaction, key)
 
 

@@ -14,7 +14,7 @@ import logging
 from collections.abc import Iterable
 from dataclasses import dataclass
 from hashlib import blake2b
-from typing import Any, cast, get_args
+from typing import Any, Protocol, cast, get_args
 
 from node.actors.authority import is_loss
 from node.actors.parts import State
@@ -22,22 +22,30 @@ from node.actors.pipe import Pipe
 from node.actors.retrying import JOB_REQUEST, job_request
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
-from node.journal.store import Reminder
+from node.journal.store import Kind, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES, run_key
 from node.persistence.state_forms import form_of
 from node.persistence.work import payloads
-from node.persistence.work.life_cycle import Phase, Rules
+from node.persistence.work.life_cycle import NEW, Phase, Rules
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, encode_key
 from node.persistence.work.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
+from node.persistence.work.slots import Slot, Slots
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
 
 JOBS_MAX = 1000
+QUEUE_PREFIX = b"\xffQ"
 _COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jobs: failed"}
+
+
+class Queue(Protocol):
+    """The jobs that wait for a key. `QueueEntry` implements and documents it."""
+
+    def unblock(self, transaction: Transaction) -> None: ...
 
 
 @dataclass(slots=True, eq=False)
@@ -52,6 +60,7 @@ class JobEntry(WorkItem):
     pipe: Pipe | None = None
     started_at: float = 0.0  # of that attempt
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
+    slot: Slot | None = None  # under `running_max`, until its attempt takes it over
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
@@ -111,19 +120,42 @@ class JobEntry(WorkItem):
         return blake2b(data, digest_size=8).digest()
 
     def added(self, transaction: Transaction | None) -> None:
-        """See `WorkItem`."""
-        if transaction is None:
+        """Record the first attempt in the same commit, unless it has to wait or to be parked."""
+        if transaction is None or self.status is not NEW or not self.may_begin():
             self.work.arm(self)
         else:
             self.work.begin_attempt(self, transaction)
+
+    def may_begin(self) -> bool:
+        """Take a slot, or wait for one. That precedes the record, so a crash uses no attempt."""
+        declared, work = self.declared, self.work
+        if declared is None or declared.running_max is None:
+            return True
+        if self.slot is None:
+            method, by_method = getattr(work.cell.cls, declared.name), work.persistence.slots
+            if method not in by_method:
+                by_method[method] = Slots(declared.running_max)
+            self.slot = by_method[method].request(work, functools.partial(work.arm, self))
+            if not self.slot.is_granted:
+                work.cell.runtime.count("jobs: throttled")
+        return self.slot.is_granted
+
+    @property
+    def is_throttled(self) -> bool:
+        """Whether it is due, and waits for a slot."""
+        return self.slot is not None and not self.slot.is_granted
 
     def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Drop the attempt's messages from now on, and cancel it after the commit."""
         if self.pipe is not None:
             transaction.emit(self.pipe.end)
         self._forget_attempt()
+        _unblock_queue(self.work, transaction, self.name)
 
     def _forget_attempt(self) -> None:
+        slot, self.slot = self.slot, None
+        if slot is not None:
+            slot.release()
         if self.deadline is not None:
             self.deadline.cancel()
         self.run = self.pipe = self.deadline = None
@@ -181,10 +213,21 @@ class JobEntry(WorkItem):
     async def _attempt(self, method: Any, request: object, run: Run) -> None:
         call, persistence = functools.partial(method, request, run), self.work.persistence
         needs_thread = run._is_blocking and not persistence.is_simulated
-        begin = functools.partial(self._limit_time, run)
+        slot: Slot | None = None  # held until the code ends, even if it ignores its cancellation
+
+        def begin() -> None:
+            nonlocal slot
+            if run is self.run:
+                slot, self.slot = self.slot, None
+                self._limit_time(run)
+
+        def end() -> None:
+            if slot is not None:
+                slot.release()
+
         try:
             if needs_thread:
-                result = await persistence.threads.run(call, begin, self.work.cell.path)
+                result = await persistence.threads.run(call, begin, end, self.work.cell.path)
             else:
                 begin()
                 result = call()
@@ -204,10 +247,13 @@ class JobEntry(WorkItem):
                 raise
             elif cell.authority is None or cell.authority.is_open:
                 run._outcome = None, error
+        finally:
+            if not needs_thread:
+                end()
 
     def _limit_time(self, run: Run) -> None:
         timeout_s = self.declared and self.declared.timeout_s
-        if timeout_s is not None and run is self.run:
+        if timeout_s is not None:
             loop = self.work.cell.runtime.loop
             self.deadline = loop.call_later(timeout_s, self._time_out, run, timeout_s)
 
@@ -335,6 +381,10 @@ class EndedEntry(MessageEntry):
             mailbox.insert(next(others, len(mailbox)), self)
             cell.wake()
 
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
+        """Let the next job under its key start."""
+        _unblock_queue(self.work, transaction, self.name)
+
     def open(self) -> object:
         """See `StoredMessage`. An actor need not handle `JobEnded`."""
         if self.is_current and self.work.cell.handler_for(JobEnded) is None:
@@ -345,14 +395,8 @@ class EndedEntry(MessageEntry):
 def start_job(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
     """Add a job to the transaction."""
     name, cell = encode_key(key, "job"), work.cell
-    kind, payload = records.encode_message(request)
-    if _declared(cell.cls, type(request)) is None:
-        raise PersistError(
-            f"{cell.cls.__qualname__} has no job for {type(request).__name__}; decorate a method "
-            f"with @job({type(request).__name__})"
-        )
-    jobs = cast("list[JobEntry]", work.after(JOB_PREFIX, transaction))
-    if old := next((each for each in jobs if each.name == name), None):
+    kind, payload = encode_request(work, request)
+    if old := find_job(work, transaction, name):
         try:
             if old.request == payloads.decode_message(kind, payload):
                 return
@@ -363,33 +407,88 @@ def start_job(work: PendingWork, transaction: Transaction, key: str, request: ob
             f"the job {key!r} is active with another request; check jobs.is_active, cancel it "
             f"first, or use another key"
         )
-    if len(jobs) + len(work.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
+    if work.get(queue_key(name), transaction):
         raise PersistError(
-            f"this actor has {JOBS_MAX} jobs, which is the limit; keep the waiting work in its "
-            f"state and start the next job on JobEnded, or use more entities"
+            f"jobs are waiting under the key {key!r}, and this one would overtake them; use "
+            f"jobs.enqueue, or another key"
         )
-    row_key = JOB_PREFIX + cell.runtime.rng.randbytes(RUN_ID_BYTES)
-    data = payloads.join(name, payload)
-    work.stage(transaction, row_key, JobEntry(work, row_key, kind, data, work.now(), name))
+    check_count(work, transaction)
+    job = new_job(work, name, kind, payload)
+    work.stage(transaction, job.key, job)
+
+
+def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
+    """Serialize a job's request. Raises `PersistError` if the actor has no job for it."""
+    encoded, cls = records.encode_message(request), work.cell.cls
+    if _declared(cls, type(request)) is None:
+        raise PersistError(
+            f"{cls.__qualname__} has no job for {type(request).__name__}; decorate a method "
+            f"with @job({type(request).__name__})"
+        )
+    return encoded
+
+
+def check_count(work: PendingWork, transaction: Transaction) -> None:
+    """Raise `PersistError` if the actor cannot have another job or queue."""
+    count = len(work.after(JOB_PREFIX, transaction)) + len(work.after(QUEUE_PREFIX, transaction))
+    if count + len(work.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
+        raise PersistError(
+            f"this actor has {JOBS_MAX} jobs, which is the limit; let them wait under fewer keys "
+            f"with jobs.enqueue, or use more entities"
+        )
+
+
+def new_job(work: PendingWork, name: bytes, kind: Kind, payload: bytes) -> JobEntry:
+    """Return the row of a job that is due."""
+    row_key = JOB_PREFIX + work.cell.runtime.rng.randbytes(RUN_ID_BYTES)
+    return JobEntry(work, row_key, kind, payloads.join(name, payload), work.now(), name)
+
+
+def find_job(work: PendingWork, transaction: Transaction | None, name: bytes) -> JobEntry | None:
+    """Return the job under a user's key, as it will be after the transaction."""
+    jobs = cast("list[JobEntry]", work.after(JOB_PREFIX, transaction))
+    return next((each for each in jobs if each.name == name), None)
+
+
+def queue_key(name: bytes) -> bytes:
+    """Return the key of a queue's row. The user's key may be too long to be part of it."""
+    return QUEUE_PREFIX + blake2b(name, digest_size=16).digest()
+
+
+def is_taken(work: PendingWork, transaction: Transaction | None, name: bytes) -> bool:
+    """Return whether a user's key has a job or a `JobEnded` after the transaction."""
+    rows = work.after(JOB_PREFIX, transaction) + work.after(EndedEntry.PREFIX, transaction)
+    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
+
+
+def _unblock_queue(work: PendingWork, transaction: Transaction, name: bytes) -> None:
+    if not work.rows(QUEUE_PREFIX):
+        return
+    key = queue_key(name)
+    queue = work.rows(QUEUE_PREFIX).get(key)
+    is_replaced = key in (transaction.work_changes or ())  # by a row that knows of this change
+    if queue is not None and not is_replaced and not is_taken(work, transaction, name):
+        cast(Queue, queue).unblock(transaction)
 
 
 def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     """Add the end of a job to the transaction, and return whether there was one."""
-    name = encode_key(key, "job")
-    for entry in cast("list[JobEntry]", work.after(JOB_PREFIX, transaction)):
-        if entry.name == name:
-            notice = entry.notice("cancelled", payloads.encode_result(None))
-            work.stage(transaction, entry.key, None)
-            assert transaction.work_changes is not None
-            # Not counted towards the limit, so that a job with a large request can be cancelled.
-            transaction.work_changes[notice.key] = notice
-            return True
-    return False
+    entry = find_job(work, transaction, encode_key(key, "job"))
+    if entry is None:
+        return False
+    notice = entry.notice("cancelled", payloads.encode_result(None))
+    work.stage(transaction, entry.key, None)
+    assert transaction.work_changes is not None
+    # Not counted towards the limit, so that a job with a large request can be cancelled.
+    transaction.work_changes[notice.key] = notice
+    return True
 
 
 def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> bool:
     """Return whether a job has not ended, or an earlier `JobEnded` of it is yet to be handled."""
     name, ended = encode_key(key, "job"), work.rows(EndedEntry.PREFIX)
+    if work.get(queue_key(name), transaction):
+        return True
     rows = work.after(JOB_PREFIX, transaction)
     rows += [each for each in ended.values() if work.get(each.key, transaction)]
     return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)

@@ -31,7 +31,7 @@ def decode_message(kind: Kind, payload: bytes) -> object:
     return records.reader_of(kind)[1](records.unpack(payload))
 
 
-def join(*parts: str | bytes | list[Any]) -> bytes:
+def join(*parts: str | bytes | int | list[Any]) -> bytes:
     """Return the data of a row."""
     data: bytes = _pack(parts)
     return data

@@ -24,6 +24,7 @@ from node.persistence.commits.writer import StreamWriter
 from node.persistence.work.attempts import Attempts, Member, Record, read_record
 from node.persistence.work.inbox import Inbox
 from node.persistence.work.life_cycle import NEW, Phase, Rules, Status
+from node.persistence.work.slots import Slots
 from node.persistence.work.threads import JobThreads
 
 KEY_MAX = 256
@@ -39,6 +40,7 @@ class WorkHost(Member, Protocol):
 
     is_simulated: bool
     numbers: Iterator[int]
+    slots: dict[object, Slots]
     threads: JobThreads
     working: dict[PendingWork, None]
 
@@ -108,6 +110,16 @@ class WorkItem(StoredMessage):
     def next_at(self) -> float:
         """The loop time of its next attempt."""
         return max(self.due, self.retry_at)
+
+    @property
+    def is_starting(self) -> bool:
+        """Whether it is about to begin an attempt, if it is due."""
+        is_armed = self.timer is not None or not self.is_known
+        return is_armed and self.status.phase not in (Phase.RUNNING, Phase.PARKED)
+
+    def may_begin(self) -> bool:
+        """Return whether an attempt may begin now. If not, it arms itself once one may."""
+        return True
 
     def check(self) -> None:
         """Raise `MessageError` unless this code can read and run it."""
@@ -203,9 +215,7 @@ class PendingWork:
         """Whether a due row is about to begin an attempt, which a passivation would put off."""
         now = self.now()
         return any(
-            (entry.timer is not None or not entry.is_known)
-            and entry.next_at <= now
-            and entry.status.phase not in (Phase.RUNNING, Phase.PARKED)
+            entry.next_at <= now and entry.is_starting
             for rows in self._rows.values()
             for entry in rows.values()
         )
@@ -337,6 +347,13 @@ class PendingWork:
                 del self._rows[prefix]
         self._list()
 
+    def make_due(self, entry: WorkItem, transaction: Transaction) -> None:
+        """Store a row as due now, in a transaction that `commit` is applying."""
+        assert transaction.work_rows is not None
+        entry.due = self.now()
+        shard = zlib.crc32(self.name.entity_id)
+        transaction.work_rows[entry.key] = Reminder(entry.kind, entry.data, 0.0, shard)
+
     # The life cycle
 
     def arm(self, entry: WorkItem) -> None:
@@ -397,6 +414,8 @@ class PendingWork:
 
     def _begin(self, entry: WorkItem) -> None:
         self._set(entry, entry.status.due())
+        if not entry.may_begin():
+            return
         transaction = Transaction(self.cell)
         self.begin_attempt(entry, transaction)
         self.writer.submit(transaction)

@@ -9,6 +9,7 @@ from typing import Any, cast
 from node.errors import MessageError
 from node.journal.store import Reminder
 from node.persistence.work import payloads
+from node.persistence.work.job_queues import QueueEntry, waiting_behind
 from node.persistence.work.jobs import EndedEntry, JobEntry
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
@@ -21,6 +22,7 @@ _CLASSES: dict[bytes, tuple[Any, str]] = {
     ReminderEntry.PREFIX: (ReminderEntry, "reminder"),
     JobEntry.PREFIX: (JobEntry, "job"),
     EndedEntry.PREFIX: (EndedEntry, "job"),
+    QueueEntry.PREFIX: (QueueEntry, "job"),
     OutboxEntry.PREFIX: (OutboxEntry, "outbox"),
     RefusedEntry.PREFIX: (RefusedEntry, "outbox"),
 }
@@ -67,7 +69,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     """Describe one stored row without an actor.
 
     `kind` is one of `KINDS`, `key` the user's key or the recipient's path, and `state` "pending",
-    a job's outcome or "refused". `message` is None if `error` says why it cannot be read.
+    a job's outcome, "refused" or "queue". `message` is None if `error` says why it cannot be read.
+    A queue has no message, and `waiting` counts its jobs.
     """
     entry = _read(cast(PendingWork, None), key, row, 0.0)
     found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
@@ -75,10 +78,12 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     try:
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
-        if isinstance(entry, ReminderEntry | UnknownItem):
+        if isinstance(entry, ReminderEntry | QueueEntry | UnknownItem):
             entry.check()
         if isinstance(entry, ReminderEntry):
             found["message"] = entry.content()
+        elif isinstance(entry, QueueEntry):
+            found |= {"state": "queue", "waiting": entry.count}
         else:
             found["message"] = payloads.decode_message(row.kind, payloads.last_part(row.data))
     except MessageError as error:
@@ -105,7 +110,10 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
                 else [e for e in failed if not prefix_of(e.key)]
             )
             total = totals[kind]
-            total["pending"] += len(rows)
+            if prefix == QueueEntry.PREFIX:
+                total["pending"] += sum(cast(QueueEntry, each).count for each in rows)
+            else:
+                total["pending"] += len(rows)
             if prefix == OutboxEntry.PREFIX:
                 rows = [queue.entries[0] for queue in queues.values() if queue.entries]
             total["oldest_s"] = max([total["oldest_s"], *(now - each.due for each in rows)])
@@ -117,9 +125,12 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
                 totals[kind]["oldest_s"] = max(totals[kind]["oldest_s"], failing_s)
             if len(failing) < FAILING_LISTED_MAX:
                 queue = queues.get(entry.label) if isinstance(entry, OutboxEntry) else None
+                pending = len(queue.entries) if queue else 1
+                if isinstance(entry, JobEntry | EndedEntry):
+                    pending += waiting_behind(entry)
                 failing.append(
                     {"path": work.cell.path, "kind": kind, "key": entry.label}
-                    | {"pending": len(queue.entries) if queue else 1}
+                    | {"pending": pending}
                     | {"failures": status.failures + status.lost, "error": status.error}
                     | {"status": status_name(status)}
                 )

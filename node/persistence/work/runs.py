@@ -52,6 +52,7 @@ class Declared(NamedTuple):
     rules: Rules
     drain_s: float
     timeout_s: float | None
+    running_max: int | None
     is_blocking: bool
     name: str = ""
 
@@ -63,6 +64,7 @@ def job(
     drain_s: Delay = 5.0,
     backoff_s: Delay | Sequence[Delay] = 1.0,
     timeout_s: Delay | None = None,
+    running_max: int | None = None,
 ) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]:
     """Register a method `(self, request, run)` as the job for a `@message` class.
 
@@ -76,11 +78,17 @@ def job(
         backoff_s: The delay after the first failure, which doubles up to 60 times its value, or a
             list of delays whose last one repeats. Jitter shortens each by up to a quarter.
         timeout_s: An attempt that takes longer is cancelled, and fails with `TimeoutError`.
+        running_max: How many attempts of this method run at once on a member. The others wait,
+            which uses neither attempts nor `timeout_s`.
     """
     if not isinstance(request, type):
         raise TypeError("@job takes the class of its request, as in @job(Generate)")
     if attempts is not None and (type(attempts) is not int or attempts < 1):
         raise ValueError(f"invalid attempts={attempts!r}: expected 1 or more, or None for no limit")
+    if running_max is not None and (type(running_max) is not int or running_max < 1):
+        raise ValueError(
+            f"invalid running_max={running_max!r}: expected 1 or more, or None for no limit"
+        )
     drain_s = seconds(drain_s)
     if type(drain_s) not in (int, float) or not 0 <= drain_s <= math.inf:
         raise ValueError(f"invalid drain_s={drain_s!r}: expected 0 or more seconds")
@@ -101,7 +109,9 @@ def job(
                 f"def {method.__name__}(self, request, run)"
             ) from None
         is_blocking = not any(map(inspect.iscoroutinefunction, layers))
-        vars(method)["__job__"] = Declared(request, rules, drain_s, limit_s, is_blocking)
+        vars(method)["__job__"] = Declared(
+            request, rules, drain_s, limit_s, running_max, is_blocking
+        )
         return method
 
     return mark

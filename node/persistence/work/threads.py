@@ -32,11 +32,15 @@ class JobThreads:
         self._timer: asyncio.TimerHandle | None = None
 
     async def run(
-        self, function: Callable[[], object], begin: Callable[[], None], path: str
+        self,
+        function: Callable[[], object],
+        begin: Callable[[], None],
+        end: Callable[[], None],
+        path: str,
     ) -> object:
         """Call `begin` once the actor at `path` has a thread, and return the function's result.
 
-        If this is cancelled, the thread keeps its place.
+        If this is cancelled, the thread keeps its place. `end` is called once it has returned.
         """
         loop = asyncio.get_running_loop()
         outcome: asyncio.Future[object] = loop.create_future()
@@ -44,6 +48,7 @@ class JobThreads:
         def ended(result: object) -> None:
             del self._running[outcome]
             self._free.release()
+            end()
             if not outcome.done():
                 outcome.set_result(result)
 
