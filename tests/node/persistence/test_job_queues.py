@@ -58,6 +58,17 @@ def set_values(world, changes):
     world.run(write())
 
 
+def slow_reads(monkeypatch, takes_s):
+    """Widen the gap between two jobs of a queue."""
+
+    async def slowly(journal, ranges):
+        await asyncio.sleep(takes_s)
+        return await read(journal, ranges)
+
+    read = MemoryJournal.values
+    monkeypatch.setattr(MemoryJournal, "values", slowly)
+
+
 def stopped_with(world, names):
     ref = worker(world, Script(wait_forever))
     do(world, ref, adding(names))
@@ -125,13 +136,30 @@ def test_order_holds_through_crashes_at_any_moment(world, seed, how_many):
     assert (stored_work(world), values(world)) == ([], [])
 
 
-def test_a_stream_of_new_jobs_does_not_hold_up_the_queue(world):
+def test_a_crash_between_two_jobs_neither_stalls_nor_postpones_the_queue(world, monkeypatch):
+    slow_reads(monkeypatch, 0.5)
+    log = []
+    script = recording(log, takes_s=0.1)
+    do(world, worker(world, script), adding("abcdef"))
+    for count in range(1, 6):
+        world.run_until(lambda count=count: len(script.ended) == count, within_s=2.0)
+        world.run_for(s=0.2)
+        world.crash(0)
+        world.start(0)
+        worker(world, script)
+    world.run_for(s=1.0)
+    assert log == ended(script) == [*"abcdef"]
+
+
+def test_a_stream_of_new_jobs_does_not_hold_up_the_queue(world, monkeypatch):
+    slow_reads(monkeypatch, 0.01)
     log = []
     ref = worker(world, recording(log, takes_s=0))
-    names = [f"{number:03}" for number in range(300)]
-    for name in names:
+    names = [f"{number:03}" for number in range(100)]
+    do(world, ref, adding(names[:10]))
+    for name in names[10:]:
         start(world, ref, Run(adding([name])))
-        world.run_for(s=0.0005)
+        world.run_for(s=0.003)
     assert len(log) > 5
     world.run_for(s=10.0)
     assert log == names

@@ -6,7 +6,7 @@ import itertools
 from node import Settings, job
 from node.testkit import World
 from tests.node.monitoring.test_inspection import Operator
-from tests.node.persistence.test_job_queues import adding
+from tests.node.persistence.test_job_queues import adding, slow_reads
 from tests.node.persistence.workers import Durable, Script, Task
 from tests.scenarios.persistence.test_work import IDS, WORKER, do
 
@@ -53,17 +53,18 @@ def test_queues_finish_in_order_and_uncalled_through_a_crash_and_a_leave():
             assert do(world, each, "texts") == ["q done"] * len(NAMES)
 
 
-def test_a_busy_queue_keeps_its_entity_in_memory():
+def test_a_busy_queue_keeps_its_entity_in_memory(monkeypatch):
     async def work(actor, _request, _run):
         instances.append(actor)
         await asyncio.sleep(0.01)
 
     instances = []
+    slow_reads(monkeypatch, 0.02)
     with cluster(work, "a", idle_s=0.05, entities_max=1) as world:
         world.until_all_up()
         for each in "xyz":
             do(world, each, "fill")
-        world.run_for(s=2.0)
+        world.run_for(s=3.0)
         assert (len(instances), len(set(map(id, instances)))) == (3 * len(NAMES), 3)
 
 
