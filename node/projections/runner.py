@@ -70,6 +70,13 @@ class Runner(DurableActor[Progress]):
     """Lists itself in `running`. `open_store` returns the positions of a plan that has a store,
     and `doubt` the warning about a source that has no events."""
 
+    # A new instance finds all of these out again.
+    __transient__ = (
+        "_attempted", "_complete_at", "_crashes", "_earliest", "_error", "_failures", "_origin",
+        "_page_size", "_position", "_positions", "_progress", "_registered", "_reload_at",
+        "_source", "_started_at", "_step_at", "_stuck_at",
+    )  # fmt: skip
+
     def __init__(
         self,
         plan: Plan,

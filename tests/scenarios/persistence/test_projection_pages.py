@@ -75,6 +75,7 @@ def test_it_stops_at_the_failing_entry_and_skips_only_that_on_command(caplog):
         bank.run(bank.handles["a"].skip("1", 6))
         assert (bank.totals(), stuck_at(bank)) == ({"1": 31}, ("", 0, False))
         skips = [each.entry for each in caplog.records if "has skipped" in each.message]
+        assert "__transient__" not in caplog.text  # the runner is a DurableActor
         assert skips == ["seq 5 of entity '1'", "seq 6 of entity '1'"]
 
 
