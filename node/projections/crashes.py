@@ -14,12 +14,12 @@ from typing import TYPE_CHECKING
 
 from lease.backoff import doubled_s
 from node.persistence.catalog import Catalog
+from node.persistence.work.life_cycle import POSTPONED_MAX_S, POSTPONED_S, Rules
 
 if TYPE_CHECKING:
     from node.persistence.service import Persistence
 
-HOSTS_LOST_MAX = 2
-POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
+HOSTS_LOST_MAX = Rules().lost_max  # as for a reminder
 
 
 @dataclass(frozen=True)
