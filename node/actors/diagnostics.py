@@ -121,7 +121,7 @@ class Diagnostics:
             level=logging.ERROR,
             coroutine=getattr(coroutine, "__qualname__", ""),
         )
-        chain = _await_chain(coroutine)
+        chain = await_chain(coroutine)
         try:
             coroutine.close()
         except KeyboardInterrupt as error:
@@ -148,7 +148,8 @@ class Diagnostics:
             _log.exception("callback failed")
 
 
-def _await_chain(coroutine: object) -> list[object]:
+def await_chain(coroutine: object) -> list[object]:
+    """Return a coroutine and all that it awaits, outermost first."""
     chain: list[object] = []
     while coroutine is not None:
         chain.append(coroutine)

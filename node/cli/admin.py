@@ -14,6 +14,7 @@ from node.addresses import parse_address
 from node.cli.dev_files import running_dev
 from node.cli.inspection import Get, inspect_actor, list_entities
 from node.cli.usage import Parser, fail, printable
+from node.cli.work import add_work_arguments, run_work
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, NOT_FOUND, NOT_REACHABLE, OUTPUT_CLOSED, USAGE
 from node.settings.spellings import duration_s
@@ -65,7 +66,7 @@ def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> i
         hint = "pass the --http address that a member was started with"
         return fail(f"the server at {address} is not a member ({error}): {hint}", NOT_REACHABLE)
     except RefusedError as error:
-        codes = {400: USAGE, 404: NOT_FOUND} if name in (ENTITIES, INSPECT) else {}
+        codes = {400: USAGE, 404: NOT_FOUND} if name in (ENTITIES, INSPECT, WORK) else {}
         text = printable(f"request to {address} failed: {error}")
         return fail(text, codes.get(error.status, FAILED))
     except BrokenPipeError:
@@ -99,6 +100,10 @@ def _parser(name: str, text: str) -> argparse.ArgumentParser:
         _add_projection_arguments(parser)
         waits = "how long to wait for the projection, which first ends its page"
         timeout_s = 2 * DOWN_TIMEOUT_S
+    if name == WORK:
+        add_work_arguments(parser)
+        waits = "how long to wait for the member, and for the actor of an item"
+        timeout_s = DOWN_TIMEOUT_S
     if name in (ENTITIES, INSPECT):
         _add_inspection_arguments(name, parser)
     parser.add_argument(
@@ -366,12 +371,25 @@ def _inspect(arguments: argparse.Namespace, member: Connection) -> int:
     return inspect_actor(arguments, _getter(arguments, member))
 
 
+def _work(arguments: argparse.Namespace, member: Connection) -> int:
+    return run_work(arguments, _getter(arguments, member), _requester(arguments, member))
+
+
 def _getter(arguments: argparse.Namespace, member: Connection) -> Get:
+    request = _requester(arguments, member)
+    return lambda path, answer_s: request(path, None, answer_s)
+
+
+def _requester(
+    arguments: argparse.Namespace, member: Connection
+) -> Callable[[str, object, float], Any]:
+    """Return a function that posts a body to a path, or gets the path if the body is None."""
     headers = _authorization(arguments)
 
-    def get(path: str, answer_s: float) -> Any:
+    def request(path: str, body: object, answer_s: float) -> Any:
+        method = "GET" if body is None else "POST"
         try:
-            return member.ask("GET", path, headers, answer_s=answer_s)
+            return member.ask(method, path, headers, body=body, answer_s=answer_s)
         except RefusedError as error:
             # Released members tell a missing route from a missing actor only by this text.
             if error.status == 404 and str(error).startswith("unknown path"):
@@ -379,7 +397,7 @@ def _getter(arguments: argparse.Namespace, member: Connection) -> Get:
                 raise RefusedError(text) from None
             raise
 
-    return get
+    return request
 
 
 def _authorization(arguments: argparse.Namespace) -> dict[str, str]:
@@ -393,8 +411,8 @@ def _authorization(arguments: argparse.Namespace) -> dict[str, str]:
 DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
 PROJECTION = "projection"
 POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE, PROJECTION)
-ENTITIES, INSPECT = "entities", "inspect"
-TOKEN_COMMANDS = (*POST_COMMANDS, ENTITIES, INSPECT)
+ENTITIES, INSPECT, WORK = "entities", "inspect", "work"
+TOKEN_COMMANDS = (*POST_COMMANDS, ENTITIES, INSPECT, WORK)
 
 COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]] = {
     "status": (_status, "show members, singletons, sharded types, leases and the journal"),
@@ -411,4 +429,5 @@ COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]]
         _inspect,
         "show an entity's member, last failure, state and work, without starting it",
     ),
+    WORK: (_work, "list failing and slow jobs, reminders and outboxes; retry, cancel or discard"),
 }

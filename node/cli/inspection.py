@@ -22,50 +22,53 @@ Get = Callable[[str, float], Any]  # takes a path and the extra time for its res
 
 def list_entities(arguments: argparse.Namespace, get: Get) -> int:
     """Print one line per entity, page by page. Return 1 if the list may be incomplete."""
-    after, left, gaps = arguments.after, arguments.limit, dict[str, None]()
+    after, left, missing = arguments.after, arguments.limit, dict[str, None]()
     heading = f"{'ID':<24} {'STATUS':<10} {'MEMBER':<21} {'MAILBOX':>7}  LAST FAILURE\n"
     while after is not None and (left is None or left > 0):
         query = {"type": arguments.type, "after": after, "limit": min(left or PAGE_MAX, PAGE_MAX)}
-        page = get(_path("/entities", **query, failing=int(arguments.failing)), ANSWER_S)
+        page = get(route("/entities", **query, failing=int(arguments.failing)), ANSWER_S)
         print(end="" if arguments.json else heading)
         heading = ""
         for row in page["entities"]:
             print(json.dumps(row) if arguments.json else _entity_line(row))
-        gaps |= dict.fromkeys(_gaps(page))
+        missing |= dict.fromkeys(gaps(page))
         after, left = page["next"], None if left is None else left - len(page["entities"])
     sys.stdout.flush()
     if after is not None:
-        _note(f"more entities may follow: pass --after {after!r}")
-    for gap in gaps:
-        _note(gap)
-    return FAILED if gaps else OK
+        note(f"more entities may follow: pass --after {after!r}")
+    for gap in missing:
+        note(gap)
+    return FAILED if missing else OK
 
 
 def inspect_actor(arguments: argparse.Namespace, get: Get) -> int:
     """Print one actor. Return 66 if there is no trace of it, and 1 if a part may be missing."""
     query = {"name": arguments.name, "member": arguments.member, "replay": int(arguments.replay)}
-    found = get(_path("/entities/inspect", **query), ANSWER_S + REPLAY_S * arguments.replay)
+    found = get(route("/entities/inspect", **query), ANSWER_S + REPLAY_S * arguments.replay)
     lines = json.dumps(found, indent=2).split("\n") if arguments.json else _describe(found)
     print("\n".join(map(printable, lines)), flush=True)
-    for gap in _gaps(found):
-        _note(gap)
+    for gap in gaps(found):
+        note(gap)
     if found["incomplete"] or found.get("problem"):
         return FAILED
     if found["status"] == "stopped" and not found["failure"]:
-        _note(f"{found['name']} is not running, and nothing is stored for it")
+        note(f"{found['name']} is not running, and nothing is stored for it")
         return NOT_FOUND
     return OK
 
 
-def _path(route: str, **query: object) -> str:
-    return f"{route}?{urlencode(query, errors='replace')}"
+def route(path: str, **query: object) -> str:
+    """Return a path with its query."""
+    return f"{path}?{urlencode(query, errors='replace')}"
 
 
-def _note(text: str) -> None:
+def note(text: str) -> None:
+    """Print a remark on stderr."""
     print(printable(f"tenure: {text}"), file=sys.stderr)
 
 
-def _gaps(found: Json) -> list[str]:
+def gaps(found: Json) -> list[str]:
+    """Describe the members that a reply leaves out."""
     return [f"incomplete: {each['member']}: {each['why']}" for each in found["incomplete"]]
 
 
@@ -78,11 +81,12 @@ def _entity_line(row: Json) -> str:
 def _failure_line(failure: Json | None) -> str:
     if failure is None:
         return "-"
-    times = _times(failure["repeats"])
-    return f"{failure['error']} in {failure['during']}, {_span(failure['ago_s'])} ago ({times})"
+    count = times(failure["repeats"])
+    return f"{failure['error']} in {failure['during']}, {span(failure['ago_s'])} ago ({count})"
 
 
-def _span(seconds: float) -> str:
+def span(seconds: float) -> str:
+    """Round a duration to its largest unit."""
     for unit, length_s in (("d", 86_400), ("h", 3_600), ("min", 60)):
         if seconds >= 2 * length_s:
             return f"{seconds // length_s:.0f} {unit}"
@@ -132,10 +136,12 @@ def _work(row: Json) -> str:
     if "waiting" in row:
         return f"{row['key']}: {row['waiting']:,} waiting in its queue"
     if status == "pending":
-        status = f"due in {_span(due_s)}" if due_s > 0 else f"due for {_span(-due_s)}"
+        status = f"due in {span(due_s)}" if due_s > 0 else f"due for {span(-due_s)}"
     line = f"{row['key']}: {status}, {_message(row)}"
+    if row.get("awaits"):
+        line += f"; awaits at {', '.join(row['awaits'])}"
     if row["failures"]:
-        line += f"; failed {_times(row['failures'])}"
+        line += f"; failed {times(row['failures'])}"
     return f"{line}, last: {row['error']}" if "error" in row else line
 
 
@@ -149,7 +155,8 @@ def _feed(row: Json) -> str:
     return f"{row['name']}: {', '.join(parts)}"
 
 
-def _times(count: int) -> str:
+def times(count: int) -> str:
+    """Return how often something has happened."""
     return "once" if count == 1 else f"{count} times"
 
 

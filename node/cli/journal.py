@@ -35,6 +35,7 @@ from node.persistence import admission, catalog, records
 from node.persistence.agreement import ID_MAX
 from node.persistence.reader import erase_stream
 from node.persistence.service import split_id
+from node.persistence.work import wait_markers
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 from node.settings.loader import load_settings, load_values
@@ -242,7 +243,8 @@ async def _streams(journal: Journal, settings: Settings, arguments: argparse.Nam
     while heads := await journal.streams(cluster, arguments.type, after=after):
         for head in heads:
             type_name = head.name.type_name
-            if type_name != catalog.TYPE_NAME and not type_name.startswith(markers.TYPE_PREFIX):
+            is_marker = type_name.startswith((markers.TYPE_PREFIX, wait_markers.TYPE_PREFIX))
+            if type_name != catalog.TYPE_NAME and not is_marker:
                 _print(**_names(head.name), events=head.seq - head.erased, seq=head.seq)
         after = heads[-1].name
 

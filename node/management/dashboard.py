@@ -22,6 +22,7 @@ _FILES = {
     "/dashboard/script": ("dashboard.js", "text/javascript"),
     "/dashboard/elements": ("elements.js", "text/javascript"),
     "/dashboard/inspection": ("inspection.js", "text/javascript"),
+    "/dashboard/work": ("work.js", "text/javascript"),
     "/dashboard/style": ("dashboard.css", "text/css"),
     "/dashboard/icon": ("icon.svg", "image/svg+xml"),
 }

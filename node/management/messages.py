@@ -46,14 +46,17 @@ def json_answer(value: object, status: int = 200) -> Answer:
     return Answer(status, json.dumps(value, separators=(",", ":")).encode() + b"\n")
 
 
-def parse_query(request: Request, required: str, *optional: str) -> dict[str, str]:
+def parse_query(request: Request, required: str | None, *optional: str) -> dict[str, str]:
     """Return the named parameters of the URL. One that is omitted is empty."""
+    names = optional if required is None else (required, *optional)
     hint = f"pass ?{required}=" + (f", and optionally {', '.join(optional)}" if optional else "")
-    if unknown := sorted(request.query.keys() - {required, *optional}):
+    if required is None:
+        hint = f"pass any of {', '.join(optional)}"
+    if unknown := sorted(request.query.keys() - names):
         raise RequestError(400, f"unknown parameter {unknown[0][:80]!r}", hint)
-    if not request.query.get(required):
+    if required is not None and not request.query.get(required):
         raise RequestError(400, f"the parameter `{required}` is missing", hint)
-    return {name: request.query.get(name, "") for name in (required, *optional)}
+    return {name: request.query.get(name, "") for name in names}
 
 
 def parse_count(name: str, text: str, default: int, counts: range) -> int:

@@ -28,10 +28,12 @@ from node.management.messages import (
     parse_query,
 )
 from node.management.metrics import CONTENT_TYPE, exposition
+from node.management.work import change_work, list_work
 from node.monitoring.texts import unquoted_document
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.inspector import Inspector
+    from node.monitoring.inspection.work_desk import WorkDesk
     from node.monitoring.overview import Overview
     from node.system.actor_system import ActorSystem
 
@@ -48,7 +50,7 @@ class Routes:
     def __init__(self, system: ActorSystem, token_file: str | None) -> None:
         self._system = system
         self._token_file = token_file
-        self._views: tuple[Overview, Inspector] | None = None
+        self._views: tuple[Overview, Inspector, WorkDesk] | None = None
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def call(self, handler: Handler, request: Request) -> Answer:
@@ -77,9 +79,10 @@ class Routes:
     def _page(self, request: Request) -> Answer:
         return page_file(request.path)
 
-    def _monitoring(self) -> tuple[Overview, Inspector]:
+    def _monitoring(self) -> tuple[Overview, Inspector, WorkDesk]:
         from node.monitoring.collector import Collector
         from node.monitoring.inspection.inspector import Inspector
+        from node.monitoring.inspection.work_desk import WorkDesk
         from node.monitoring.overview import Overview
 
         reporter = self._system.reporter
@@ -87,11 +90,14 @@ class Routes:
             raise RequestError(404, "a local system has no cluster", "pass port= and seeds=")
         if self._views is None:
             collector = Collector(reporter)
-            self._views = Overview(reporter, collector), Inspector(reporter, collector)
+            inspector = Inspector(reporter, collector)
+            self._views = Overview(reporter, collector), inspector, WorkDesk(reporter, inspector)
         return self._views
 
     async def _dashboard_state(self, request: Request) -> Answer:
-        return json_answer(await self._monitoring()[0].read())
+        overview, _, desk = self._monitoring()
+        state, troubles = await asyncio.gather(overview.read(), desk.summary())
+        return json_answer(state | {"work_list": troubles})
 
     async def _entities(self, request: Request) -> Answer:
         query = parse_query(request, "type", "after", "limit", "failing")
@@ -112,6 +118,11 @@ class Routes:
         found = self._monitoring()[1].inspect(
             query["name"], query["member"], is_private=not restricted, replays=replays
         )
+        return json_answer(await _inspected(found) | {"restricted": restricted})
+
+    async def _work(self, request: Request) -> Answer:
+        restricted = restriction(request, self._token_file)
+        found = list_work(self._monitoring()[2], request, is_private=not restricted)
         return json_answer(await _inspected(found) | {"restricted": restricted})
 
     def _live(self, request: Request) -> Answer:
@@ -209,12 +220,17 @@ class Routes:
         self._require_token(request)
         return await projections.skip(self._system, request)
 
+    async def _change_work(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await _inspected(change_work(self._monitoring()[2], request)))
+
 
 ROUTES: dict[str, tuple[str, Handler]] = {
     "/": ("GET", Routes._page),
     "/dashboard/script": ("GET", Routes._page),
     "/dashboard/elements": ("GET", Routes._page),
     "/dashboard/inspection": ("GET", Routes._page),
+    "/dashboard/work": ("GET", Routes._page),
     "/dashboard/style": ("GET", Routes._page),
     "/dashboard/icon": ("GET", Routes._page),
     "/dashboard/state": ("GET", Routes._dashboard_state),
@@ -227,6 +243,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/entities": ("GET", Routes._entities),
     "/entities/find": ("GET", Routes._find),
     "/entities/inspect": ("GET", Routes._inspect),
+    "/work": ("GET", Routes._work),
     "/leases": ("GET", Routes._leases),
     "/journal": ("GET", Routes._journal),
     "/cluster/leave": ("POST", Routes._leave),
@@ -236,6 +253,9 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/shards/rebalance": ("POST", Routes._rebalance),
     "/projections/retry": ("POST", Routes._retry_projection),
     "/projections/skip": ("POST", Routes._skip_entry),
+    "/work/retry": ("POST", Routes._change_work),
+    "/work/cancel": ("POST", Routes._change_work),
+    "/work/discard": ("POST", Routes._change_work),
 }
 
 

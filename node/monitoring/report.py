@@ -21,7 +21,8 @@ ROWS_MAX = 250  # singletons, and sharded types
 ROW_BYTES = 8_192  # the share of a frame that each row gets, so that a report always fits
 MAILBOXES_MAX = 10
 FAILURES_MAX = 10
-REVISION = 2
+REVISION = 2  # from which a member reports failures and can be inspected
+WORK_REVISION = 3  # from which it lists its stored work, and takes commands for it
 
 
 class LeaseRow(NamedTuple):
@@ -179,7 +180,7 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
         failovers=tuple(
             FailoverRow(each.number, now - each.at, *each[2:]) for each in monitor.failovers.recent
         ),
-        revision=REVISION,
+        revision=WORK_REVISION,
         failure_count=monitor.failures.count,
         failures=_failures(monitor, now, min(FAILURES_MAX, rows_max // 2)),
         journal_problem=_explanation(persistence.problem if persistence else ""),

@@ -10,7 +10,7 @@ PATH_MAX = 1_000  # the path of any entity fits, so that it can be inspected
 _QUOTE = re.compile(r"(?:\b(?=_*[A-Z])|^|(?<=[:;,] )|(?<=\()|(?<=raised ))(\w+)(?=: |\()")
 _LAST_FAILURE = re.compile(r"last: (\w+): ")  # names a class that this process may not have
 _IDENTIFIERS = frozenset(
-    {"actors", "id", "key", "last", "name", "names", "next", "path", "paths", "recipient"}
+    {"actors", "awaits", "id", "key", "last", "name", "names", "next", "path", "paths", "recipient"}
 )
 
 

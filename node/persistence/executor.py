@@ -59,6 +59,7 @@ from node.persistence.state.policies import (
 )
 from node.persistence.state.recovery import StreamErasedError, is_accepted, not_accepted, recover
 from node.persistence.state.savepoints import Savepoints
+from node.persistence.work.commands import Command, apply_at_start
 from node.persistence.work.inbox import Inbox, keyed_content
 from node.persistence.work.jobs import has_running_job
 from node.persistence.work.pending import PendingWork, WorkHost
@@ -78,6 +79,7 @@ _RUNNING = State.RUNNING
 class ExecutorHost(WorkHost, Protocol):
     """What an executor needs of its member. `Persistence` implements and documents it."""
 
+    commands: dict[Name, list[Command]]
     empty_streams: EmptyStreams
     poller: DuePoller
     recoveries: asyncio.Semaphore
@@ -275,6 +277,9 @@ class PersistentExecutor:
         self._state = found.state
         self.sequence_number = found.head.seq
         self.cell.runtime.count("journal: recoveries")
+        commands = self._persistence.commands.get(self.name)
+        if commands and await apply_at_start(commands, self.work):
+            raise erasure.UnwantedError
         if not self._persistence.poller.sources[self.name.type_name].start:
             return  # only an entity is started by its work, and can be passivated
         if not found.reminders:

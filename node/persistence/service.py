@@ -34,12 +34,14 @@ from node.persistence.executor import PersistentExecutor
 from node.persistence.losses import Losses
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state_forms import DURABLE_CLASSES
+from node.persistence.work.commands import Command
 from node.persistence.work.jobs import longest_drain_s
 from node.persistence.work.pending import PendingWork
 from node.persistence.work.poller import DuePoller, PolledType
 from node.persistence.work.rows import summarize
 from node.persistence.work.slots import Slots
 from node.persistence.work.threads import JobThreads
+from node.persistence.work.wait_markers import WaitMarkers
 from node.settings.model import Settings, is_unicode
 
 logger = logging.getLogger(__name__)
@@ -109,6 +111,8 @@ class Persistence:
         self._runtime = runtime
         self._membership = membership
         self.poller = DuePoller(self.client, cluster, self.executors, self.working)
+        self.commands: dict[Name, list[Command]] = {}  # of operators, for an actor's next instance
+        self._markers = WaitMarkers(self.client, cluster, self.poller.sources)
         self._agreement: JournalAgreement | None = None
         self._label = self._verified = ""
         self._settings = settings
@@ -241,11 +245,15 @@ class Persistence:
         """Have the next poll read all due work of a type, because an actor has left some."""
         self.poller.rewind(type_name)
 
+    def mark_failing(self, name: Name) -> None:
+        """Let operators find an actor that has stored a backoff or postponement."""
+        self._markers.add(name)
+
     def _run_background(self) -> None:
         if not self._is_running:
             self._is_running = True
             self.client.start(self.poller.run)
-            self.client.start(functools.partial(clean_up, self.client))
+            self.client.start(functools.partial(clean_up, self.client, self._markers.sweep))
             self.client.start(self._snapshots.run)
 
     # Singletons and sharded types
@@ -409,6 +417,7 @@ class Persistence:
         """Stop all background work. The owner of the journal closes it afterwards."""
         self._membership = None
         try:
+            await self._markers.finish()
             await self.empty_streams.finish()
         finally:
             await self.client.close()

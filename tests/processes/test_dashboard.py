@@ -143,7 +143,7 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         for width in (390, 1280):
             page.resize(width, 800)
             assert page.evaluate("document.documentElement.scrollWidth") == width
-        boxes = "[...document.querySelectorAll(':is(#page, #failures-panel, #background) .scroll')]"
+        boxes = "[...document.querySelectorAll(':is(#page, #failures-panel, #work-panel) .scroll')]"
         assert page.evaluate(f"{boxes}.every(box => box.scrollWidth <= box.clientWidth)")
         assert "\u202e" not in page.texts("body")[0]
 
@@ -173,6 +173,9 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         page.evaluate("document.querySelector('#sharded a').click()")
         shop.shows("#page tr", "evil\\u202egnp.exe", "ZeroDivisionError")
         shop.shows("#page tr", "xx…xx", "xy")
+        assert_fits()
+        page.evaluate("location.hash = 'work='")
+        shop.shows("#page tr", "transfer/0", "job move", "ActorFailedError: ZeroDivisionError")
         assert_fits()
         submit("search", "nobody")
         shop.shows("#page", "No running, stored or failed entity")

@@ -5,6 +5,7 @@ import {
   muted, notice, plural, rate, show, sparkline, sum, table, titled, typeLink, visible,
 } from "./elements";
 import { drawLatestTraceback, isOverview } from "./inspection";
+import { workTable } from "./work";
 
 const POLL_MS = 1000;
 const STALE_MS = 3500;
@@ -250,7 +251,7 @@ function drawBlocks({ blocks = [] }) {
   show("blocks", table(columns, [...blocks].sort((a, b) => order(a).localeCompare(order(b)))));
 }
 
-function drawWork({ work, failing_work: rows }) {
+function drawWork({ work, failing_work: reported, work_list: list }) {
   const total = (kind, noun, text = "") => {
     const { pending = 0, failing = 0 } = work[kind] ?? {};
     return element("span", "", bold(plural(pending, noun)), `${text} `, failing > 0 && badge(`${count(failing)} failing`, "bad"));
@@ -265,8 +266,11 @@ function drawWork({ work, failing_work: rows }) {
   const totals = [total("job", "job"), total("outbox", "message", ` in outboxes${waited || ""}`)];
   if (work.reminder?.failing > 0) totals.push(badge(`${plural(work.reminder.failing, "reminder")} failing`, "bad"));
   // It stays once it has appeared, so that short jobs do not make the page jump.
-  if (Object.values(work).some((each) => each.pending > 0)) byId("work-panel").hidden = false;
-  show("work", element("div", "legend", totals), rows.length > 0 && table(columns, rows));
+  if (list?.count > 0 || Object.values(work).some((each) => each.pending > 0)) byId("work-panel").hidden = false;
+  // A member of an older release is missing from the list, but its report has its failing work.
+  const rows = reported.filter((row) => !list || list.incomplete.some((each) => each.member === row.member));
+  const all = list?.count > 0 && link({ work: "" }, list.count > list.items.length ? `list all ${count(list.count)}` : "details");
+  show("work", element("div", "legend", totals, all), list && workTable(list), rows.length > 0 && table(columns, rows));
 }
 
 function drawProjections({ projections, singletons }) {
@@ -286,7 +290,6 @@ function drawProjections({ projections, singletons }) {
     ["Member", "", (row) => member(row.member)],
   ];
   byId("projections-panel").hidden = !rows.length;
-  byId("background").hidden = !rows.length && byId("work-panel").hidden;
   show("projections", table(columns, rows));
 }
 

@@ -3,8 +3,12 @@
 import {
   actor, age, badge, bold, byId, code, count, element, empty, link, member, muted, notice, plural, show, table, typeLink,
 } from "./elements";
+import { awaits, workTable } from "./work";
 
 const POLL_MS = 2000;
+const WORK_POLL_MS = 10000;
+const WORK_MAX = 500;
+const STATUSES = ["failing", "parked", "postponed", "running", "overdue"];
 const TRACEBACK_MS = 3000;
 const TIMEOUT_MS = 40000;
 const TONES = { running: "good", stored: "", stopped: "", backoff: "bad", suspended: "bad" };
@@ -66,7 +70,7 @@ function progress(row) {
   if (row.waiting !== undefined) return `${plural(row.waiting, "job")} waiting in its queue`;
   const due = row.due_in_s > 0 ? `due in ${age(row.due_in_s)}` : `due for ${age(-row.due_in_s)}`;
   const failures = [badge(plural(row.failures, "failure"), "bad"), row.error && [" ", code(row.error)]];
-  return [row.status === "pending" ? due : row.status, row.failures > 0 && element("div", "", failures)];
+  return [row.status === "pending" ? due : row.status, row.failures > 0 && element("div", "", failures), awaits(row)];
 }
 
 const work = (heading, key) => [[heading, "wrap", (row) => key(row.key)], ["Status", "wrap", progress], ["Message", "wrap", message]];
@@ -155,7 +159,16 @@ async function searchPage(text) {
   return { content, isFinal, only: isFinal && names.length === 1 ? names[0] : null };
 }
 
-const PAGES = { inspect: entityPage, type: typePage, find: searchPage };
+async function workPage(status) {
+  const found = await get("work", { status, limit: WORK_MAX });
+  const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)));
+  const rest = found.count > found.items.length && empty(`These are the oldest ${count(found.items.length)} of ${count(found.count)}.`);
+  const none = !found.count && !found.incomplete.length && empty("No such work needs attention.");
+  const content = [title(bold("Stored work"), status && muted(` ${status}`)), element("section", "", links, scrolling(workTable(found)), rest, none)];
+  return { content, found, pollMs: WORK_POLL_MS };
+}
+
+const PAGES = { inspect: entityPage, type: typePage, find: searchPage, work: workPage };
 
 export async function drawLatestTraceback({ path, member: address }) {
   if (Date.now() - tracebackAt < TRACEBACK_MS) return;
@@ -187,7 +200,7 @@ async function refresh(own) {
     show("page", page.content);
     offerToken(page.found ?? {}, byId("page"));
   }
-  if (!page.isFinal) timer = setTimeout(refresh, POLL_MS, own);
+  if (!page.isFinal) timer = setTimeout(refresh, page.pollMs ?? POLL_MS, own);
 }
 
 function navigate() {

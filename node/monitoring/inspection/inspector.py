@@ -31,7 +31,7 @@ _LIVE = ("actor", "handling", "next", "explain")
 Json = dict[str, Any]
 
 
-class _Survey:
+class Survey:
     """The replies to one request by member, and the members that gave none, with the reason."""
 
     def __init__(self, reporter: Reporter, nodes: list[NodeId], incomplete: list[Json]) -> None:
@@ -40,9 +40,10 @@ class _Survey:
         self._reporter = reporter
         self._nodes = nodes
 
-    async def ask_all(self, what: str, **arguments: object) -> None:
+    async def ask_all(self, what: str, more_s: float = 0.0, **arguments: object) -> None:
         """Fill `replies`."""
-        asks = (self._ask(node, what, arguments, REPLY_TIMEOUT_S) for node in self._nodes)
+        timeout_s = REPLY_TIMEOUT_S + more_s
+        asks = (self._ask(node, what, arguments, timeout_s) for node in self._nodes)
         replies = zip(self._nodes, await asyncio.gather(*asks), strict=True)
         self.replies = {node: reply for node, reply in replies if reply is not None}
 
@@ -86,7 +87,7 @@ class Inspector:
         check_type(type_name)
         if after:
             check_id(after)
-        survey = await self._survey()
+        survey = await self.survey()
         page: Json = {"type_name": type_name, "after": after}
         await survey.ask_all("list", **page, limit=limit, is_failing=is_failing)
         seen: dict[str, dict[NodeId, Json]] = {}
@@ -98,7 +99,7 @@ class Inspector:
             streams = await survey.ask_journal(reader, "streams", **page, limit=limit)
         stored = {row["id"] for row in streams["rows"] if row["stored"]} if streams else set()
         if not (after or seen or (streams and streams["rows"])):
-            self._check_known(survey, type_name)
+            self.check_known(survey, type_name)
         # Beyond the earliest end of a page, some source may lack ids.
         end = min(
             (each["last"] for each in [*pages, streams] if each and each["last"]), default=None
@@ -118,7 +119,7 @@ class Inspector:
     async def find(self, entity_id: str) -> Json:
         """Return the names of the singleton and the entities that have this name or id."""
         check_id(entity_id)
-        survey = await self._survey()
+        survey = await self.survey()
         await survey.ask_all("find", entity_id=entity_id)
         replies = survey.replies
         names = {f"{each}/{entity_id}" for reply in replies.values() for each in reply["found"]}
@@ -133,7 +134,7 @@ class Inspector:
 
     async def inspect(self, name: str, member: str, *, is_private: bool, replays: bool) -> Json:
         """Describe one actor. `member` selects among the actors that have the same path."""
-        target, survey = parse_target(name), await self._survey(member)
+        target, survey = parse_target(name), await self.survey(member)
         await survey.ask_all("actor", name=target.path, is_private=is_private)
         host = survey.first(lambda reply: "status" in reply)
         live = survey.replies[host] if host else {}
@@ -146,7 +147,7 @@ class Inspector:
                 reader, "stream", more_s, has_work="work" in live, **arguments
             )
         if target.type_name and not (host or stream):
-            self._check_known(survey, target.type_name)
+            self.check_known(survey, target.type_name)
         found = _merged(survey.replies, bool(stream), survey)
         home = survey.first(lambda reply: reply.get("is_home"))
         hosts = [node.address for node, reply in survey.replies.items() if "status" in reply]
@@ -166,7 +167,8 @@ class Inspector:
             "incomplete": survey.incomplete,
         }
 
-    def _check_known(self, survey: _Survey, name: str) -> None:
+    def check_known(self, survey: Survey, name: str) -> None:
+        """Raise `LookupError` if all members have replied, and none knows the type."""
         if survey.incomplete or survey.first(lambda reply: reply["is_known"]):
             return
         reports = [peer.report for peer in self._collector.peers.values()]
@@ -181,20 +183,29 @@ class Inspector:
         hint = f"; did you mean {guess!r}?" if guess else ""
         raise LookupError(f"no member has started a type {name!r}{hint}")
 
-    async def _survey(self, only: str = "") -> _Survey:
+    async def survey(self, only: str = "", revision: int = REVISION) -> Survey:
         """Find the members that can be asked, or only the one with an address."""
         clock = self._sources.runtime.clock
         until = clock() + REPLY_TIMEOUT_S
-        while _SILENT in self._obstacles().values() and clock() < until:
+        while _SILENT in self._obstacles(revision).values() and clock() < until:
             await self._collector.refresh()
             await asyncio.sleep(REPORT_POLL_S)
-        nodes = {n: why for n, why in self._obstacles().items() if only in ("", n.address)}
+        obstacles = self._obstacles(revision)
+        nodes = {n: why for n, why in obstacles.items() if only in ("", n.address)}
         if not nodes:
             raise LookupError(f"{only!r:.80} is not the address of a member")
         incomplete = [{"member": node.address, "why": why} for node, why in nodes.items() if why]
-        return _Survey(self._reporter, [node for node, why in nodes.items() if not why], incomplete)
+        return Survey(self._reporter, [node for node, why in nodes.items() if not why], incomplete)
 
-    def _obstacles(self) -> dict[NodeId, str]:
+    def revision_of(self, node: NodeId) -> int:
+        """Return the revision of a member's last report, or 0 without one."""
+        is_here = node == self._sources.cluster.self_id
+        report = (
+            self._reporter.report() if is_here else self._collector.peers.get(node, Peer()).report
+        )
+        return 0 if report is None else report.revision
+
+    def _obstacles(self, revision: int) -> dict[NodeId, str]:
         """Return why each member cannot be asked, or "". Its report tells its release."""
         cluster = self._sources.cluster
         view, found = cluster.view, {cluster.self_id: ""}
@@ -207,7 +218,7 @@ class Inspector:
             elif report is None:
                 found[each.id] = _SILENT if can_report(each) else _OLD_RELEASE
             else:
-                found[each.id] = "" if report.revision >= REVISION else _OLD_RELEASE
+                found[each.id] = "" if report.revision >= revision else _OLD_RELEASE
         return found
 
 
@@ -220,7 +231,7 @@ def _feeds(replies: list[Json]) -> Json:
     return {"count": len(rows), "rows": [rows[name] for name in sorted(rows)]}
 
 
-def _merged(seen: dict[NodeId, Json], is_stored: bool, survey: _Survey) -> Json:
+def _merged(seen: dict[NodeId, Json], is_stored: bool, survey: Survey) -> Json:
     """Combine what the members know of one actor. A former host may have its last failure."""
     host = next((node for node, each in seen.items() if "status" in each), None)
     failures = [e["failure"] | {"member": n.address} for n, e in seen.items() if "failure" in e]

@@ -17,13 +17,16 @@ from node.journal.errors import JournalError
 from node.journal.store import Head, Journal, Name
 from node.monitoring.inspection import replay
 from node.monitoring.inspection.census import Census
+from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.monitoring.inspection.target import Target, parse_target
+from node.monitoring.inspection.troubles import Query, Search
 from node.monitoring.inspection.work import running_work, stored_work
 from node.monitoring.texts import unquoted, unquoted_document
 from node.persistence.executor import PersistentExecutor
+from node.persistence.work.commands import GONE
 from node.serialization.instances import attributes
 
 if TYPE_CHECKING:
@@ -196,6 +199,51 @@ class Responder:
             taken.append(row)
             left -= len(json.dumps(row))
         return {"rows": taken, "last": None}
+
+    # Stored work
+
+    async def _on_work(self, query: list[Any], is_private: bool, rest: Json | None = None) -> Json:
+        """Search this member's actors and shards, or else the `rest` that has no host."""
+        wanted, persistence = Query(*query), self._sources.persistence()
+        types = {} if rest else self._persistent_types(wanted.type_name)
+        names = (*self._sources.regions.by_type, *self._sources.core.singletons)
+        found: Json = {"types": types, "is_known": wanted.type_name in names}
+        if persistence is None:
+            return found | {"rows": [], "count": 0, "gaps": []}
+        found["is_known"] |= wanted.type_name in persistence.poller.sources
+        search = Search(persistence, self._failures, wanted, is_private=is_private)
+        if not rest:
+            await search.running()
+        local = {
+            name: (each["here"], each["count"]) if each["count"] else None
+            for name, each in types.items()
+            if each["here"]
+        }
+        await search.stored(rest or local)
+        return found | search.result(self._bytes_max)
+
+    def _persistent_types(self, only: str) -> Json:
+        """Return the `count` of each type's shards, and those `here`. A singleton's count is 0."""
+        found: Json = {}
+        for name in self._sources.core.singletons:
+            if self._is_persistent(name, is_sharded=False):
+                is_here = self._cell(parse_target(name)) is not None
+                found[name] = {"count": 0, "here": [0] if is_here else []}
+        for name, region in self._sources.regions.by_type.items():
+            if self._is_persistent(name, is_sharded=True):
+                found[name] = {"count": region.count, "here": region.local_shards()}
+        return {name: each for name, each in found.items() if only in ("", name)}
+
+    async def _on_command(self, name: str, is_private: bool, **order: Any) -> Json:
+        target, persistence = parse_target(name), self._sources.persistence()
+        cell, stream = self._cell(target), self._stream(target)
+        if cell is not None and isinstance(cell.executor, PersistentExecutor):
+            stream = cell.executor.name
+        elif cell is not None or persistence is None:
+            return {"outcome": GONE, "explain": "it is not a persistent actor"}
+        assert persistence is not None
+        region = self._sources.regions.by_type.get(target.type_name) if target.entity_id else None
+        return await Order(persistence, region, stream).run(**order)
 
     # The journal
 

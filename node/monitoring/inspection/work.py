@@ -5,11 +5,13 @@ from __future__ import annotations
 from itertools import islice
 from typing import TYPE_CHECKING
 
+from node.actors.diagnostics import await_chain
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal, Reminder
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, error_class, short
+from node.persistence.work import threads
 from node.persistence.work.attempts import read_record, record_key
 from node.persistence.work.job_queues import QueueEntry
 from node.persistence.work.jobs import EndedEntry, JobEntry
@@ -23,6 +25,8 @@ if TYPE_CHECKING:
     from node.persistence.work.pending import PendingWork
 
 DECODED_BYTES_MAX = 1 << 20  # a list ends with the row that brings it to this size
+PLACES_MAX = 6
+_RUNTIME = ("node.actors.", "node.persistence.")
 LISTS = {
     "reminders": (ReminderEntry.PREFIX,),
     "jobs": (JobEntry.PREFIX, EndedEntry.PREFIX, QueueEntry.PREFIX),
@@ -43,6 +47,7 @@ def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
             row = _row(entry.key, Reminder(entry.kind, entry.data, entry.next_at - now), is_private)
             if isinstance(entry, JobEntry) and entry.run is not None:
                 row["status"] = "running"
+                row["awaits"] = awaited_at(entry.pipe and entry.pipe.driven)
             elif isinstance(entry, JobEntry) and entry.is_throttled:
                 row["status"] = "throttled"
             rows.append(row | _trouble(entry.status, is_private))
@@ -70,6 +75,21 @@ async def stored_work(journal: Journal, head: Head, rows_max: int, *, is_private
         ]
         found[name] = {"count": sum(by_prefix[prefix][0] for prefix in group), "rows": rows}
     return found
+
+
+def awaited_at(coroutine: object) -> list[str]:
+    """Return where a coroutine is suspended, from its outermost call that is not the runtime's."""
+    places = []
+    for link in await_chain(coroutine):
+        frame = getattr(link, "cr_frame", None) or getattr(link, "gi_frame", None)
+        if frame is None:
+            continue
+        module, code = frame.f_globals.get("__name__", ""), frame.f_code
+        if module == threads.__name__:
+            return ["a thread"]
+        if not module.startswith(_RUNTIME):
+            places.append(short(f"{module}:{frame.f_lineno} in {code.co_qualname}"))
+    return places[:PLACES_MAX]
 
 
 def _trouble(status: Status, is_private: bool) -> Json:

@@ -160,6 +160,13 @@ class JobEntry(WorkItem):
             self.deadline.cancel()
         self.run = self.pipe = self.deadline = None
 
+    def restart(self) -> None:
+        """Cancel the running attempt without counting it, and begin another."""
+        if self.pipe is not None:
+            self.pipe.end()
+        self._forget_attempt()
+        self.work.arm(self)
+
     def fire(self) -> None:
         """Start an attempt now, or else after `pre_start`."""
         if self.work.cell.state is State.RUNNING and self.has_record:

@@ -163,6 +163,7 @@ class OutboxQueue:
 
     __slots__ = (
         "_asks",
+        "_dropping",
         "_id",
         "_is_direct",
         "_queues",
@@ -188,6 +189,7 @@ class OutboxQueue:
         ).digest()
         self._asks: list[LocalAsk] = []  # of the round in progress, for the first entries
         self._unanswered = 0
+        self._dropping = 0  # the commits of `drop_head` that are not confirmed
         # A persistent recipient on this member gets plain asks, which are cheaper than those that
         # follow a failover, until one goes wrong.
         self._is_direct = True
@@ -262,7 +264,7 @@ class OutboxQueue:
         for index, reply in enumerate(replies):
             entry = self.entries[0]
             if isinstance(reply, DomainError):
-                self._refused(entry, reply)
+                self._refused(reply)
                 return
             if isinstance(reply, Exception):
                 if index:
@@ -278,14 +280,31 @@ class OutboxQueue:
             self._timeout_s = TIMEOUT_S
         self._go_on()
 
-    def _refused(self, entry: OutboxEntry, error: DomainError) -> None:
+    def _refused(self, error: DomainError) -> None:
         """Store the refusal before the next round, at which the recipient forgets it."""
-        work, key = self._queues.work, RefusedEntry.PREFIX + entry.number
-        data = payloads.join(entry.path, payloads.encode_error(error), entry.payload)
-        notice = RefusedEntry(work, key, entry.kind, data, work.now(), entry.path)
+        self._queues.work.cell.runtime.count("outbox: refused")
+        self.drop_head(error)
+
+    def drop_head(self, error: DomainError | None) -> None:
+        """End the first message, with an `Undeliverable` for `error`. Go on once that is stored."""
+        work, entry = self._queues.work, self.entries[0]
+        changes: dict[bytes, WorkItem | None] = {entry.key: None}
+        if error is not None:
+            key = RefusedEntry.PREFIX + entry.number
+            data = payloads.join(entry.path, payloads.encode_error(error), entry.payload)
+            changes[key] = RefusedEntry(work, key, entry.kind, data, work.now(), entry.path)
+        if self._asks:
+            self._queues.sending -= 1
+            self.cancel()
         self._queues.remove(entry)
-        work.cell.runtime.count("outbox: refused")
-        work.write({entry.key: None, key: notice}, self._go_on)
+        self.is_busy = True
+        self._dropping += 1
+        work.write(changes, self._dropped)
+
+    def _dropped(self) -> None:
+        self._dropping -= 1
+        if not self._dropping:
+            self._go_on()
 
     def _go_on(self) -> None:
         self.start()

@@ -45,6 +45,7 @@ class WorkHost(Member, Protocol):
     working: dict[PendingWork, None]
 
     def rewind(self, type_name: str) -> None: ...
+    def mark_failing(self, name: Name) -> None: ...
 
 
 class Queues(Protocol):
@@ -518,6 +519,7 @@ class PendingWork:
         if status.is_wait_stored(entry.rules):
             entry.due = entry.retry_at
             transaction = self._own_transaction({entry.key: entry})
+            transaction.emit(functools.partial(self.persistence.mark_failing, self.name))
         else:
             transaction = Transaction(self.cell)
         self.record(transaction, entry)

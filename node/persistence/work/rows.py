@@ -54,7 +54,8 @@ def status_name(status: Status) -> str:
     return "postponed" if status.is_postponed else status.phase.name.lower().replace("_", " ")
 
 
-def _read(work: PendingWork, key: bytes, row: Reminder, due: float) -> WorkItem:
+def read_row(work: PendingWork, key: bytes, row: Reminder, due: float) -> WorkItem:
+    """Return the item of a stored row."""
     if prefix_of(key) not in _CLASSES:
         return UnknownItem(work, key, row.kind, row.data, due)
     return cast(WorkItem, _CLASSES[prefix_of(key)][0].read(work, key, row, due))
@@ -62,7 +63,7 @@ def _read(work: PendingWork, key: bytes, row: Reminder, due: float) -> WorkItem:
 
 def load_work(work: PendingWork, rows: Mapping[bytes, Reminder], loaded_at: float) -> None:
     """Load the stored rows. Those that this code cannot read are parked."""
-    work.load([_read(work, key, row, loaded_at + row.delay_s) for key, row in rows.items()])
+    work.load([read_row(work, key, row, loaded_at + row.delay_s) for key, row in rows.items()])
 
 
 def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
@@ -72,7 +73,7 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     a job's outcome, "refused" or "queue". `message` is None if `error` says why it cannot be read.
     A queue has no message, and `waiting` counts its jobs.
     """
-    entry = _read(cast(PendingWork, None), key, row, 0.0)
+    entry = read_row(cast(PendingWork, None), key, row, 0.0)
     found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
     found |= {"type": row.kind.name, "due_in_s": row.delay_s, "message": None, "error": ""}
     try:

@@ -1,0 +1,98 @@
+"""`tenure work`: list the stored work that needs attention, and act on one item."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import sys
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from node.cli.inspection import Get, gaps, note, route, span, times
+from node.cli.usage import fail, printable
+from node.exit_codes import FAILED, OK, USAGE
+
+ACTIONS = ("list", "retry", "cancel", "discard")
+LIST_S = 35.0  # a member waits for the others, and for two searches of the journal
+COMMAND_S = 15.0  # beyond its own timeout, for finding the host and for its reply
+_FILTERS = ("kind", "status", "long_s", "limit")
+
+Json = dict[str, Any]
+Post = Callable[[str, Json, float], Any]  # takes a path, a body and the extra time for its response
+
+
+def add_work_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare the arguments of all actions."""
+    add = parser.add_argument
+    text = (
+        "retry makes the next attempt now; cancel ends the item and lets the application react; "
+        "discard removes it without running a handler or hook"
+    )
+    add("action", metavar="|".join(ACTIONS), choices=ACTIONS, help=text)
+    text = "TYPE/ID of an entity, TYPE of a singleton, or a /path; for list, TYPE or TYPE/ID (all)"
+    add("name", metavar="NAME", nargs="?", help=text)
+    add("item", metavar="ITEM", nargs="?", help="the item, as list shows it with the token")
+    add("--kind", help="for list: job, reminder or outbox (all)")
+    add("--status", help="for list: failing, parked, postponed, running or overdue (all)")
+    add("--long-s", metavar="S", help="for list: running or overdue for this many seconds (30)")
+    add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
+    text = "for cancel: even if the recipient of an outbox message may still handle it"
+    add("--force", action="store_true", help=text)
+
+
+def run_work(arguments: argparse.Namespace, get: Get, post: Post) -> int:
+    """Run an action, and return its exit code."""
+    action = arguments.action
+    if arguments.force and action != "cancel":
+        return fail(f"{action} takes no --force, which is for cancel", USAGE)
+    if action == "list":
+        if arguments.item is not None:
+            return fail("list takes no ITEM: pass only TYPE or TYPE/ID", USAGE)
+        return _list(arguments, get)
+    if arguments.item is None or any(getattr(arguments, each) is not None for each in _FILTERS):
+        return fail(f"{action} acts on one item: pass NAME ITEM, as `work list` shows them", USAGE)
+    order = {"name": arguments.name, "item": arguments.item, "force": arguments.force}
+    done = post(f"/work/{action}", order | {"timeout_s": arguments.timeout_s}, COMMAND_S)
+    line = f"{action} of {done['kind']} {done['key']!r} of {done['name']}: {done['explain']}"
+    print(json.dumps(done) if arguments.json else printable(line))
+    return OK
+
+
+def _list(arguments: argparse.Namespace, get: Get) -> int:
+    """Return 1 if some of the cluster was not searched."""
+    type_name, _, entity_id = (arguments.name or "").partition("/")
+    if arguments.name is not None and (not type_name or arguments.name == f"{type_name}/"):
+        return fail(f"invalid name {arguments.name!r:.80}: expected TYPE or TYPE/ID", USAGE)
+    query = {each: getattr(arguments, each) or "" for each in _FILTERS}
+    found = get(route("/work", type=type_name, id=entity_id, **query), LIST_S)
+    items = found["items"]
+    if items and not arguments.json:
+        print(f"{'NAME':<28} {'ITEM':<12} {'STATUS':<9} {'FOR':>7}  WORK")
+    for row in items:
+        print(json.dumps(row) if arguments.json else "\n".join(map(printable, _lines(row))))
+    sys.stdout.flush()
+    if found["count"] > len(items):
+        note(f"these are {len(items)} of {found['count']} items: raise --limit, or filter them")
+    elif not items and not found["incomplete"]:
+        note("no such work needs attention")
+    if items and found["restricted"]:
+        note(f"items and the text of errors are hidden; {found['restricted']}")
+    for gap in gaps(found):
+        note(gap)
+    return FAILED if found["incomplete"] else OK
+
+
+def _lines(row: Json) -> Iterator[str]:
+    what = f"{row['kind']} {row['key']!r}, {row['message']}"
+    if row["is_outcome"]:
+        what = f"{'JobEnded' if row['kind'] == 'job' else 'Undeliverable'} of {what}"
+    if row["pending"] > 1:
+        what += f", with {row['pending'] - 1} more behind it"
+    start = f"{row['name']:<28} {row['item'] or '-':<12} {row['status']:<9}"
+    yield f"{start} {span(row['for_s']):>7}  {what}"
+    facts = [f"failed {times(row['failures'])}"] if row["failures"] else []
+    if row["next_in_s"] is not None and row["status"] != "parked":
+        facts.append(f"next attempt in {span(row['next_in_s'])}")
+    if row["error"]:
+        yield f"    {'; '.join([*facts, row['error']])}"
+    yield from (f"    awaits at {place}" for place in row["awaits"])

@@ -1,0 +1,32 @@
+// The stored work that needs attention, as `GET /work` lists it.
+
+import { actor, age, badge, code, element, member, muted, notice, plural, table } from "./elements";
+
+const TONES = { failing: "bad", parked: "bad", postponed: "bad" };
+const OUTCOMES = { job: "JobEnded", outbox: "Undeliverable" };
+
+export const awaits = (row) => (row.awaits ?? []).map((place) => element("div", "", muted("awaits at "), code(place)));
+
+function what(row) {
+  const subject = row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
+  return [row.is_outcome && `${OUTCOMES[row.kind]} of `, subject, muted(` ${row.message}`)];
+}
+
+function why(row) {
+  const next = row.next_in_s != null && row.status !== "parked" && muted(` next attempt in ${age(row.next_in_s)}`);
+  const failures = row.failures > 0 && [" ", badge(plural(row.failures, "failure"), "bad")];
+  return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
+}
+
+export function workTable({ items, incomplete }) {
+  const columns = [
+    ["Actor", "wrap", (row) => actor(row.path, row.member)],
+    ["Work", "wrap", what],
+    ["Status", "keep", (row) => [badge(row.status, TONES[row.status] ?? "warn"), muted(` for ${age(row.for_s)}`)]],
+    ["Member", "", (row) => (row.member ? member(row.member) : muted("not running"))],
+    ["Details", "wrap", why],
+  ];
+  if (items[0]?.item) columns.splice(1, 0, ["Item", "", (row) => code(row.item)]);
+  const gaps = incomplete.map((each) => notice("warn", ["Incomplete: ", member(each.member), `: ${each.why}.`]));
+  return [gaps, items.length > 0 && table(columns, items)];
+}

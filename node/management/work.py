@@ -1,0 +1,61 @@
+"""The routes that list stored work, and that retry, cancel or discard one item."""
+
+from __future__ import annotations
+
+import logging
+import re
+from typing import TYPE_CHECKING, Any
+
+from node.management.messages import Request, RequestError, parse_body, parse_count, parse_query
+
+if TYPE_CHECKING:
+    from node.monitoring.inspection.work_desk import WorkDesk
+
+logger = logging.getLogger(__name__)
+
+LIMIT_DEFAULT, LIMIT_MAX = 100, 1_000
+KINDS = ("job", "reminder", "outbox", "unknown")
+STATUSES = ("failing", "parked", "postponed", "running", "overdue")
+_USAGE = '{"name": "TYPE/ID", "item": "ITEM", "force": false, "timeout_s": 30}'
+_CHECK = "`tenure work list` shows the current items"
+_FAILURES = {
+    "gone": (404, "nothing was changed", _CHECK),
+    "refused": (409, "nothing was changed", _CHECK),
+    "not applied": (503, "nothing was changed", "`tenure inspect` shows the actor; try again"),
+    "unknown": (504, "the outcome is unknown", f"{_CHECK}, and the command can be repeated"),
+}
+
+
+async def list_work(desk: WorkDesk, request: Request, *, is_private: bool) -> dict[str, Any]:
+    """Handle `GET /work`."""
+    from node.monitoring.inspection.troubles import Query
+    from node.monitoring.inspection.work_desk import LONG_S
+
+    query = parse_query(request, None, "type", "id", "kind", "status", "long_s", "limit")
+    for name, choices in (("kind", KINDS), ("status", STATUSES)):
+        if query[name] not in ("", *choices):
+            what = f"invalid {name}={query[name][:40]!r}"
+            raise RequestError(400, what, f"pass one of {', '.join(choices)}")
+    long_s = parse_count("long_s", query["long_s"], int(LONG_S), range(10**9))
+    limit = parse_count("limit", query["limit"], LIMIT_DEFAULT, range(1, LIMIT_MAX + 1))
+    wanted = Query(query["type"], query["id"], query["kind"], query["status"], long_s, limit)
+    return await desk.list(wanted, is_private=is_private)
+
+
+async def change_work(desk: WorkDesk, request: Request) -> dict[str, Any]:
+    """Handle `POST /work/retry`, `/work/cancel` and `/work/discard`."""
+    body = parse_body(request, _USAGE, "name", {"item"}, unchecked={"force"})
+    name, item, is_forced = body["name"], body.get("item") or "", body.get("force", False)
+    if not re.fullmatch("[0-9a-f]{12}", item):
+        what = f"invalid item {item[:40]!r}"
+        raise RequestError(400, what, "pass the 12 characters that `tenure work list` shows")
+    if type(is_forced) is not bool:
+        raise RequestError(400, "`force` must be true or false", f"send {_USAGE}")
+    order = {"action": request.path.rpartition("/")[2], "item": item, "by": request.remote}
+    logger.warning("asked to change stored work over http", extra=order | {"actor": name})
+    reply = await desk.command(name, body["timeout_s"], is_forced=is_forced, **order)
+    outcome = reply.pop("outcome")
+    if outcome in _FAILURES:
+        status, result, hint = _FAILURES[outcome]
+        raise RequestError(status, f"{name}: {reply['explain']}; {result}", hint)
+    return {"name": name, "item": item, "action": order["action"], **reply}

@@ -1,0 +1,158 @@
+"""What an operator can do to one item of stored work: retry, cancel or discard it.
+
+A command is a commit of the item's actor, made beside the mailbox like the end of a job's attempt.
+So it works while a handler hangs. An actor that is not running applies it as soon as it has loaded
+its rows, before `pre_start`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from dataclasses import dataclass
+from hashlib import blake2b
+
+from node.errors import MessageError
+from node.persistence.commits.transaction import Transaction
+from node.persistence.work import payloads
+from node.persistence.work.jobs import JobEntry
+from node.persistence.work.life_cycle import Phase, Status
+from node.persistence.work.outbox import OutboxEntry, queues_of
+from node.persistence.work.pending import PendingWork, WorkItem
+from node.persistence.work.reminders import ReminderEntry
+from node.serialization.domain_errors import DomainError
+
+ID_BYTES = 6
+RESTART_AFTER_S = 10.0  # so that a repeated retry does not interrupt the attempt that it has begun
+DONE, REFUSED, GONE, UNKNOWN = "done", "refused", "gone", "unknown"
+GONE_TEXT = "it has no such item, which may have ended or been replaced"
+# After these errors, the recipient has certainly not handled an outbox message.
+_NOT_HANDLED = ("ActorFailedError: ", "SettingsError: ")
+
+
+class _RefusalError(Exception):
+    """The action does not apply to the item as it is now."""
+
+
+def item_id(item: WorkItem) -> str:
+    """Return what operators call an item. Only a reminder's key can be used again."""
+    content = payloads.join(item.kind.name, item.data) if isinstance(item, ReminderEntry) else b""
+    return blake2b(payloads.join(item.key, content), digest_size=ID_BYTES).hexdigest()
+
+
+@dataclass(slots=True, eq=False)
+class Command:
+    """`stored` is the row's status in the journal, which an instance reads only when it is due."""
+
+    action: str
+    key: bytes
+    item_id: str
+    stored: Status
+    is_forced: bool
+    finished: Callable[[str, str], None]  # takes the outcome and its explanation
+    passivates: bool = False  # the entity was started for it, and need not go on to `pre_start`
+    is_applied: bool = False
+
+    def apply(self, work: PendingWork, handler: Transaction | None) -> None:
+        """Act on loaded rows, and report once that is durable. `handler` is one that awaits."""
+        self.is_applied = True
+        item = work.get(self.key, None)
+        if item is None or item_id(item) != self.item_id:
+            self.finished(GONE, GONE_TEXT)
+            return
+        status = item.status if item.is_known or item.status.error else self.stored
+        try:
+            if work.get(self.key, handler) is not item:
+                raise _RefusalError("a handler that has not returned is changing it")
+            if isinstance(item, ReminderEntry) and not status.error and item.due > work.now():
+                raise _RefusalError("this reminder is not failing, and waits for its next run")
+            text = _ACTIONS[self.action](item, status, self.is_forced)
+        except _RefusalError as refusal:
+            self.finished(REFUSED, str(refusal))
+            return
+        lost = "the actor lost its stream before the journal confirmed the commit"
+        check = Transaction(work.cell)  # it follows the action's commits, and shares their fate
+        check.emit(lambda: self.finished(DONE, text), lambda: self.finished(UNKNOWN, lost))
+        work.writer.submit(check)
+
+
+async def apply_at_start(commands: list[Command], work: PendingWork) -> bool:
+    """Make commands durable in an instance that has recovered. Return whether it may stop again."""
+    commands = [each for each in commands if not each.is_applied]
+    if not commands:
+        return False
+    for command in commands:
+        command.apply(work, None)
+    settled: asyncio.Future[None] = work.cell.runtime.loop.create_future()
+    work.writer.when_settled(lambda: None if settled.done() else settled.set_result(None))
+    await settled
+    is_needless = all(each.passivates and each.action != "retry" for each in commands)
+    return is_needless and not work.cell.mailbox and not work.has_due(0.0)
+
+
+def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
+    work = item.work
+    if status.phase is Phase.PARKED:
+        try:
+            item.check()
+        except MessageError as error:
+            raise _RefusalError(f"it stays parked: {error}") from None
+    elif isinstance(item, JobEntry) and item.run is not None:
+        if (ran_s := work.now() - item.started_at) < RESTART_AFTER_S:
+            raise _RefusalError(f"an attempt began {ran_s:.0f} s ago")
+        item.restart()
+        return "its attempt was interrupted, and it starts again"
+    elif status.phase is not Phase.BACKING_OFF:
+        raise _RefusalError("it is not waiting after a failure, but is due or running already")
+    elif item.due > work.now():
+        item.due = work.now()
+        work.write({item.key: item})
+    item.retry_at = 0.0
+    work.arm(item)
+    return "its next attempt begins now"
+
+
+def _cancel(item: WorkItem, status: Status, is_forced: bool) -> str:
+    if status.phase is Phase.PARKED:
+        raise _RefusalError("the application cannot read it, so it can only be discarded")
+    if isinstance(item, JobEntry):
+        notice = item.notice("cancelled", payloads.encode_result(None))
+        item.work.write({item.key: None, notice.key: notice})
+        return "its actor gets JobEnded"
+    if isinstance(item, ReminderEntry):
+        following = item.following()
+        item.work.write({item.key: following})
+        return "it is removed" if following is None else "this run is skipped, and the next is set"
+    if not isinstance(item, OutboxEntry):
+        raise _RefusalError("it only tells the actor of an outcome, so it can only be discarded")
+    text = "an operator cancelled this message"
+    if status.phase is not Phase.BACKING_OFF or not status.error.startswith(_NOT_HANDLED):
+        text += ", which its recipient may handle nevertheless"
+        if not is_forced:
+            raise _RefusalError(
+                "its last attempt has no reply, so the recipient may handle it although the "
+                "sender gets Undeliverable; force the command if that is harmless"
+            )
+    _drop(item, DomainError(text))
+    return "its sender gets Undeliverable"
+
+
+def _discard(item: WorkItem, _status: Status, _is_forced: bool) -> str:
+    if isinstance(item, OutboxEntry):
+        _drop(item, None)
+        return "it is not sent again, but a copy that is on its way may still be handled"
+    successor = item.successor if isinstance(item, ReminderEntry) else None
+    item.work.write({item.key: successor})
+    return "it is removed, and the application is not told"
+
+
+def _drop(item: OutboxEntry, error: DomainError | None) -> None:
+    queues = queues_of(item.work)
+    assert queues is not None
+    queue = queues.by_path[item.path]
+    if item is not queue.entries[0]:
+        raise _RefusalError("an earlier message for this recipient has to go first")
+    queue.drop_head(error)
+
+
+_ACTIONS = {"retry": _retry, "cancel": _cancel, "discard": _discard}

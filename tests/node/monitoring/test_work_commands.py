@@ -1,0 +1,451 @@
+"""`tenure work`, through the routes and the command, in simulated clusters."""
+
+import asyncio
+import json
+import logging
+from types import SimpleNamespace
+
+import pytest
+
+from node import DurableActor, EntityType, JobEnded, Settings, Undeliverable, job, message, on
+from node.cli import admin
+from node.client.permissions import forbidden_in
+from node.errors import MessageError
+from node.management.messages import Request
+from node.monitoring import report
+from node.monitoring.inspection import troubles
+from node.monitoring.reporter import Inquiry
+from node.persistence.work.jobs import JobEntry
+from node.testkit import World
+from tests.node.monitoring import test_inspection
+from tests.node.monitoring.test_inspection import TOKEN
+
+ODD = "a/b%2F <i>\n\x1b\u202e KeyError: é"
+app = SimpleNamespace()
+
+
+@message("work-commands.do")
+class Do:
+    what: str
+    key: str = "key"
+
+
+@message("work-commands.call")
+class Call:
+    text: str = "private content"
+
+
+@message("work-commands.hang")
+class Hang:
+    pass
+
+
+@message("work-commands.note")
+class Note:
+    text: str = "private content"
+
+
+async def check_without_timeout():
+    await asyncio.Event().wait()
+
+
+class Shop(DurableActor[None]):
+    def __init__(self, name=""):
+        self.name = name
+
+    def pre_start(self):
+        app.starts.append(self.name)
+        if app.cannot_start:
+            raise RuntimeError("private reason")
+
+    @on(Do)
+    def do(self, do):
+        match do.what:
+            case "call":
+                self.jobs.start(do.key, Call())
+            case "hang":
+                self.jobs.start(do.key, Hang())
+            case "once":
+                self.reminders.once(do.key, 1, Note())
+            case "other":
+                self.reminders.once(do.key, 1, Note("other"))
+            case "every":
+                self.reminders.every(do.key, 100, Note())
+            case "later":
+                self.reminders.once(do.key, 86_400, Note())
+            case "block":
+                self.reminders.once(do.key, 1, Hang())
+            case "send":
+                for text in ("first", "second", "third"):
+                    self.outbox.send(self.context.entities(SHOP)[do.key], Note(text))
+
+    @job(Call, attempts=None, backoff_s=3600)
+    async def call(self, call, run):
+        app.attempts += 1
+        if app.is_broken:
+            raise ValueError("private reason")
+
+    @job(Hang)
+    async def hang(self, hang, run):
+        app.attempts += 1
+        try:
+            await check_without_timeout()
+        finally:
+            app.seen.append("interrupted")
+
+    @on(Hang)
+    async def block(self, hang):
+        await check_without_timeout()
+
+    @on(Note)
+    def note(self, note):
+        if app.is_broken and note.text not in ("second", "third"):
+            raise ValueError("private reason")
+        app.seen.append(note.text)
+
+    @on(JobEnded)
+    def ended(self, ended):
+        app.seen.append(ended.outcome)
+
+    @on(Undeliverable)
+    def refused(self, refused):
+        app.seen.append(f"{refused.message.text}: {refused.error}")
+
+
+SHOP = EntityType("shop", shard_count=4)
+
+
+def setup(system):
+    if system.settings.name != "gate":
+        system.cluster.sharding.start(type_name="shop", actor=Shop, shard_count=4, idle_s=5)
+        system.cluster.singleton.start(type_name="office", actor=Shop)
+
+
+class Operator(test_inspection.Operator):
+    def _ask(self, method, path, headers, body, answer_s):
+        if method == "GET":
+            return super()._ask(method, path, headers, body, answer_s)
+        answer = self.world.run(self.post(path, body, headers), node=self.node)
+        found = json.loads(answer.body)
+        if answer.status >= 400:
+            raise admin.RefusedError(f"{found['error']}: {found['do']}", answer.status)
+        return found
+
+    def post(self, path, body, headers=None):
+        headers = {"Authorization": f"Bearer {TOKEN}"} if headers is None else headers
+        request = Request("POST", path, "127.0.0.1", headers, json.dumps(body).encode())
+        return self.routes.answer(request)
+
+    def do(self, name, what, key="key", then_s=0):
+        self.ask(name if name == "office" else f"shop/{name}", Do(what, key))
+        self.world.run_for(s=then_s)
+
+    def ask(self, name, content):
+        if name != "office":
+            return super().ask(name, content)
+        ref = self.world.system("a").cluster.singleton.start(type_name="office", actor=Shop)
+        return self.world["a"].call(ref.tell, content)
+
+    def items(self, *arguments, **options):
+        lines = self.run("work", "list", *arguments, "--json", **options).splitlines()
+        return [json.loads(line) for line in lines if line.startswith("{")]
+
+    def act(self, action, row, *arguments, **options):
+        text = self.run("work", action, row["name"], row["item"], *arguments, **options)
+        self.world.run_for(s=1)
+        return text
+
+    def host_of(self, name):
+        home = self.inspect(name)["home"]
+        return next(each for each in "ab" if self.world[each].address == home)
+
+
+@pytest.fixture
+def operator(tmp_path, monkeypatch, capsys, caplog):
+    """The member that serves the commands hosts no type and has no journal."""
+    caplog.set_level(logging.CRITICAL)
+    vars(app).update(starts=[], seen=[], attempts=0, is_broken=True, cannot_start=False)
+    settings = Settings(downing="keep-majority")
+    with World(seed=1, nodes="a b gate", setup=setup, settings=settings) as world:
+        yield Operator(world.until_all_up(), "gate", tmp_path, monkeypatch, capsys)
+
+
+def test_list_has_each_kind_of_trouble_and_starts_nothing(operator):
+    for name, what in (("hook", "call"), ("slow", "hang"), ("bill", "once"), ("fine", "later")):
+        operator.do(name, what)
+    operator.do("office", "call")
+    operator.do("mail", "send", "inbox", then_s=45)
+    starts = app.starts.count("hook")
+    rows = {row["name"]: row for row in operator.items()}
+    assert {name: (row["kind"], row["status"]) for name, row in rows.items()} == {
+        "shop/hook": ("job", "failing"),
+        "shop/slow": ("job", "running"),
+        "shop/bill": ("reminder", "failing"),
+        "shop/mail": ("outbox", "failing"),
+        "office": ("job", "failing"),
+    }
+    hook = rows["shop/hook"]
+    assert (hook["member"], hook["error"]) == (None, "ValueError: private reason")
+    assert 2600 < hook["next_in_s"] < 3600
+    assert 44 < hook["for_s"] < 50
+    assert app.starts.count("hook") == starts
+    assert rows["shop/mail"]["pending"] == 3
+    for arguments, names in (
+        (("--kind", "outbox"), ["shop/mail"]),
+        (("--status", "running"), ["shop/slow"]),
+        (("--status", "running", "--long-s", "600"), []),
+        (("shop/hook",), ["shop/hook"]),
+        (("office",), ["office"]),
+    ):
+        assert [row["name"] for row in operator.items(*arguments)] == names
+    assert "these are 2 of 5 items" in operator.run("work", "list", "--limit", "2")
+    public = operator.run("work", "list", token=False) + json.dumps(operator.get("/work"))
+    public += json.dumps(operator.get("/dashboard/state"))
+    assert "ValueError" in public
+    assert "private" not in public
+    assert rows["shop/bill"]["item"] not in public
+
+
+def test_dashboard_names_a_job_that_hangs_and_where_it_awaits(operator):
+    for number in range(10):
+        operator.do(str(number), "later")
+    operator.do("needle", "hang", then_s=60)
+    (row,) = operator.get("/dashboard/state")[1]["work_list"]["items"]
+    assert (row["name"], row["status"]) == ("shop/needle", "running")
+    line = check_without_timeout.__code__.co_firstlineno + 1
+    assert row["awaits"][0].endswith(" in Shop.hang")
+    assert row["awaits"][1] == f"{__name__}:{line} in check_without_timeout"
+    assert row["awaits"][1] in operator.run("inspect", "shop/needle")
+
+
+def test_healthy_waiting_work_costs_no_request(operator, monkeypatch):
+    read, read_rows = [], troubles.read_rows
+    monkeypatch.setattr(troubles, "read_rows", lambda *a: read.append(a[1]) or read_rows(*a))
+    for number in range(30):
+        operator.do(str(number), "later")
+    operator.do("hook", "call", then_s=10)
+    assert len(operator.items("shop")) == 1
+    assert [head.name.entity_id for head in read] == [b"hook"]
+    app.is_broken = False
+    operator.act("retry", *operator.items())
+    operator.world.skip(s=200)
+    read.clear()
+    assert operator.items("shop") == read == []
+
+
+def test_list_says_when_it_is_incomplete(operator, monkeypatch):
+    for number in range(8):
+        operator.do(str(number), "call")
+    operator.world.run_for(s=10)
+    with monkeypatch.context() as patch:
+        patch.setattr(troubles, "STREAMS_MAX", 1)
+        assert "read only 1 actors" in operator.run("work", "list", code=1)
+    operator.world.journal_faults("b").unavailable = True
+    assert "the journal was not read" in operator.run("work", "list", code=1)
+    operator.world.crash("b", silent=True)
+    text = operator.run("work", "list", code=1)
+    assert f"incomplete: {operator.world['b'].address}" in text
+    assert text.count("failing") == 8  # another member has read its shards
+
+
+def test_retry_ends_a_stored_backoff_and_is_logged(operator, caplog):
+    operator.do(ODD, "call", ODD, then_s=10)
+    (row,) = operator.items()
+    assert (row["name"], row["key"]) == (f"shop/{ODD}", ODD)
+    assert operator.items(token=False)[0]["name"] == row["name"]
+    assert all(line.isprintable() for line in operator.run("work", "list").split("\n"))
+    operator.act("retry", row, token=False, code=1)
+    assert app.attempts == 1
+    app.is_broken = False
+    caplog.set_level(logging.WARNING)
+    operator.act("retry", row)
+    assert (app.attempts, app.seen, operator.items()) == (2, ["done"], [])
+    (record,) = (r for r in caplog.records if "an operator has changed" in r.getMessage())
+    assert (record.action, record.item, record.by) == ("retry", row["item"], "127.0.0.1")
+    assert "has no such item" in operator.act("retry", row, code=66)
+
+
+@pytest.mark.parametrize(("action", "seen"), [("cancel", ["cancelled"]), ("discard", [])])
+def test_job_of_a_stopped_entity_is_ended(operator, action, seen):
+    operator.do("hook", "call", then_s=10)
+    app.starts.clear()
+    operator.act(action, *operator.items())
+    assert (app.seen, len(app.starts), app.attempts) == (seen, len(seen), 1)
+    assert operator.inspect("shop/hook")["jobs"]["count"] == 0
+
+
+@pytest.mark.parametrize("name", ["slow", "office"])
+def test_hanging_job_is_restarted_once_and_then_cancelled(operator, name):
+    operator.do(name, "hang", then_s=31)
+    (row,) = operator.items()
+    operator.act("retry", row)
+    assert "an attempt began" in operator.act("retry", row, code=1)
+    assert (app.attempts, app.seen) == (2, ["interrupted"])
+    operator.act("cancel", row)
+    assert sorted(app.seen) == ["cancelled", "interrupted", "interrupted"]
+
+
+def test_parked_job_can_only_be_discarded(operator, monkeypatch):
+    def check(self):
+        raise MessageError("unknown class")
+
+    operator.do("slow", "hang", then_s=31)
+    monkeypatch.setattr(JobEntry, "check", check)
+    operator.act("retry", *operator.items())
+    operator.world.run_for(s=10)
+    (row,) = operator.items("--status", "parked")
+    assert "stays parked" in operator.act("retry", row, code=1)
+    assert "only be discarded" in operator.act("cancel", row, code=1)
+    operator.act("discard", row)
+    assert (operator.items(), app.seen) == ([], ["interrupted"])
+
+
+def test_work_of_an_entity_that_cannot_start_is_listed_and_discarded(operator):
+    operator.do("bill", "every", then_s=10)
+    app.cannot_start = True
+    operator.world.run_for(s=130)
+    (row,) = operator.items()
+    assert row["error"] == "RuntimeError: the actor cannot start: private reason"
+    assert operator.items(token=False)[0]["error"] == "RuntimeError"
+    operator.act("discard", row)
+    assert operator.inspect("shop/bill")["reminders"]["count"] == 0
+
+
+def test_postponed_reminder_is_listed_whether_or_not_its_entity_runs(operator):
+    operator.do("bill", "once", then_s=1.5)
+    host = operator.host_of("shop/bill")
+    working = operator.world.system(host).reporter.sources.persistence().working
+    operator.world.run_until(lambda: working)
+    (work,) = working
+    operator.world[host].call(lambda: work.lost(*work.failing.values(), 0, count=2))
+    operator.world.run_for(s=10)
+    (stopped,) = operator.items("--status", "postponed")
+    operator.do("bill", "nothing", then_s=1)
+    assert stopped["member"] is None
+    assert [row["item"] for row in operator.items()] == [stopped["item"]]
+    app.is_broken = False
+    operator.act("retry", stopped)
+    assert (app.seen, operator.items()) == (["private content"], [])
+
+
+def test_cancel_skips_one_run_of_a_repeating_reminder(operator):
+    operator.do("bill", "every", then_s=105)
+    (row,) = operator.items()
+    operator.act("cancel", row)
+    for action in ("cancel", "discard", "retry"):
+        assert "is not failing" in operator.act(action, row, code=1)
+    app.is_broken = False
+    operator.world.run_for(s=80)
+    assert app.seen == []
+    operator.world.run_for(s=20)
+    assert app.seen == ["private content"]
+
+
+def test_replaced_reminder_is_left_alone(operator):
+    operator.do("bill", "once", then_s=3)
+    (row,) = operator.items()
+    operator.do("bill", "other", then_s=5)
+    operator.act("discard", row, code=66)
+    assert len(operator.items()) == 1
+
+
+@pytest.mark.parametrize("action", ["cancel", "discard"])
+def test_outbox_goes_on_in_order_without_its_head(operator, action):
+    operator.do("mail", "send", "inbox", then_s=20)
+    (row,) = operator.items()
+    operator.act(action, row)
+    operator.act(action, row, code=66)
+    told = ["first: DomainError: an operator cancelled this message"] if action == "cancel" else []
+    assert [each for each in app.seen if each not in told] == ["second", "third"]
+    assert len(app.seen) == 2 + len(told)
+    assert operator.inspect("shop/mail")["outbox"]["count"] == 0
+
+
+def test_message_without_a_reply_is_cancelled_only_by_force(operator):
+    operator.do("inbox", "block", then_s=2)
+    operator.do("mail", "send", "inbox", then_s=35)
+    blocked, row = operator.items()
+    assert (blocked["status"], blocked["awaits"][0][-10:]) == ("running", "Shop.block")
+    assert "has not returned" in operator.act("discard", blocked, code=1)
+    assert "may handle it" in operator.act("cancel", row, code=1)
+    operator.act("cancel", row, "--force")
+    assert "may handle nevertheless" in app.seen[0]
+    assert operator.items("--kind", "outbox")[0]["pending"] == 2
+
+
+def test_command_works_while_a_handler_hangs(operator):
+    operator.do("slow", "hang")
+    operator.do("slow", "block", then_s=35)
+    operator.act("discard", *operator.items("--kind", "job"))
+    assert (operator.items("--kind", "job"), app.seen) == ([], ["interrupted"])
+
+
+@pytest.mark.parametrize("delay", ["delay_s", "reply_delay_s"])
+def test_command_can_be_repeated_after_a_failover(operator, delay):
+    world = operator.world
+    operator.do("slow", "hang", then_s=31)
+    (row,), host = operator.items(), operator.host_of("shop/slow")
+    setattr(world.journal_faults(host), delay, 5)
+
+    async def interrupted():
+        order = {"name": row["name"], "item": row["item"], "timeout_s": 10}
+        sending.append(asyncio.ensure_future(operator.post("/work/cancel", order)))
+
+    sending = []
+    world.run(interrupted(), node="gate")
+    world.run_for(s=1)
+    world.crash(host)
+    if delay == "delay_s":
+        app.seen.clear()  # the handler of JobEnded has run, but its commit is lost
+    world.run_for(s=20)
+    assert sending[0].result().status == 504
+    operator.act("cancel", row, code=0 if delay == "delay_s" else 66)
+    assert app.seen.count("cancelled") == 1
+
+
+def test_command_that_timed_out_is_not_applied_later(operator):
+    operator.do("hook", "call", then_s=10)
+    (row,), host = operator.items(), operator.host_of("shop/hook")
+    faults = operator.world.journal_faults(host)
+    faults.only, faults.lost_requests = "claim", 1000
+    assert "nothing was changed" in operator.act("discard", row, "--timeout-s", "2", code=1)
+    faults.lost_requests = 0
+    operator.world.run_for(s=10)
+    assert len(operator.items()) == 1
+
+
+def test_host_of_an_older_release_is_read_from_the_journal_and_gets_no_command(
+    operator, monkeypatch
+):
+    operator.do("hook", "call", then_s=10)
+    (row,), host = operator.items(), operator.host_of("shop/hook")
+    old = operator.world.system(host).reporter
+    latest = operator.world[host].call(old.report)
+    values = {name: getattr(latest, name) for name in report.Report.__annotations__}
+    monkeypatch.setattr(old, "report", lambda: report.Report(**values | {"revision": 2}))
+    operator.routes._views = None
+    assert [each["item"] for each in operator.items(code=1)] == [row["item"]]
+    assert "older release; upgrade" in operator.act("discard", row, code=1)
+    assert len(operator.items(code=1)) == 1
+
+
+def test_mistakes_are_explained_and_start_nothing(operator):
+    item = "0" * 12
+    app.starts.clear()
+    for arguments, code, words in (
+        (("list", "shopp"), 66, "did you mean 'shop'"),
+        (("list", "--status", "bad"), 2, "one of failing"),
+        (("list", "--limit", "1001"), 2, "from 1 to 1000"),
+        (("list", "/user/x"), 2, "expected TYPE or TYPE/ID"),
+        (("retry", "shop/x"), 2, "pass NAME ITEM"),
+        (("retry", "shop/x", "key"), 2, "invalid item"),
+        (("discard", "shop/x", item, "--force"), 2, "is for cancel"),
+        (("discard", "shop/x", item), 66, "has no such item"),
+        (("discard", "shop/\udc80", item), 2, "invalid name"),
+        (("discard", "shopp/x", item), 66, "did you mean 'shop'"),
+        (("discard", "shop", item), 66, "is a sharded type"),
+        (("discard", "/user/x", item), 66, "no actor runs"),
+    ):
+        assert words in operator.run("work", *arguments, code=code)
+    assert [name for name in app.starts if name] == []
+    assert forbidden_in(Inquiry(1, "command", "{}")) == "tenure.inquiry"
