@@ -265,6 +265,7 @@ function drawWork({ work, failing_work: reported, work_list: list }) {
   ];
   const totals = [total("job", "job"), total("outbox", "message", ` in outboxes${waited || ""}`)];
   if (work.reminder?.failing > 0) totals.push(badge(`${plural(work.reminder.failing, "reminder")} failing`, "bad"));
+  totals.push(muted("of running actors"));
   // It stays once it has appeared, so that short jobs do not make the page jump.
   if (list?.count > 0 || Object.values(work).some((each) => each.pending > 0)) byId("work-panel").hidden = false;
   // A member of an older release is missing from the list, but its report has its failing work.
