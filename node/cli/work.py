@@ -36,15 +36,15 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
     add("--status", help="for list: failing, parked, postponed, running or overdue (all)")
     add("--long-s", metavar="S", help="for list: running or overdue for this many seconds (30)")
     add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
-    text = "for cancel: even if the recipient of an outbox message may still handle it"
+    text = "cancel an outbox message that may still be handled, or discard a whole job queue"
     add("--force", action="store_true", help=text)
 
 
 def run_work(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     """Run an action, and return its exit code."""
     action = arguments.action
-    if arguments.force and action != "cancel":
-        return fail(f"{action} takes no --force, which is for cancel", USAGE)
+    if arguments.force and action not in ("cancel", "discard"):
+        return fail(f"{action} takes no --force, which is for cancel and discard", USAGE)
     if action == "list":
         if arguments.item is not None:
             return fail("list takes no ITEM: pass only TYPE or TYPE/ID", USAGE)

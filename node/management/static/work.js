@@ -1,6 +1,6 @@
 // The stored work that needs attention, as `GET /work` lists it.
 
-import { actor, age, badge, code, element, member, muted, notice, plural, table } from "./elements";
+import { actor, age, badge, code, count, element, member, muted, notice, plural, table } from "./elements";
 
 const TONES = { failing: "bad", parked: "bad", postponed: "bad" };
 const OUTCOMES = { job: "JobEnded", outbox: "Undeliverable" };
@@ -9,7 +9,8 @@ export const awaits = (row) => (row.awaits ?? []).map((place) => element("div", 
 
 function what(row) {
   const subject = row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
-  return [row.is_outcome && `${OUTCOMES[row.kind]} of `, subject, muted(` ${row.message}`)];
+  const behind = row.kind === "job" && row.pending > 1 ? `, with ${count(row.pending - 1)} more behind it` : "";
+  return [row.is_outcome && `${OUTCOMES[row.kind]} of `, subject, muted(` ${row.message}${behind}`)];
 }
 
 function why(row) {

@@ -20,6 +20,7 @@ from node.monitoring.inspection.work import LISTS, awaited_at
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work import wait_markers
 from node.persistence.work.commands import item_id
+from node.persistence.work.job_queues import QueueEntry
 from node.persistence.work.jobs import EndedEntry, JobEntry
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
@@ -130,9 +131,10 @@ class Search:
         self._seen.add(stream)
         outbox, items = queues_of(work), leading_items(work)
         queued = {path: len(q.entries) for path, q in outbox.by_path.items()} if outbox else {}
+        behind = _waiting_jobs(items)
         for item in items:
             if item.is_known or item.status.error:
-                self._judge(stream, item, queued, work)
+                self._judge(stream, item, _pending(item, queued, behind), work)
         if (judged := self._judged + len(items)) >= SLICE:
             await asyncio.sleep(0)
         self._judged = judged % SLICE
@@ -215,17 +217,16 @@ class Search:
         if not rows.is_complete:
             self._gaps[f"it read only the first rows of {stream}"] = None
         work = loaded_work(self._persistence, stream) if stream in self._seen else None
+        behind = _waiting_jobs(rows.items)
         for item in rows.items:
             loaded = work and work.get(item.key, None)
             is_unread = loaded and not loaded.is_known and not loaded.status.error
             if is_unread or end == END:
-                self._judge(stream, item, rows.queued, None)
+                self._judge(stream, item, _pending(item, rows.queued, behind), None)
 
     # Items
 
-    def _judge(
-        self, stream: Name, item: WorkItem, queued: Mapping[str, int], work: PendingWork | None
-    ) -> None:
+    def _judge(self, stream: Name, item: WorkItem, pending: int, work: PendingWork | None) -> None:
         """Add an item if it is in trouble and wanted. Without `work` it is from the journal."""
         query, status, now = self._query, item.status, self._runtime.loop.time()
         if not status.error and item.due > now:
@@ -264,7 +265,7 @@ class Search:
                 "next_in_s": round(item.next_at - now, 3) if item.next_at > now else None,
                 "failures": status.failures + status.lost,
                 "error": short(error) if self._is_private else error_class(error),
-                "pending": queued.get(item.path, 1) if isinstance(item, OutboxEntry) else 1,
+                "pending": pending,
                 "awaits": awaited_at(awaits),
                 "is_running": work is not None,
             }
@@ -288,6 +289,19 @@ class Search:
         if failure is None or failure.event.during not in ("start", "recovery"):
             return ""
         return f"{failure.event.type_name}: the actor cannot start: {failure.event.text}"
+
+
+def _waiting_jobs(items: list[WorkItem]) -> dict[bytes, int]:
+    return {each.name: each.count for each in items if isinstance(each, QueueEntry)}
+
+
+def _pending(item: WorkItem, queued: Mapping[str, int], behind: Mapping[bytes, int]) -> int:
+    """Return the length of the queue that an item is or leads."""
+    if isinstance(item, JobEntry | EndedEntry):
+        return 1 + behind.get(item.name, 0)
+    if isinstance(item, OutboxEntry):
+        return queued.get(item.path, 1)
+    return item.count if isinstance(item, QueueEntry) else 1
 
 
 def _path_of(stream: Name) -> str:

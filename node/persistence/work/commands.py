@@ -15,7 +15,8 @@ from hashlib import blake2b
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import payloads
-from node.persistence.work.jobs import JobEntry
+from node.persistence.work.job_queues import QueueEntry
+from node.persistence.work.jobs import EndedEntry, JobEntry, queue_key
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem
@@ -62,7 +63,7 @@ class Command:
             return
         status = item.status if item.is_known or item.status.error else self.stored
         try:
-            if work.get(self.key, handler) is not item:
+            if _is_being_changed(item, handler):
                 raise _RefusalError("a handler that has not returned is changing it")
             if isinstance(item, ReminderEntry) and not status.error and item.due > work.now():
                 raise _RefusalError("this reminder is not failing, and waits for its next run")
@@ -88,6 +89,13 @@ async def apply_at_start(commands: list[Command], work: PendingWork) -> bool:
     await settled
     is_needless = all(each.passivates and each.action != "retry" for each in commands)
     return is_needless and not work.cell.mailbox and not work.has_due(0.0)
+
+
+def _is_being_changed(item: WorkItem, handler: Transaction | None) -> bool:
+    """A handler that has added to a job's queue relies on that job to unblock the queue."""
+    changes = (handler and handler.work_changes) or {}
+    is_head = isinstance(item, JobEntry | EndedEntry) and queue_key(item.name) in changes
+    return is_head or item.key in changes
 
 
 def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
@@ -124,7 +132,7 @@ def _cancel(item: WorkItem, status: Status, is_forced: bool) -> str:
         item.work.write({item.key: following})
         return "it is removed" if following is None else "this run is skipped, and the next is set"
     if not isinstance(item, OutboxEntry):
-        raise _RefusalError("it only tells the actor of an outcome, so it can only be discarded")
+        raise _RefusalError("the application cannot react to its end, so it can only be discarded")
     text = "an operator cancelled this message"
     if status.phase is not Phase.BACKING_OFF or not status.error.startswith(_NOT_HANDLED):
         text += ", which its recipient may handle nevertheless"
@@ -137,7 +145,9 @@ def _cancel(item: WorkItem, status: Status, is_forced: bool) -> str:
     return "its sender gets Undeliverable"
 
 
-def _discard(item: WorkItem, _status: Status, _is_forced: bool) -> str:
+def _discard(item: WorkItem, _status: Status, is_forced: bool) -> str:
+    if isinstance(item, QueueEntry) and not is_forced:
+        raise _RefusalError("it is a whole job queue; force the command to remove all its jobs")
     if isinstance(item, OutboxEntry):
         _drop(item, None)
         return "it is not sent again, but a copy that is on its way may still be handled"

@@ -63,6 +63,9 @@ class Shop(DurableActor[None]):
         match do.what:
             case "call":
                 self.jobs.start(do.key, Call())
+            case "queue":
+                for text in ("first", "second", "third"):
+                    self.jobs.enqueue(do.key, Call(text))
             case "hang":
                 self.jobs.start(do.key, Hang())
             case "once":
@@ -82,7 +85,7 @@ class Shop(DurableActor[None]):
     @job(Call, attempts=None, backoff_s=3600)
     async def call(self, call, run):
         app.attempts += 1
-        if app.is_broken:
+        if app.is_broken and call.text not in ("second", "third"):
             raise ValueError("private reason")
 
     @job(Hang)
@@ -274,6 +277,15 @@ def test_job_of_a_stopped_entity_is_ended(operator, action, seen):
     assert operator.inspect("shop/hook")["jobs"]["count"] == 0
 
 
+@pytest.mark.parametrize(("action", "seen"), [("cancel", ["cancelled"]), ("discard", [])])
+def test_job_queue_goes_on_without_its_head(operator, action, seen):
+    operator.do("hook", "queue", then_s=10)
+    (row,) = operator.items()
+    assert (row["pending"], row["member"]) == (3, None)
+    operator.act(action, row)
+    assert (app.seen, operator.items()) == ([*seen, "done", "done"], [])
+
+
 @pytest.mark.parametrize("name", ["slow", "office"])
 def test_hanging_job_is_restarted_once_and_then_cancelled(operator, name):
     operator.do(name, "hang", then_s=31)
@@ -439,7 +451,7 @@ def test_mistakes_are_explained_and_start_nothing(operator):
         (("list", "/user/x"), 2, "expected TYPE or TYPE/ID"),
         (("retry", "shop/x"), 2, "pass NAME ITEM"),
         (("retry", "shop/x", "key"), 2, "invalid item"),
-        (("discard", "shop/x", item, "--force"), 2, "is for cancel"),
+        (("retry", "shop/x", item, "--force"), 2, "is for cancel"),
         (("discard", "shop/x", item), 66, "has no such item"),
         (("discard", "shop/\udc80", item), 2, "invalid name"),
         (("discard", "shopp/x", item), 66, "did you mean 'shop'"),
