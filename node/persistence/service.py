@@ -41,6 +41,7 @@ from node.persistence.work.poller import DuePoller, PolledType
 from node.persistence.work.rows import summarize
 from node.persistence.work.slots import Slots
 from node.persistence.work.threads import JobThreads
+from node.persistence.work.turns import Turns
 from node.persistence.work.wait_markers import WaitMarkers
 from node.settings.model import Settings, is_unicode
 
@@ -105,6 +106,7 @@ class Persistence:
         self.numbers: Iterator[int] = itertools.count()  # of outbox messages
         self.slots: dict[object, Slots] = {}  # by `@job` method with a `running_max`
         self.threads = JobThreads(runtime)
+        self.turns = Turns(runtime)
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
         self.recoveries = asyncio.Semaphore(RECOVERIES_MAX)
         self.excluded = ""  # why this member hosts no persistent type until it restarts

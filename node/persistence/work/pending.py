@@ -26,6 +26,7 @@ from node.persistence.work.inbox import Inbox
 from node.persistence.work.life_cycle import NEW, Phase, Rules, Status
 from node.persistence.work.slots import Slots
 from node.persistence.work.threads import JobThreads
+from node.persistence.work.turns import Turns
 
 KEY_MAX = 256
 DELETE_AFTER_S = 0.25  # unless a commit that changes other rows comes sooner
@@ -42,6 +43,7 @@ class WorkHost(Member, Protocol):
     numbers: Iterator[int]
     slots: dict[object, Slots]
     threads: JobThreads
+    turns: Turns
     working: dict[PendingWork, None]
 
     def rewind(self, type_name: str) -> None: ...
@@ -365,7 +367,16 @@ class PendingWork:
         if delay_s > _TIMER_MAX_S:
             entry.timer = loop.call_later(_TIMER_MAX_S, self.arm, entry)
         else:
-            entry.timer = loop.call_later(delay_s, self._become_due, entry)
+            entry.timer = loop.call_later(delay_s, self._wait_for_turn, entry)
+
+    def _wait_for_turn(self, entry: WorkItem) -> None:
+        timer = entry.timer
+
+        def begin() -> None:
+            if timer is not None and entry.timer is timer and not timer.cancelled():
+                self._become_due(entry)
+
+        self.persistence.turns.take(begin, lambda: entry.is_known and self.writer.is_settled)
 
     def _become_due(self, entry: WorkItem) -> None:
         if not entry.is_known:

@@ -7,7 +7,7 @@ import pytest
 
 from node import Ask, DurableActor, JobEnded, Settings, job, message, on
 from node.entities import waking
-from node.persistence.work import backlog, poller
+from node.persistence.work import backlog, poller, turns
 from node.testkit import World
 
 LIMIT, DUE_S = 40, 3600.0
@@ -25,6 +25,11 @@ class Renew:
 
 @message("backlog.export")
 class Export:
+    pass
+
+
+@message("backlog.cancel")
+class Cancel(Ask[None]):
     pass
 
 
@@ -57,6 +62,10 @@ class Subscription(DurableActor[int]):
             self.jobs.start("export", Export())
         else:
             self.outbox.send(self.world.entity("ledger", self.name, self.world.here()), Renew())
+
+    @on(Cancel)
+    def cancel(self, _):
+        self.reminders.cancel("renew")
 
     @on(Renew)
     def renew(self, _):
@@ -114,6 +123,7 @@ class Herd(World):
                 args=(self,),
                 shard_count=4,
                 entities_max=self.limit,
+                idle_s=2 * DUE_S,
             )
 
     def entity(self, type_name, name, node="a"):
@@ -162,6 +172,19 @@ def test_a_query_waits_for_one_window_at_most(type_name, limit, monkeypatch):
         assert herd.run(herd.query(type_name)) <= 16
         assert herd.is_done()
         assert herd.peak <= (limit or 1000)
+
+
+def test_the_timers_of_running_entities_take_turns_and_can_be_cancelled_meanwhile(monkeypatch):
+    monkeypatch.setattr(turns, "WINDOW", 8)
+    with Herd("reminder", 0, limit=None) as herd:
+        herd.until_all_up().names = [str(number) for number in range(100)]
+        herd.run(herd.arrange("reminder", [*herd.names, "last"]))
+        herd.skip(s=DUE_S - 1)
+        herd.run_until(lambda: herd.done)
+        cancelling = herd["a"].loop.create_task(herd.entity("subscription", "last").ask(Cancel()))
+        assert herd.run(herd.query("cart")) <= 4 * 8  # a window for each request to the journal
+        herd.run_for(s=1)
+        assert (cancelling.result(), herd.done) == (None, Counter(herd.names))
 
 
 def test_the_survivor_of_a_failover_finishes_the_backlog_within_the_limit():
