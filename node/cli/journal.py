@@ -177,7 +177,13 @@ async def _copy(arguments: argparse.Namespace) -> None:
 
     if arguments.journal or arguments.cluster_name or arguments.config:
         raise ValueError("copy takes only FROM and TO, and copies all clusters: omit the flags")
-    _print(**await copy(arguments.source, arguments.target))
+    result = await copy(arguments.source, arguments.target)
+    _print(**result)
+    if result["damaged_rows"]:
+        raise JournalDamagedError(
+            "the copy is usable, but has the source's damaged rows: erase their streams in it, "
+            "or copy a backup to another target"
+        )
 
 
 async def _info(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:

@@ -119,6 +119,14 @@ async def test_damage_is_reported_and_stays_damage(source, target, execute, caps
     assert isinstance(page, JournalDamagedError)
 
 
+def test_copy_of_damaged_rows_does_not_exit_as_a_success(source, target, execute, capsys):
+    asyncio.run(fill(source))
+    execute("UPDATE tenure_journal_values SET checksum = checksum + 1")
+    for _ in range(2):  # a repeat finds the copy complete
+        code, _, error = run_copy(capsys, source, target)
+        assert (code, "members refuse" in error) == (65, False), error
+
+
 async def test_copy_keeps_the_catalog_but_belongs_to_no_lease_store(source, target):
     async with opened(source) as journal:
         catalog = Catalog(journal, "shop", random.Random(1))
