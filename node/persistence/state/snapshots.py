@@ -29,8 +29,9 @@ class Snapshots:
     def take(self, state: object, seq: int) -> Snapshot:
         """Serialize a state. Raises `MessageError` if it would not be restored as it is."""
         data = records.encode_state(self._schema, state)
-        check_restorable(state)
         snapshot = Snapshot(seq, self.shape, data)
+        # No subclasses: after a rollback, release 0.3 would restore a hook's as a plain collection.
+        check_restorable(state, restore=lambda: self.restore(snapshot))
         restored = self.restore(snapshot)
         if not is_equal(restored, state) and records.encode_state(self._schema, restored) != data:
             raise MessageError(

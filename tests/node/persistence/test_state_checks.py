@@ -2,6 +2,7 @@
 
 import asyncio
 import collections
+import functools
 import re
 from dataclasses import dataclass, field
 
@@ -9,6 +10,9 @@ import pydantic
 import pytest
 
 from node import ActorFailedError, Ask, DomainError, message, on
+from node.errors import MessageError
+from node.persistence.state.snapshots import Snapshots
+from node.serialization.schema import value_schema
 from tests.node.persistence.accounts import Run, RunAsync, account, ask, restart, start
 from tests.node.persistence.test_durable import Holder, Peek
 from tests.node.persistence.test_queries import Slow
@@ -90,7 +94,11 @@ def visited(world, ref):
         ("s.orders['a'].signature = bytearray()", "got bytearray", "state.orders['a'].signature"),
         ("del s.orders['a'].stops", "stops", "state.orders['a'].stops"),
         ("s.orders = collections.defaultdict(Order, s.orders)", "defaultdict", "state.orders"),
-        ("s.recent[0] = s.home", "in two places", "state.home and state.recent[0]"),
+        (
+            "s.orders['a'].stops[0] = s.home",
+            "in two places",
+            "state.home and state.orders['a'].stops[0]",
+        ),
         ("s.recent[0].citty = ''", "Address.citty", "state.recent[0]"),
         ("s.recent = collections.deque(s.recent, 5)", "maxlen", "state.recent"),
         ("s.costs = {Depot(): 1}", "key: expected Address, got Depot", "state.costs"),
@@ -124,6 +132,110 @@ def test_a_valid_equivalent_is_not_a_change(world):
     ask(world, ref, run("s.home.city = type('Name', (str,), {})()"))
     assert ask(world, ref, Run(lambda actor: actor.sequence_number)) == 0
     assert not world.failures
+
+
+# What a recovery restores although it is not stored
+
+
+@dataclass
+class Line:
+    text: str = ""
+
+    def __post_init__(self):
+        self.length = len(self.text)
+
+    @functools.cached_property
+    def words(self):
+        return self.text.split()
+
+
+class Draft(pydantic.BaseModel):
+    _edits: int = 0
+
+
+@dataclass
+class Tally:
+    counts: dict[str, Address] = field(default_factory=dict)
+
+    def __post_init__(self):
+        self.counts = collections.defaultdict(Address, self.counts)
+
+
+@dataclass
+class Chat:
+    lines: collections.deque[Line | None] = field(default_factory=collections.deque)
+    drafts: collections.deque[Draft] = field(default_factory=collections.deque)
+    votes: collections.deque[collections.Counter[str]] = field(default_factory=collections.deque)
+    places: collections.deque[Address] = field(default_factory=collections.deque)
+    last: Address | None = None
+    tally: Tally | None = None
+
+
+class Room(Holder[Chat]):
+    pass
+
+
+@pytest.mark.parametrize(
+    ("code", "condition"),
+    [
+        ("s.lines += [Line('a'), Line('bc')]", "s.lines[1].length == 2"),
+        ("s.lines.append(Line('a b')); s.lines[0].words", "s.lines[0].words == ['a', 'b']"),
+        ("s.drafts.append(Draft())", "s.drafts[0]._edits == 0"),
+        ("s.votes.append(collections.Counter('aa'))", "s.votes[0].total() == 2"),
+        ("s.last = Address('Oslo'); s.places.append(s.last)", "s.places[0].city == 'Oslo'"),
+        ("s.tally = Tally()", "s.tally.counts['new'] == Address()"),
+    ],
+)
+def test_a_state_that_comes_back_the_same_is_stored(world, code, condition):
+    ref = account(world, cls=Room)
+    ask(world, ref, run(code))
+    ref = restart(world, ref, cls=Room)
+    ask(world, ref, run(f"assert {condition}; s.lines.append(None)"))
+    assert not world.failures
+
+
+@pytest.mark.parametrize(
+    ("code", "text"),
+    [
+        ("s.lines[0].length = 2", "Line.length"),
+        ("s.lines[0].text = 'long'", "Line.length"),
+        ("s.lines[0].lenght = 1", "Line.lenght"),
+        ("s.drafts[0]._edits += 1", "Draft._edits"),
+        ("s.tally.counts['a'].citty = ''", "Address.citty"),
+        ("s.tally.counts = collections.OrderedDict(s.tally.counts)", "OrderedDict"),
+        ("s.tally.counts.default_factory = None", "defaultdict"),
+        ("s.votes.append(collections.Counter()); s.votes[0].note = 1", "Counter"),
+    ],
+)
+def test_a_change_of_what_a_recovery_derives_fails_its_own_message(world, code, text):
+    ref = account(world, cls=Room)
+    ask(world, ref, run("s.lines += [Line('a'), Line('bc')]; s.drafts.append(Draft())"))
+    ask(world, ref, run("s.tally = Tally({'a': Address()})"))
+    with pytest.raises(ActorFailedError, match=text):
+        ask(world, ref, run(code))
+    ask(world, ref, run("assert s.lines[0].length == 1; s.lines.append(None)"))
+
+
+def test_an_object_that_a_deque_shares_is_logged_once(world, caplog):
+    @dataclass
+    class Stop:
+        pass
+
+    class Route(Holder[collections.deque[Stop]]):
+        pass
+
+    ref = account(world, cls=Route)
+    for _ in range(2):
+        ask(world, ref, Run(lambda actor: actor.state.extend([Stop()] * 2)))
+    assert caplog.text.count("a deque in a state shares a mutable object") == 1
+
+
+def test_a_snapshot_takes_what_release_0_3_restores_too():
+    snapshots = Snapshots(value_schema(Chat, "state"), 0)
+    state = Chat(lines=collections.deque([Line("a")]))
+    assert snapshots.restore(snapshots.take(state, 1)).lines[0].length == 1
+    with pytest.raises(MessageError, match="defaultdict"):
+        snapshots.take(Chat(tally=Tally()), 1)
 
 
 # Queries of a large state
