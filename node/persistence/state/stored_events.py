@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections.abc import AsyncIterator, Collection, Iterator
 
 from node.errors import MessageError
@@ -17,6 +18,11 @@ from node.serialization.shape_coverage import hides_classes, reads_all
 from node.serialization.shapes import Shape, strict_shape
 
 SNAPSHOTS_PER_PAGE = 32
+PAGES_BEFORE_TAILS = 500
+"""A history is read from its start, but what a rollback cannot read is at its end, which a bounded
+search may not reach. So after this many pages, the last events of each stream come first."""
+TAILS_PER_PAGE = 128
+TAIL_EVENTS = 8
 
 
 class StoredEvents:
@@ -57,8 +63,13 @@ class StoredEvents:
         ):
             after = heads[-1].name
             yield await self._snapshots(heads)
+        if wanted and all(wanted):
+            return
         position = 0
-        while not (wanted and all(wanted)):
+        for count in itertools.count():
+            if count == PAGES_BEFORE_TAILS and self._actor not in DURABLE_CLASSES:
+                async for page in self._tails(cluster, type_name):
+                    yield page
             try:
                 entries, position = await self._journal.read_remaining(cluster, type_name, position)
             except JournalDamagedError as error:
@@ -70,6 +81,25 @@ class StoredEvents:
             if not entries:
                 return
             yield [(entity_id, seq, (kind, data)) for _, entity_id, seq, kind, data in entries]
+
+    async def _tails(
+        self, cluster: str, type_name: str
+    ) -> AsyncIterator[list[tuple[bytes, int, Event]]]:
+        after = None
+        while heads := await self._journal.streams(
+            cluster, type_name, after=after, limit=TAILS_PER_PAGE
+        ):
+            after = heads[-1].name
+            spans = [
+                Span(head, max(head.erased, head.seq - TAIL_EVENTS), reminders=False)
+                for head in heads
+            ]
+            yield [
+                (span.head.name.entity_id, seq, event)
+                for span, page in zip(spans, await self._journal.load(spans), strict=True)
+                if isinstance(page, Loaded)
+                for seq, event in enumerate(page.events, span.after + 1)
+            ]
 
     async def _snapshots(self, heads: list[Head]) -> list[tuple[bytes, int, Event]]:
         spans = [Span(head, 0, retention.RETAINED, False, 1) for head in heads]

@@ -10,7 +10,9 @@ import pydantic
 import pytest
 
 from node import Ask, DurableActor, Feed, PersistentActor, message, on
+from node.journal.store import PAGE_EVENTS
 from node.persistence import event_samples
+from node.persistence.state import stored_events
 from node.serialization.schema import value_schema
 from node.serialization.shape_coverage import reads_all
 from node.serialization.shapes import describe, strict_shape
@@ -176,6 +178,27 @@ def test_only_a_doubtful_deploy_searches_and_it_warns_at_the_limit(monkeypatch, 
         assert "too much stored data" not in caplog.text
         assert world.deploy(in_state(plan())) == ""
         assert "too much stored data" in caplog.text
+
+
+def test_a_rollback_finds_a_new_event_behind_more_history_than_is_searched(monkeypatch):
+    monkeypatch.setattr(event_samples, "DOUBT_PAGES_MAX", 2)
+    monkeypatch.setattr(stored_events, "PAGES_BEFORE_TAILS", 1)
+    filler = message("readable.filler")(make_dataclass("Filler", []))
+
+    def with_history(cls):
+        class Account(in_events(cls)):
+            def apply(self, event):
+                pass
+
+            def pre_start(self):
+                if self.context.entity_id == "0" and not self.sequence_number:
+                    self.persist(*[filler()] * 2 * PAGE_EVENTS)
+
+        return Account
+
+    with Site(with_history(plan("GOLD"))) as world:
+        world.buy(Buy(), Buy("GOLD"))
+        assert "event 1 of tenure/account/1" in world.deploy(with_history(plan()))
 
 
 @pytest.mark.parametrize(
