@@ -29,7 +29,8 @@ class SetupError(TenureError):
 class Lifespan:
     """One run of a setup. Pass `start` to `before_join`, and `stop` to `before_close`.
 
-    `error` is what the part after the yield has raised, which is logged too.
+    `error` is what the part after the yield has raised, which is logged too. If that part runs
+    before `stop`, the actors have lost what it holds, so the member leaves.
     """
 
     def __init__(self, setup: Setup | None, system: ActorSystem) -> None:
@@ -37,6 +38,7 @@ class Lifespan:
         self._setup = setup
         self._system = system
         self._task: asyncio.Task[None] | None = None
+        self._leaving: asyncio.Task[None] | None = None
         self._stopping = asyncio.Event()
 
     @property
@@ -67,6 +69,15 @@ class Lifespan:
         if error is not None:
             raise error
         self._task = task
+        task.add_done_callback(self._ended)
+
+    def _ended(self, task: asyncio.Task[None]) -> None:
+        # A cancellation from outside the setup means that the whole loop is being shut down.
+        if self._stopping.is_set() or (self.error is None and task.cancelling()):
+            return
+        if self.error is None:
+            self._failed(SetupError(_ENDED_EARLY))
+        self._leaving = asyncio.create_task(self._system.leave(), name="leave after the setup")
 
     async def stop(self) -> None:
         """Run the part after the yield, for at most the stop timeout."""
@@ -133,6 +144,10 @@ class Lifespan:
 
 
 _NO_YIELD = "setup ended without reaching its yield: yield exactly once, or remove the yield"
+_ENDED_EARLY = (
+    "setup ended while its member was running, because a task group or a timeout around its "
+    "yield was cancelled: handle the error inside the task that raises it"
+)
 _SECOND_YIELD = (
     "setup yielded a second time, so the rest of it did not run: yield exactly once, between the "
     "code for the start and the code for the shutdown"

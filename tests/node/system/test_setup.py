@@ -145,19 +145,50 @@ def test_mistake_after_the_yield_fails_the_test(setup, text):
         world.until_all_up()
 
 
-def test_failure_of_a_task_group_around_the_yield_is_logged_at_once(caplog):
-    async def refresh():
-        await asyncio.sleep(1)
-        raise OSError("cannot refresh")
+async def refresh():
+    await asyncio.sleep(0.5)
+    raise OSError("cannot refresh")
 
-    async def setup(system):
+
+async def group_fails(system):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(refresh())
+        yield
+
+
+async def group_fails_quietly(system):
+    try:
         async with asyncio.TaskGroup() as group:
             group.create_task(refresh())
             yield
+    except* OSError:
+        pass
 
-    with contextlib.closing(World(seed=1, setup=setup)) as world:
-        world.run_for(s=2)
-        assert "cannot refresh" in caplog.text
+
+async def times_out(system):
+    async with asyncio.timeout(0.5):
+        yield
+
+
+@pytest.mark.parametrize(
+    ("setup", "text"),
+    [
+        (group_fails, "cannot refresh"),
+        (group_fails_quietly, "ended while its member"),
+        (times_out, "TimeoutError"),
+    ],
+)
+def test_member_leaves_if_its_setup_ends_early(setup, text):
+    world = World(seed=1, nodes="a", setup=setup)
+    with contextlib.closing(world), pytest.raises(WorldError, match=text):
+        world.run_for(s=20)
+
+
+async def test_embedded_member_ends_with_its_setup():
+    ended = asyncio.Event()
+    with pytest.raises(ExceptionGroup):
+        async with embed(LOCAL, setup=group_fails, on_end=lambda _: ended.set()):
+            await asyncio.wait_for(ended.wait(), 20)
 
 
 def test_other_context_manager_is_reported_and_not_entered(caplog):
