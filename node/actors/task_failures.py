@@ -9,6 +9,8 @@ import asyncio
 from typing import Any
 
 from node.actors.cell import Cell
+from node.actors.driving import cancelled_by_others
+from node.actors.parts import State
 
 PASSES = 5  # of the event loop, in which `await`, `wait` or `wait_for` hands an exception over
 
@@ -19,6 +21,11 @@ def watch_task(task: asyncio.Task[Any], cell: Cell, during: str, *, is_supervise
 
     def ended(_task: object, passes: int = PASSES) -> None:
         if task.cancelled():
+            # Without a request to cancel it, it has died of the cancellation of what it awaited.
+            is_running = cell.actor is instance and cell.state in (State.STARTING, State.RUNNING)
+            if is_running and not task.cancelling():
+                lifecycle = cell.lifecycle
+                lifecycle.task_failed(cancelled_by_others(), during, is_supervised=is_supervised)
             return
         # asyncio has no public way to ask whether there is an exception that no one has retrieved.
         if not (is_supervised or getattr(task, "_log_traceback", True)):

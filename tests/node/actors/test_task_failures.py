@@ -116,6 +116,28 @@ def test_restart_does_not_wait_for_ever_and_happens_once(actor, start_s):
         assert world.run(ref.ask(Call("count"), 30)) == 2
 
 
+@pytest.mark.parametrize("supervised", [False, True])
+def test_task_that_dies_of_the_cancellation_of_another_is_reported(supervised):
+    class Waiter(Actor):
+        @on(Call)
+        async def call(self, _call):
+            other = self.context.create_task(asyncio.sleep(9), supervised=supervised)
+            self.task = self.context.create_task(self.work(other), supervised=supervised)
+            await asyncio.sleep(1)
+            other.cancel()
+            return 0
+
+        async def work(self, other):
+            await other
+
+    with World(seed=1) as world:
+        world.run(world.spawn(Waiter).ask(Call("")))
+        world.run_for(s=1)
+        ((during, *rest),) = failures(world)
+        assert during.endswith("Waiter.work")
+        assert rest == ["RuntimeError", "restart" if supervised else "resume"]
+
+
 def test_cancellation_is_no_failure_but_an_error_in_the_cleanup_is():
     class Untidy(Actor):
         def pre_start(self):
