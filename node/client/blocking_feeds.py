@@ -80,15 +80,20 @@ class BlockingSubscription(Generic[T]):
             self._worker.call_soon(self._watch_later)
         return self
 
-    def _watch_later(self) -> None:
+    def _watch_later(self, unread_s: float = 0.0) -> None:
+        """Wait as long again as it has been unread, since it may be held only for its name."""
         self._was_read = False
-        asyncio.get_running_loop().call_later(abandoned.UNREAD_S, self._watch)
+        delay_s = max(abandoned.UNREAD_S, unread_s)
+        asyncio.get_running_loop().call_later(delay_s, self._watch, unread_s + delay_s)
 
-    def _watch(self) -> None:
-        if not self._is_closed:
-            if not (self._is_reading or self._was_read):
-                abandoned.COLLECTOR.collect()
+    def _watch(self, unread_s: float) -> None:
+        if self._is_closed:
+            return
+        if self._is_reading or self._was_read:
             self._watch_later()
+        else:
+            abandoned.COLLECTOR.collect()
+            self._watch_later(unread_s)
 
     async def _open(self, client: Client) -> None:
         self._reader = self._ref(client).subscribe(

@@ -14,7 +14,7 @@ from tests.docs.pages import block, load, markers, output_of, type_check
 from tests.node.feeds.rooms import Line, Room, Say, chat
 
 PAGE = "docs/feeds.md"
-EXAMPLES = ["chat", "actor", "blocking", "topic"]
+EXAMPLES = ["chat", "actor", "blocking", "closing", "topic"]
 FORKING = """
 import os, sys
 from node import BlockingClient
@@ -81,6 +81,42 @@ async def test_a_blocking_client_reads_feeds_and_topics(tmp_path) -> None:
         system.cluster.sharding.start(type_name="room", actor=Room, args=([],))
         await system.cluster.up()
         await asyncio.to_thread(read, system.cluster.self_id.address)
+
+
+@pytest.mark.dev_extra
+@pytest.mark.parametrize("spec_version", ["2.3", "2.4"])
+@pytest.mark.parametrize("is_async", [False, True])
+async def test_the_response_closes_its_generator_with_the_page(is_async, spec_version) -> None:
+    from starlette.requests import ClientDisconnect
+
+    closed, gone = [], asyncio.Event()
+
+    def blocking():
+        try:
+            yield from "ab"
+        finally:
+            closed.append(True)
+
+    async def asynchronous():
+        with contextlib.closing(blocking()) as events:
+            for event in events:
+                yield event
+
+    async def receive():
+        await gone.wait()
+        return {"type": "http.disconnect"}
+
+    async def send(message):
+        if message.get("body"):
+            if spec_version == "2.4":
+                raise OSError
+            gone.set()
+            await asyncio.Event().wait()
+
+    response = load(PAGE, "closing").EventStream(asynchronous() if is_async else blocking())
+    with contextlib.suppress(ClientDisconnect):
+        await response({"type": "http", "asgi": {"spec_version": spec_version}}, receive, send)
+    assert closed == [True]
 
 
 @pytest.mark.slow

@@ -5,9 +5,12 @@ from __future__ import annotations
 import asyncio
 import gc
 import time
+from types import SimpleNamespace
 
 from node import ActorSystem, BlockingClient
 from node.client import abandoned
+from node.client.blocking_feeds import BlockingSubscription
+from node.testkit import World
 from tests.node.feeds.rooms import Room, Say, Who
 
 
@@ -50,3 +53,16 @@ async def test_a_generator_in_a_cycle_is_closed_without_an_error(monkeypatch) ->
         await system.cluster.up()
         await asyncio.to_thread(run, system.cluster.self_id.address)
     assert errors == []
+
+
+def test_a_subscription_that_stays_unread_causes_ever_fewer_collections(monkeypatch) -> None:
+    collections = []
+    subscription = BlockingSubscription(None, None, "lines", None, "ann", 30)
+    with World(seed=1) as world:
+        collector = SimpleNamespace(collect=lambda: collections.append(world.now))
+        monkeypatch.setattr(abandoned, "COLLECTOR", collector)
+        world.system()
+        world[0].call(subscription._watch_later)
+        world.run_for(s=3600)
+    assert [round(at) for at in collections[:4]] == [5, 10, 20, 40]
+    assert len(collections) == 10
