@@ -51,7 +51,9 @@ def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> i
     if not address and (dev := running_dev()):
         address, token_file = dev
     if name in TOKEN_COMMANDS and arguments.token_file is None:
-        arguments.token_file = token_file
+        # The commands that only show more with the token also work for a user who cannot read it.
+        is_optional = name in EXPLAINING_COMMANDS and not os.access(token_file or "", os.R_OK)
+        arguments.token_file = None if is_optional else token_file
     if not address:
         return fail("no member specified: pass --http HOST:PORT or set TENURE_HTTP", USAGE)
     try:
@@ -237,9 +239,11 @@ class Connection:
 
 def _status(arguments: argparse.Namespace, member: Connection) -> int:
     cluster = member.cluster()
-    singletons = member.ask("GET", "/singletons")
-    shards, leases = _optional(member, "/shards") or [], _optional(member, "/leases") or []
-    journal = _optional(member, "/journal")
+    headers = _authorization(arguments)
+    singletons = member.ask("GET", "/singletons", headers)
+    shards = _optional(member, "/shards", headers) or []
+    leases = _optional(member, "/leases", headers) or []
+    journal = _optional(member, "/journal", headers)
     if arguments.json:
         more = {"singletons": singletons, "shards": shards, "leases": leases, "journal": journal}
         print(json.dumps({**cluster, **more}, indent=2))
@@ -250,16 +254,16 @@ def _status(arguments: argparse.Namespace, member: Connection) -> int:
     return 0
 
 
-def _optional(member: Connection, path: str) -> Any:
+def _optional(member: Connection, path: str, headers: dict[str, str]) -> Any:
     """Fetch a route, or return None from an older member that lacks it."""
     try:
-        return member.ask("GET", path)
+        return member.ask("GET", path, headers)
     except RefusedError:
         return None
 
 
 def _shards(arguments: argparse.Namespace, member: Connection) -> int:
-    rows = member.ask("GET", "/shards")
+    rows = member.ask("GET", "/shards", _authorization(arguments))
     if arguments.json:
         print(json.dumps(rows, indent=2))
         return 0
@@ -412,7 +416,8 @@ DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
 PROJECTION = "projection"
 POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE, PROJECTION)
 ENTITIES, INSPECT, WORK = "entities", "inspect", "work"
-TOKEN_COMMANDS = (*POST_COMMANDS, ENTITIES, INSPECT, WORK)
+EXPLAINING_COMMANDS = ("status", "shards")
+TOKEN_COMMANDS = (*POST_COMMANDS, *EXPLAINING_COMMANDS, ENTITIES, INSPECT, WORK)
 
 COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]] = {
     "status": (_status, "show members, singletons, sharded types, leases and the journal"),

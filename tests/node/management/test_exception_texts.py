@@ -1,12 +1,16 @@
 """Without the token, no route quotes the text of an application's exception."""
 
+import asyncio
 import json
+import socket
 
 import pytest
 
-from node import Actor, DurableActor, Settings, Stop, job, message, on
+from node import Actor, ActorSystem, DurableActor, Settings, Stop, job, message, on
+from node.cli.admin import run_command
 from node.management.messages import Request
 from node.management.routes import ROUTES, Routes
+from node.management.server import start_management
 from node.monitoring.texts import unquoted, unquoted_document
 from node.testkit import World
 
@@ -116,6 +120,30 @@ def test_no_route_quotes_an_exception_without_the_token(tmp_path):
         assert quoting("a", str(token)) == quoting("a", str(token), "wrong") == set()
         shown = quoting("a", str(token), "sesame") | quoting("b", str(token), "sesame")
         assert shown >= {"/singletons", "/entities/inspect"}
+
+
+async def test_status_shows_the_text_with_the_token(tmp_path, capsys):
+    token = tmp_path / "token"
+    token.write_text("sesame")
+    listener = socket.create_server(("127.0.0.1", 0))
+    flags = ["--json", "--timeout-s", "60", "--http", f"127.0.0.1:{listener.getsockname()[1]}"]
+
+    async def status(*more, **environ):
+        assert await asyncio.to_thread(run_command, "status", [*flags, *more], environ) == 0
+        return capsys.readouterr().out
+
+    async with ActorSystem(port=0, found=True) as system, asyncio.timeout(60):
+        system.cluster.singleton.start(type_name="unstartable", actor=Unstartable)
+        server = await start_management(system, listener, token_file=str(token))
+        try:
+            while "Declined" not in (shown := await status()):
+                await asyncio.sleep(0.01)
+            assert SECRET not in shown
+            assert SECRET in await status(TENURE_HTTP_TOKEN_FILE=str(token))
+            assert SECRET in await status("--token-file", str(token))
+            assert SECRET not in await status(TENURE_HTTP_TOKEN_FILE=str(tmp_path / "missing"))
+        finally:
+            await server.close()
 
 
 @pytest.mark.parametrize(
