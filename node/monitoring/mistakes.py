@@ -6,6 +6,7 @@ The checks are heuristics and take time, so a production member does not load th
 from __future__ import annotations
 
 import enum
+import functools
 import inspect
 import logging
 from collections import deque
@@ -87,9 +88,10 @@ class Mistakes:
 
     def _fingerprints(self, cell: Cell, shared: set[int]) -> Fingerprints:
         exempt = {"state", "context", *_transient(cell.cls)}
+        values = {**_class_collections(cell.cls), **attributes(cell.actor)}
         found = {
             name: _fingerprint(value, shared)
-            for name, value in attributes(cell.actor).items()
+            for name, value in values.items()
             if name not in exempt
             and "_tenure" not in name
             and (cell.cls, name) not in self._reported
@@ -104,8 +106,27 @@ class Mistakes:
 
 
 def _transient(cls: type) -> list[str]:
-    declared = (vars(base).get("__transient__", ()) for base in cls.__mro__)
-    return [name for each in declared for name in ([each] if isinstance(each, str) else each)]
+    """Return the names that are declared as transient, and those of cached properties."""
+    names: list[str] = []
+    for base in cls.__mro__:
+        declared = vars(base).get("__transient__", ())
+        names.extend([declared] if isinstance(declared, str) else declared)
+        names.extend(
+            name for name, each in vars(base).items() if isinstance(each, functools.cached_property)
+        )
+    return names
+
+
+def _class_collections(cls: type) -> dict[str, object]:
+    """Return defaults such as `items = []`, which a handler can change without an assignment."""
+    return {
+        name: value
+        for base in reversed(cls.__mro__)
+        for name, value in vars(base).items()
+        if isinstance(value, list | dict | set | deque)
+        and not name.startswith("__")
+        and "ClassVar" not in str(inspect.get_annotations(base).get(name))
+    }
 
 
 def _fingerprint(value: object, shared: set[int]) -> list[object]:

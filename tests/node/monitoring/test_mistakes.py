@@ -1,7 +1,9 @@
 """The warnings about likely mistakes in actors."""
 
 import asyncio
+import functools
 from dataclasses import dataclass, field
+from typing import ClassVar
 
 import pytest
 
@@ -22,10 +24,16 @@ class Basket:
 class Till(DurableActor[int]):
     __transient__ = ("cache",)
     count = 0
+    sold = []  # noqa: RUF012 - the mistake
+    seen: ClassVar[list[int]] = []
 
     def __init__(self, entity_id, change, calls):
         self.change, self.calls = change, calls
         self.total, self.basket, self.cache, self.task = 0, Basket(), {}, None
+
+    @functools.cached_property
+    def rate(self):
+        return 3
 
     def pre_start(self):
         self.loaded = [1]
@@ -53,6 +61,7 @@ def warnings_of(caplog, actor, *args, asks=0):
         ("total", lambda till: setattr(till, "total", till.total + 1)),
         ("count", lambda till: setattr(till, "count", till.count + 1)),
         ("_new", lambda till: setattr(till, "_new", "text")),
+        ("sold", lambda till: till.sold.append(1)),
         ("basket", lambda till: till.basket.items["a"].append(2)),
         ("total", lambda till: (setattr(till, "total", 1), till.context.passivate())),
     ],
@@ -64,7 +73,8 @@ def test_change_outside_the_state_is_reported_once(caplog, name, change):
 
 def test_state_transient_attributes_tasks_and_arguments_may_change(caplog):
     def change(till):
-        till.state += 1
+        till.state += till.rate
+        till.seen.append(1)
         till.cache["a"] = 1
         till.calls.append(1)
         till.task = till.context.create_task(asyncio.sleep(1))
