@@ -36,6 +36,7 @@ from node.discovery.record import (
 LOOKING_INTERVAL_S = 0.5
 WRITER_INTERVAL_S = 1.0
 FULL_RATE_READERS = 4  # the members behind these read less often, which bounds the store's load
+READS_PER_OUTAGE = 4  # at least; a member needs two reads to see that it has to renew the record
 # Fractions of the TTL or of `period_s`. Each leaves time for the previous step to be repeated.
 RENEW_PART = 1 / 5  # the first member renews the record
 STEP_IN_PART = 1 / 3  # another member renews it
@@ -464,7 +465,11 @@ class DiscoveryMachine:
             return min(WRITER_INTERVAL_S, self._renew_s)
         if self._settings.outage_s and self._record and self._record.outage_s is None:
             return self._renew_s  # members of release 0.2 do not pass their renewals on
-        return self._renew_s * max(1.0, self._rank / FULL_RATE_READERS)
+        interval_s = self._renew_s * max(1.0, self._rank / FULL_RATE_READERS)
+        # Any member may be the only one that still reaches the store.
+        recorded_s = self._record.outage_s if self._record else None
+        outage_s = min(self._settings.outage_s or math.inf, recorded_s or math.inf)
+        return min(interval_s, outage_s / READS_PER_OUTAGE)
 
     def _take_out(self) -> list[object]:
         effects, self._out = self._out, []
