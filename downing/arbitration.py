@@ -53,6 +53,9 @@ class Arbitration:
         """
         return False
 
+    def give_up(self) -> None:
+        """Release the lease that this member holds."""
+
     def record(self, subjects: frozenset[NodeId]) -> bool:
         """List the members that the lease's holder downs. Return True once that is confirmed."""
         if not self.keeps_list:
@@ -116,10 +119,14 @@ class LeaseArbitration(Arbitration):
         self.release_at = min(self.release_at, now + after_s)
         if now < self.release_at:
             return False
+        self.give_up()
+        return True
+
+    def give_up(self) -> None:
+        """Release the lease now, whatever `release_after_s` says."""
         self.release_at = math.inf
         self.is_held = self._is_wanted = False
         self._emit(ReleaseArbiter())
-        return True
 
 
 class DownedList:

@@ -302,6 +302,7 @@ class DowningMachine:
                     self.ignored["verdict of one that does not lead"] += 1
 
     def _on_ping(self, sender: NodeId, ping: ContactPing, via: NodeId | None, now: float) -> None:
+        self._note_base(sender, ping.base_digest)
         if not self._is_alive(sender):
             grant = Grant.GONE
         elif sender in self._promises.made:
@@ -309,6 +310,10 @@ class DowningMachine:
         else:
             grant = Grant.UNREACHABLE if sender in self._view.unreachable else Grant.GIVEN
         self._contact.asked(sender, ping, via, grant, now)
+
+    def _note_base(self, peer: NodeId, digest: int) -> None:
+        if self.strategy is not None and self._is_alive(peer):
+            self._stability.joiners.base_heard(peer, digest)
 
     def _doubted(self, now: float) -> Collection[NodeId]:
         """The peers whose own replies are needed, even if a hub carries their grants."""
@@ -320,6 +325,7 @@ class DowningMachine:
         if not self._contact.answered(sender, ack, now):
             self.ignored["ack unasked"] += 1
             return
+        self._note_base(sender, ack.base_digest)
         if self._links.answered(sender, ack.seq, via):
             if self._leads:
                 self._on_link_failed(self.self_id, sender, now)
@@ -550,21 +556,28 @@ class DowningMachine:
         return self._voters - self._lost - known
 
     def _partition(self, lost: frozenset[NodeId]) -> PartitionView:
-        view = self._view
+        view, ignored = self._view, self._stability.ignored
         silent = lost - view.unreachable
+        records = tuple(record for record in view.records if record[1] not in ignored)
         return PartitionView(
             members=view.members,
-            unreachable=lost | (view.unreachable - {self.self_id}),
-            records=view.records + tuple((self.self_id, node) for node in sorted(silent)),
+            unreachable=lost | (view.unreachable - ignored - {self.self_id}),
+            records=records + tuple((self.self_id, node) for node in sorted(silent)),
             # A flapping member counts as unheard, or its observers would be downed along with it.
             seen_by=self._seen_by() - silent - view.held,
             self_id=self.self_id,
+            without_vote=self._without_vote(lost),
         )
+
+    def _without_vote(self, lost: frozenset[NodeId]) -> frozenset[NodeId]:
+        contact = self._contact
+        return self._stability.joiners.without_vote(lost, contact.base, contact.base_digest)
 
     def _ask_strategy(self, lost: frozenset[NodeId], known: set[NodeId]) -> Proposal:
         """Apply the strategy, unless its inputs are unchanged, as they are after most frames."""
         heard = (lost | self._view.unreachable) & known
-        inputs = lost, heard, self._seen_by() & self._accused  # no other part of it is read
+        seen_by = self._seen_by() & self._accused  # no other part of it is read
+        inputs = lost, heard, seen_by, self._without_vote(lost)
         if inputs not in self._judged:
             if len(self._judged) >= _JUDGED_MAX:
                 self._judged.clear()
@@ -584,6 +597,10 @@ class DowningMachine:
         is_settled = self._is_settled and not self._promises.made
         if self._lost:
             self._arbiter.release_at = math.inf
+            if self._arbiter.is_held and not self._leads:
+                # Our own leader would be denied the lease, and end this side.
+                self._arbiter.give_up()
+                self._contact.hold_arbiter(-math.inf, now)
         elif self._arbiter.release(self._view, now, is_settled=is_settled):
             self._contact.hold_arbiter(-math.inf, now)
         if not self._has_unreachable:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 
+from downing.joiners import Joiners
 from downing.settings import DowningSettings
 from downing.view import COUNTED
 from gossip.membership import MembershipView, NodeId, Status
@@ -15,11 +16,14 @@ class Stability:
     """The timers of the current partition."""
 
     def __init__(self, settings: DowningSettings) -> None:
-        self.lost: frozenset[NodeId] = frozenset()  # unreachable, and not down yet
-        self.changed_at = math.inf  # the last change of `lost` or of the voters
+        self.lost: frozenset[NodeId] = frozenset()  # unreachable, and neither down nor ignored
+        self.ignored: frozenset[NodeId] = frozenset()  # unreachable joiners that decide nothing
+        self.joiners = Joiners()
+        self.changed_at = math.inf  # the last change that restarted the wait
         self.exit_at = math.inf  # set while this side would lose
         self.refusing: set[NodeId] = set()  # doubted members whose port has refused us
         self._settings = settings
+        self._awaited: frozenset[NodeId] = frozenset()  # the part of `lost` that must be stable
         self._voters: frozenset[NodeId] | None = None
         self._began_at = math.inf  # the start of the undecided partition
         self._healed_at = -math.inf
@@ -38,11 +42,20 @@ class Stability:
 
     def view_changed(self, view: MembershipView, before: MembershipView | None, now: float) -> bool:
         """Apply a new view. Return True if it restarts the wait for a stable view."""
+        self.joiners.view_changed(view)
         lost = frozenset(n for n in view.unreachable if view.by_id[n].status < Status.DOWN)
+        if lost != self.lost | self.ignored:
+            self.exit_at = math.inf  # even for joiners: those that outvote us may yet time out
+        self.ignored = self.joiners.ignored(lost)
+        lost -= self.ignored
+        was_split, self.lost = bool(self.lost), lost
+        # Joiners restart the wait only while no other member is lost.
+        awaited = self.joiners.without(lost) or lost
         voters = frozenset(member.id for member in view.members if member.status in COUNTED)
-        if (lost, voters) == (self.lost, self._voters):
+        if (awaited, voters) == (self._awaited, self._voters):
             return False
-        was_split, self.lost, self._voters = bool(self.lost), lost, voters
+        self._awaited = awaited
+        self._voters = voters
         self.changed_at, self.exit_at = now, math.inf
         downed = before is not None and any(
             member.status is Status.DOWN

@@ -56,7 +56,8 @@ class PartitionView:
     """The cluster as `self_id` sees it at one instant.
 
     `unreachable` never contains `self_id`. `records` are the (observer, subject) observations
-    behind it. `seen_by` are the members known to have seen exactly this state.
+    behind it. `seen_by` are the members known to have seen exactly this state. `without_vote`
+    are joiners that count for neither side (`downing.joiners`).
     """
 
     members: tuple[Member, ...]
@@ -64,6 +65,7 @@ class PartitionView:
     records: tuple[tuple[NodeId, NodeId], ...]
     seen_by: frozenset[NodeId]
     self_id: NodeId
+    without_vote: frozenset[NodeId] = frozenset()
 
     @cached_property
     def downable(self) -> frozenset[NodeId]:
@@ -81,12 +83,12 @@ class PartitionView:
 
     def here(self, statuses: Collection[Status] = COUNTED, role: str = "") -> tuple[Member, ...]:
         """The reachable members among `with_status`."""
-        members = with_status(self.members, statuses, role)
+        members = with_status(self._possible_voters, statuses, role)
         return tuple(member for member in members if member.id not in self.unreachable)
 
     def there(self, statuses: Collection[Status] = COUNTED, role: str = "") -> tuple[Member, ...]:
         """The unreachable members among `with_status`."""
-        members = with_status(self.members, statuses, role)
+        members = with_status(self._possible_voters, statuses, role)
         return tuple(member for member in members if member.id in self.unreachable)
 
     def without_indirect(self) -> PartitionView:
@@ -100,23 +102,21 @@ class PartitionView:
 
         When two members crash in turn, the second has often reported the first, and would look
         indirectly connected. A silent member's record is therefore dropped if another member
-        reports the same subject, unless it is part of a cycle, which crashes cannot produce.
+        reports the same subject, and becomes our own if the subject is silent here too. It stays
+        if it is part of a cycle, which crashes cannot produce.
         """
         silent = self.unreachable - frozenset(heard) - self.seen_by
         if not silent:
             return self
         reported = {subject for observer, subject in self.records if observer not in silent}
-        return replace(
-            self,
-            records=tuple(
-                (observer, subject)
-                for observer, subject in self.records
-                if observer not in silent
-                or subject not in reported
-                or subject not in self.downable
-                or self._has_path(subject, observer)
-            ),
-        )
+        records = []
+        for observer, subject in self.records:
+            is_last = observer in silent and subject in self.downable
+            if not is_last or self._has_path(subject, observer):
+                records.append((observer, subject))
+            elif subject not in reported:
+                records.append((self.self_id if subject in silent else observer, subject))
+        return replace(self, records=tuple(records))
 
     def _has_path(self, start: NodeId, goal: NodeId) -> bool:
         """True if a chain of records leads from `start` to `goal`."""
@@ -128,6 +128,10 @@ class PartitionView:
                     seen.add(subject)
                     ahead.append(subject)
         return goal in seen
+
+    @cached_property
+    def _possible_voters(self) -> tuple[Member, ...]:
+        return tuple(member for member in self.members if member.id not in self.without_vote)
 
     @cached_property
     def _observers_and_subjects(self) -> frozenset[NodeId]:

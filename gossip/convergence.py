@@ -128,7 +128,11 @@ class Convergence:
             self._counting = (table.roster, counting - {state.self_id})
         self._unseen = self._counting[1] - state.unreachable - self._holders()
         undecided = (node for node in state.unreachable if members[node].status < Status.LEAVING)
-        self.undecided = tuple(sorted(undecided))
+        was_blocked, self.undecided = bool(self.undecided), tuple(sorted(undecided))
+        if was_blocked and not self.undecided:
+            # Joiners may have died unnoticed while they waited, and as voters could outnumber us.
+            for node in self._reports.keys() - self._counting[1] - self._holders():
+                self.void(node)
 
     def _holders(self) -> set[NodeId]:
         counter = self._state.table.counter

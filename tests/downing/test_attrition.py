@@ -1,0 +1,153 @@
+"""Members that are lost in turn, and joiners that keep crashing, do not stop the majority."""
+
+from dataclasses import replace
+
+import pytest
+
+from downing.events import ArbiterGranted, AskArbiter, ReleaseArbiter
+from downing.messages import ContactPing, ProposeDown
+from downing.strategies import WitnessMajority
+from tests.downing import driven
+from tests.downing.cases import node_of
+from tests.downing.driven import Driven
+from tests.downing.pictures import parts_of, views_of
+
+STRATEGIES = [
+    "keep-majority", "static-quorum:quorum_size=4", "keep-oldest", "keep-referee:referee=a:25520",
+    "lease-majority", "witness-majority",
+]  # fmt: skip
+
+
+@pytest.fixture(autouse=True)
+def _members_are_witnesses(monkeypatch):
+    """Without this label, `witness-majority` would follow `lease-majority`."""
+
+    def labelled(picture):
+        types = (WitnessMajority.label,)
+        return [[replace(member, types=types) for member in part] for part in parts_of(picture)]
+
+    monkeypatch.setattr(driven, "parts_of", labelled)
+
+
+def pairs(records):
+    return tuple((node_of(by), node_of(of)) for by, of in records.split())
+
+
+def see_records(side, picture, records):
+    side.see(picture)
+    side.handle(replace(side.view, records=pairs(records)))
+
+
+def grant_lease(side):
+    for ask in side.of(AskArbiter):
+        side.handle(ArbiterGranted(ask.attempt, side.now + 10.0))
+    side.go(0.1)
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+@pytest.mark.parametrize("records", ["fe gf bg", "ge gf bg", "fe bf cg", "fg gf fe bf"])
+def test_members_whose_only_accusers_were_lost_too_are_downed(strategy, records):
+    side = Driven("a b c d e f g", strategy=strategy)
+    see_records(side, "a b c d | e f g", records)
+    side.go(5.1)
+    grant_lease(side)
+    assert (side.marked, side.ended) == ("e f g", None)
+
+
+@pytest.mark.parametrize("strategy", [each for each in STRATEGIES if each != "lease-majority"])
+def test_last_words_do_not_save_a_losing_side(strategy):
+    side = Driven("a b c d e f g", me="e", strategy=strategy)
+    see_records(side, "a b c d | e f g", "ba cb dc fd")
+    side.go(5.1)
+    assert side.marked == ""
+    assert side.has_ended
+
+
+@pytest.mark.parametrize(("heard", "left"), [("", "ad ae"), ("d", "ed ae"), ("e", "ed ae")])
+def test_a_record_becomes_ours_only_if_both_of_its_ends_are_silent(heard, left):
+    view = replace(views_of("a b c | d e")[0], records=pairs("ed ae"))
+    assert view.without_last_words([node_of(name) for name in heard]).records == pairs(left)
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_joiners_admitted_during_a_partition_neither_delay_nor_outvote_the_majority(strategy):
+    side = Driven("a b c d e", strategy=strategy)
+    side.see("a b c d | e")
+    lost = ""
+    for joiner in "fghij":
+        side.see(f"a b c d {joiner}? | e {lost}")
+        side.go(0.5)
+        lost += f" {joiner}?"
+        side.see(f"a b c d | e {lost}")
+        side.go(0.52)
+    grant_lease(side)
+    assert (side.marked, side.ended) == ("e", None)
+
+
+@pytest.mark.parametrize("earlier", [["a b c d e f?"], ["a b c d f? | e", "a b c d e f?"]])
+def test_a_joiner_that_may_be_up_elsewhere_is_downed_by_promises(earlier):
+    side = Driven("a b c d e")
+    for picture in [*earlier, "a b c d f? | e"]:
+        side.see(picture)
+    side.go(3.0)
+    side.see("a b c d | e f?")
+    side.go(1.9)
+    assert side.marked == ""
+    side.go(0.2)
+    assert side.marked == "e f"
+    assert node_of("f") in side.sent(ProposeDown, "b")[-1].subjects
+
+
+def test_joiners_from_before_the_last_change_of_voters_count_for_lost_voters():
+    side = Driven("a b d? e?", me="b")
+    side.see("a b c d? e?", agreed=True)
+    side.hear("a", ContactPing(1, side.view.members_digest))
+    side.see("b c | a d? e?")
+    side.go(5.1)
+    assert side.marked == ""
+
+
+def test_a_leaving_member_cannot_rule_out_a_promotion():
+    side = Driven("a- b c d e")
+    side.see("a- b c d f? | e")
+    side.go(3.0)
+    side.see("a- b c d | e f?")
+    side.go(2.1)
+    assert side.marked == "e f"
+
+
+def test_a_joiner_that_is_lost_alone_gets_the_whole_wait():
+    side = Driven("a b c")
+    side.see("a b c | d?")
+    side.go(4.9)
+    assert side.marked == ""
+    side.go(0.2)
+    assert side.marked == "d"
+
+
+@pytest.mark.parametrize(("base", "marked"), [("ours", "a d e"), ("other", ""), (None, "")])
+def test_joiners_count_for_the_other_side_unless_it_is_known_to_have_our_base(base, marked):
+    side = Driven("a b c", me="b")
+    if base:
+        side.hear("a", ContactPing(1, side.view.members_digest + (base != "ours")))
+    side.silent = {"a"}
+    side.see("a b c d? e?")
+    side.see("b c | a d? e?")
+    side.go(5.1)
+    assert side.marked == marked
+    assert side.has_ended is not bool(marked)
+
+
+@pytest.mark.parametrize(("picture", "releases"), [("a b c | d", True), ("b c d | a", False)])
+def test_a_holder_leaves_the_lease_to_its_new_leader(picture, releases):
+    side = Driven("b c d e", me="b", strategy="lease-majority", wanted=True)
+    side.see("b c d | e")
+    side.go(5.1)
+    grant_lease(side)
+    side.see("a b c d", agreed=True)
+    side.go(1.0)
+    assert side.of(ReleaseArbiter) == []
+    side.see(picture)
+    side.go(3.0)
+    assert bool(side.of(ReleaseArbiter)) is releases
+    assert (side.contact_s <= 0) is releases
