@@ -42,7 +42,7 @@ NODES_MIN, NODES_MAX = 3, 24  # two more may join during a run
 COVERED = (
     "takeover", "suspension", "heal near a decision", "minority host", "restart", "one-way",
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
-    "members replaced", "new address", "supervised", "rejecting firewall",
+    "members replaced", "new address", "supervised", "rejecting firewall", "healthy majority",
 )  # fmt: skip
 PLAYERS = {
     "singleton": run_partition,
@@ -68,7 +68,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         choices=SUBJECTS,
         help="what to check (singleton, or what --sabotage needs)",
     )
-    parser.add_argument("--nodes", type=_nodes, metavar="N", help="3 to 24 members (3 to 7)")
+    parser.add_argument("--nodes", type=_nodes, metavar="N", help="3 to 24 members (3 to 12)")
     parser.add_argument(
         "--downing", default="keep-majority", metavar="STRATEGY", help="strategy (keep-majority)"
     )
@@ -243,7 +243,7 @@ def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -
         "scenario": arguments.scenario,
         "subject": arguments.subject,
         "settings": {
-            "nodes": arguments.nodes or "3 to 7",
+            "nodes": arguments.nodes or "3 to 12",
             "downing": arguments.downing,
             "protection": arguments.protection,
             "discovery": getattr(arguments, "discovery", "seeds"),

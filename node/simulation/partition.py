@@ -5,6 +5,7 @@ checks the recorded steps and the published views for these properties:
 
 - Two instances never act at once, and none acts after its lease could have been taken.
 - A fully connected side that the strategy keeps loses no member.
+- A healthy majority keeps running during the faults (`node.simulation.liveness`).
 - Within a bounded time after the last fault, one instance acts and all views converge.
 """
 
@@ -17,7 +18,7 @@ import inspect
 import random
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import Any
 
 from downing.strategies import DownAll, KeepReferee, StaticQuorum
@@ -28,6 +29,7 @@ from node.actors.ref import ActorRef
 from node.errors import MemberEndedError, TenureError
 from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED
 from node.settings.model import Settings
+from node.simulation.liveness import CHECK_EVERY_S, Liveness
 from node.simulation.scenarios import KINDS, ONE_HOST_KINDS, SCENARIOS, inject_store_faults
 from node.simulation.store_scenarios import REPLACED_WITHIN_S, StoreFaults
 from node.simulation.workloads import SUBJECT, Customer, Leased
@@ -47,6 +49,7 @@ RESTARTED = (DOWNED_BY_STRATEGY, DOWNED_BY_OPERATOR, REMOVED)
 # Recovery limits after the last fault. They scale with `down_after_s` above DOWN_AFTER_S.
 ACTS_WITHIN_S = 10.0  # plus one TTL under a lease
 HEALED_WITHIN_S = 30.0
+RUNS_AGAIN_WITHIN_S = 25.0  # beside a healthy majority, even before the heal; plus one TTL
 DOWN_AFTER_S = 5.0
 ALL_UP_WITHIN_S = 60.0
 NEAR_S = 0.5
@@ -64,6 +67,11 @@ these runs draw from `ONE_HOST_KINDS`."""
 REJECTING_SEEDS = (13, 17, 18)
 """Likewise, the runs in which every cut refuses connections, like a firewall. In half of them the
 singleton runs no coroutine, which allows the earliest takeover."""
+ATTRITION_SEEDS = {10: "staggered loss", 16: "crash loop"}
+"""Likewise, the runs that play these scenarios, on separate hosts and under a strategy."""
+ATTRITION_SIZES = (3, 5, 7, 7, 9, 10, 12)
+LARGE_SEED = 19
+"""Likewise, the runs of any scenario with 8 to 12 members. Above nine, hubs carry the grants."""
 
 
 @dataclass(slots=True)
@@ -84,7 +92,7 @@ class Run:
 class PartitionWorld(World):
     """One seeded run; call `run_scenario`.
 
-    `nodes` defaults to 3 to 7, by seed. With `leased`, the singleton holds a lease in a faulty
+    `nodes` defaults to 3 to 12, by seed. With `leased`, the singleton holds a lease in a faulty
     store. If `settings` name a lease store, it is that one, and partitions include it.
     """
 
@@ -95,10 +103,11 @@ class PartitionWorld(World):
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
     ) -> None:
         dice = self.dice = random.Random(f"partition {seed}")
-        count = dice.randint(3, 7) if nodes is None else nodes
+        attrition = ATTRITION_SEEDS.get(seed % 20) if settings.strategy() else None
+        count = nodes or _draw_size(dice, seed, is_attrition=attrition is not None)
         kind = dice.choice(self.kinds)
         layout = random.Random(f"layout {seed}")
-        one_host = layout.random() < ONE_HOST_SHARE
+        one_host = layout.random() < ONE_HOST_SHARE and not attrition
         if one_host and layout.random() < 0.5:
             kind = layout.choice(ONE_HOST_KINDS)
         hosts = random.Random(f"hosts {seed}")
@@ -106,7 +115,7 @@ class PartitionWorld(World):
         if is_supervised and hosts.random() < 0.5:
             kind = hosts.choice(ONE_HOST_KINDS)
         self.store_faults = faults = StoreFaults(self, seed, settings) if settings.lease else None
-        kind = (faults and faults.kind) or kind
+        kind = (faults and faults.kind) or attrition or kind
         self._rejects = seed % 20 in REJECTING_SEEDS and not one_host
         self._is_plain = self._rejects and hosts.random() < 0.5 and not leased and kind != "move"
         has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
@@ -136,6 +145,8 @@ class PartitionWorld(World):
         self.tokens: dict[int, int] = {}  # by instance number
         self._leases: dict[ActorSystem, Lease] = {}
         self._slower = max(1.0, settings.downing_settings().down_after_s / DOWN_AFTER_S)
+        within_s = RUNS_AGAIN_WITHIN_S * self._slower + self._ttl_s
+        self.liveness = Liveness(self, self._strategy, within_s)
         self._checked = 0  # steps
         self._lease_exceeded = False
         self._healed_at = self._started_at = 0.0
@@ -186,6 +197,7 @@ class PartitionWorld(World):
     def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
         """Kill processes. A crash is never silent on a shared host, or if it is to be proven."""
         is_proven = self.one_host or self.told.kind in ONE_HOST_KINDS
+        self.liveness.touched(self._names(where))
         super().crash(where, silent=silent and not is_proven)
 
     def cut(
@@ -201,9 +213,24 @@ class PartitionWorld(World):
         if self._rejects:
             self.told.covered.add("rejecting firewall")
         super().cut(where, from_=from_, to=to, severed=severed, rejects=rejects or self._rejects)
+        ends = (self._names(where), self._names(from_ or to or ()))
+        self.liveness.cut(*ends)
         if self.store_faults is not None:
-            ends = (self._group(where), self._group(from_ or to or ()))
-            self.store_faults.partitioned(*([node.name for node in end] for end in ends))
+            self.store_faults.partitioned(*ends)
+
+    def pause(self, where: Where | Iterable[Where], *, s: float) -> None:
+        """Pause processes, which then no longer count as healthy."""
+        self.liveness.touched(self._names(where), for_s=s)
+        super().pause(where, s=s)
+
+    def lose_frames(self, share: float) -> None:
+        """Make every link lossy. No member counts as connected after that."""
+        self.shape(loss=share)
+        if share:
+            self.liveness.give_up()
+
+    def _names(self, where: Where | Iterable[Where]) -> list[str]:
+        return [node.name for node in self._group(where)]
 
     def _set_up(self, system: ActorSystem) -> None:
         ref = self.start_subject(system)
@@ -274,6 +301,7 @@ class PartitionWorld(World):
         self.every(0.5, self._supervise)
         self.timeline.watchers.append(self._watch)
         self._first_fault_at = self.now
+        self.liveness.begin()
         self._hosts_before = {instance.number for instance in self.log.instances}
         if self._faulty_store is not None:
             inject_store_faults(self, self._faulty_store)
@@ -292,6 +320,7 @@ class PartitionWorld(World):
         """Heal all faults and check the recovery."""
         self.healed = True
         self.heal_all()
+        self.liveness.healed()
         self.shape(loss=0.0)
         if (store := self._faulty_store) is not None:
             store.heal()
@@ -337,8 +366,27 @@ class PartitionWorld(World):
 
     def _last_fault_at(self) -> float:
         """Return the time of the heal, a later process start or a later store fault."""
-        store_at = 0.0 if self._faulty_store is None else self._faulty_store.last_fault_at
-        return max(self._healed_at, self._started_at, store_at)
+        return max(self._healed_at, self._started_at, self.store_fault_at)
+
+    @property
+    def store_fault_at(self) -> float:
+        """When a request to the lease store last met a fault."""
+        return 0.0 if self._faulty_store is None else self._faulty_store.last_fault_at
+
+    @property
+    def is_workload_over(self) -> bool:
+        """Whether the callers have stopped, so that nothing has to run any more."""
+        return False
+
+    def may_be_replaced(self, names: Iterable[str]) -> bool:
+        """Whether these members need the store to remain the cluster, and none reaches it."""
+        return self._discovers and self.lease_store.cut_off.issuperset(names)
+
+    def running_lately(self) -> Iterable[str]:
+        """Return the singletons and entities that have acted since the last liveness check."""
+        since = self.now - CHECK_EVERY_S
+        steps = takewhile(lambda step: step.at_s >= since, reversed(self.log.steps))
+        return [step.subject for step in steps if step.kind != "stop"]
 
     def _has_side(self) -> bool:
         """Return whether the running members include a side that the strategy keeps. A leftover
@@ -509,11 +557,13 @@ class PartitionWorld(World):
     def begin_leave(self, name: str) -> None:
         """Start a graceful leave without waiting for it."""
         self.told.covered.add("leave")
+        self.liveness.touched([name])
         self.try_call(name, ActorSystem.leave)
 
     def request_down(self, name: str, by: str) -> None:
         """Ask `by` to down `name`. The request may fail."""
         self.told.covered.add("order")
+        self.liveness.touched([name])
         address = self[name].address
 
         async def down(system: ActorSystem) -> None:
@@ -542,6 +592,12 @@ class PartitionWorld(World):
     def draw_pause_s(self) -> float:
         """Draw the length of a pause."""
         return self.dice.choice([0.1, 0.6, 2.0, 4.0, 8.0, 20.0, 60.0])
+
+
+def _draw_size(dice: random.Random, seed: int, *, is_attrition: bool) -> int:
+    if is_attrition:
+        return dice.choice(ATTRITION_SIZES)
+    return dice.randint(8, 12) if seed % 20 == LARGE_SEED else dice.randint(3, 7)
 
 
 def _is_downed(node: SimNode) -> bool:

@@ -301,6 +301,21 @@ class PersistentWorld(ShardedWorld):
         has_reply = any(call.reply for call in reversed(self.history.calls))
         return [node.name for node in self.running] if has_reply else []
 
+    @property
+    def is_workload_over(self) -> bool:
+        """Whether the callers have stopped."""
+        return self.history.is_closed
+
+    def running_lately(self) -> Iterable[str]:
+        """Return the singletons and shards that have a host with authority. Replies would not
+        tell, because the journal has faults of its own."""
+        for node in self.running:
+            if node.opened and not node.paused and node.system.runtime.gate.is_open_now:
+                singletons = node.call(node.system.cluster.singletons_state)
+                yield from (each["name"] for each in singletons if each["instance_id"])
+                for each in node.call(node.system.cluster.sharding.state):
+                    yield from (f"shard {shard} of {each['type']}" for shard in each["here"])
+
     def _check_recovery(self) -> None:
         self._heal_journal(self.core + self.spare)
         if self.is_at_none:

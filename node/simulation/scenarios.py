@@ -287,8 +287,42 @@ def _crashes(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
+def _staggered_loss(world: PartitionWorld) -> None:
+    """The largest minority loses its hosts a few seconds apart, as spot machines do."""
+    gap_s = world.dice.uniform(2.0, 4.0)
+    for name in world.dice.sample(world.core, (len(world.core) - 1) // 2):
+        if world[name].running:
+            world.crash(name, silent=True)
+        world.run_for(s=gap_s)
+    world.run_for(s=world.liveness.within_s)
+    world.try_start(*world.core)
+
+
+def _crash_loop(world: PartitionWorld) -> None:
+    """The host is lost while new processes, each at a new address, crash soon after they start."""
+    dice = world.dice
+    is_silent = dice.random() < 0.4
+    # A few members detect about one silent process in 3 s. More would pile up in their views.
+    pods = world.sample(1, 1 if is_silent else 2, world.spare)
+    up_s = dice.uniform(0.3, 3.0)
+    down_s = 4.0 - up_s if is_silent else dice.uniform(0.5, 2.0)
+    world.crash(world.host, silent=True)
+    world.run_for(s=dice.choice([0.0, 1.0, 4.0]))
+    until = world.now + world.liveness.within_s + 2.0
+    while world.now < until:
+        for name in pods:
+            if not world[name].running and not world[name].is_due:
+                world.change_address(name)
+                world[name].state.save(())
+                world.start(name)
+        world.run_for(s=up_s)
+        world.crash([name for name in pods if world[name].running], silent=is_silent)
+        world.run_for(s=down_s)
+    world.try_start(*world.core)
+
+
 def _lossy(world: PartitionWorld) -> None:
-    world.shape(loss=world.dice.choice([0.05, 0.1, 0.25]))
+    world.lose_frames(world.dice.choice([0.05, 0.1, 0.25]))
     if world.dice.random() < 0.5:
         world.split(world.sample(1, len(world.core) // 2, world.core))
     world.wait(10.0, 40.0)
@@ -319,7 +353,7 @@ def _move(world: PartitionWorld) -> None:
     world.told.covered.add("move")
     others = world.others(host)
     to = others.pop(-1 if dice.random() < 0.7 else 0)
-    world.shape(loss=dice.choice([0.0, 0.0, 0.3]))
+    world.lose_frames(dice.choice([0.0, 0.0, 0.3]))
     world.try_call(host, _give_work)  # slows the stop, so that others ask meanwhile
     world.run_for(s=0.1)
     missing = world.sample(0, len(others), others)
@@ -443,5 +477,5 @@ KINDS = tuple(_ANY_HOST)
 ONE_HOST_KINDS = ("replaced", "replaced", "group crash", "crashes in turn")
 SCENARIOS = _ANY_HOST | {
     "replaced": _replaced, "group crash": _group_crash, "crashes in turn": _crashes_in_turn,
-    **store_scenarios.SCENARIOS,
+    "staggered loss": _staggered_loss, "crash loop": _crash_loop, **store_scenarios.SCENARIOS,
 }  # fmt: skip

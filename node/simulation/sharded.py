@@ -51,10 +51,12 @@ COVERED = (
     "moved by leave", "moved by rebalance", "moved by crash", "coordinator takeover",
     "coordinator move", "term refused", "suspension", "coordinator suspended", "passivation",
     "heal near a decision", "restart", "one-way", "pause", "leave", "join", "one host",
-    "members replaced", "new address",
+    "members replaced", "new address", "healthy majority",
 )  # fmt: skip
 COVERED_AT_NONE = ("claimed twice", "overlap")
-NOT_AT_NONE = ("suspension", "coordinator suspended", "heal near a decision", "restart")
+NOT_AT_NONE = (
+    "suspension", "coordinator suspended", "heal near a decision", "restart", "healthy majority",
+)  # fmt: skip
 _COUNTED = {
     "sharding: earlier terms refused": "term refused",
     "sharding: claimed twice": "claimed twice",
@@ -92,6 +94,11 @@ class ShardedWorld(PartitionWorld):
     def is_graceful(self) -> bool:
         """Whether the run has no faults, including store faults."""
         return self.told.kind in GRACEFUL and self._faulty_store is None
+
+    @property
+    def is_workload_over(self) -> bool:
+        """Whether the buyers have stopped."""
+        return self.book.closed
 
     @property
     def is_at_none(self) -> bool:

@@ -140,7 +140,7 @@ def _rebalance_and_crash(world: ShardedWorld) -> None:
 
 
 def _lossy_shuffle(world: ShardedWorld) -> None:
-    world.shape(loss=world.dice.choice([0.02, 0.1]))
+    world.lose_frames(world.dice.choice([0.02, 0.1]))
     _schedule_commands(world, 20.0, most=6)
     if world.dice.random() < 0.5:
         world.begin_leave(world.dice.choice(world.core))
@@ -149,7 +149,8 @@ def _lossy_shuffle(world: ShardedWorld) -> None:
 
 def _lossy_retire(world: ShardedWorld) -> None:
     """Messages about stopping and starting are delayed or lost."""
-    world.shape(loss=world.dice.choice([0.05, 0.2]), delay_s=(0.0005, 0.5))
+    world.lose_frames(world.dice.choice([0.05, 0.2]))
+    world.shape(delay_s=(0.0005, 0.5))
     _retire(world)
     world.wait(3.0, 10.0)
 

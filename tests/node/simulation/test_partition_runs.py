@@ -70,6 +70,8 @@ FOUND_BY = {
     "early-release": 1,
     "rebuild-without-report": 12,
     "term-from-up-number": 54,
+    "last-words-count": 130,
+    "joiners-count": 56,
 }
 """A seed that detects each bug. After changing the scenarios, rerun `simulate`."""
 

@@ -1,0 +1,113 @@
+"""Check that a healthy, connected majority keeps running. Every campaign applies this.
+
+The *healthy* members are those that were up when the faults began and that no fault has touched
+since. As long as they are a surviving side in each of their views, none of them may exit, and every
+singleton and shard must run again within a limit after the last fault. The crash of a process that
+is not a voter does not count as a fault. Once they are too few, nothing is expected any more.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+from downing.strategies import KeepMajority, LeaseMajority, Strategy
+from gossip.membership import MembershipView, NodeId
+
+if TYPE_CHECKING:
+    from node.simulation.partition import PartitionWorld
+
+CHECK_EVERY_S = 0.5
+
+
+class Liveness:
+    """The world reports each fault as it injects it. Violations are added to its `Run`."""
+
+    def __init__(self, world: PartitionWorld, strategy: Strategy | None, within_s: float) -> None:
+        self.within_s = within_s
+        self._world = world
+        # A majority is expected to get the lease, unless another side competes for it.
+        self._has_lease = type(strategy) is LeaseMajority
+        self._strategy = KeepMajority() if self._has_lease else strategy
+        self._healthy: dict[str, NodeId] = {}
+        self._ran_at: dict[str, float] = {}
+        self._fault_at = 0.0
+        self._is_partly_cut = False  # messages are lost without any member being unreachable
+
+    def begin(self) -> None:
+        """Start checking, just before the first fault."""
+        world = self._world
+        if self._strategy is None:
+            return
+        self._healthy = {name: view.self_id for name, view in world.views().items() if view}
+        self._ran_at = dict.fromkeys(world.running_lately(), world.now)
+        self._fault_at = world.now
+        world.every(CHECK_EVERY_S, self._check)
+
+    def touched(self, names: Collection[str], *, for_s: float = 0.0) -> None:
+        """These processes crash, pause, leave or are ordered down."""
+        world = self._world
+        addresses = {world[name].address for name in names}
+        members = (member for view in self._views() for member in view.members)
+        if any(member.counts and member.id.address in addresses for member in members):
+            self._fault_at = max(self._fault_at, world.now + for_s)
+        for name in names:
+            self._healthy.pop(name, None)
+
+    def cut(self, one: Collection[str], other: Collection[str]) -> None:
+        """The links between two groups fail. Unless that is a partition, both may be downed."""
+        self._fault_at = max(self._fault_at, self._world.now)
+        if self._has_lease or not self._healthy:
+            self.give_up()
+        elif self._healthy.keys() <= {*one, *other}:
+            self.touched(other if self._survives(one) else one)
+        else:
+            self._is_partly_cut = True
+            self.touched([*one, *other])
+
+    def healed(self) -> None:
+        """Links work again. Members that were doomed meanwhile may still exit."""
+        self._fault_at = max(self._fault_at, self._world.now)
+        self._is_partly_cut = False
+
+    def give_up(self) -> None:
+        """A fault has touched all members."""
+        self._healthy.clear()
+
+    def _views(self) -> list[MembershipView]:
+        nodes = (self._world[name] for name in self._healthy)
+        return [node.view for node in nodes if node.running and node.view is not None]
+
+    def _survives(self, names: Collection[str]) -> bool:
+        assert self._strategy is not None
+        present = {node for name, node in self._healthy.items() if name in names}
+        return all(self._strategy.survives(view.members, present) for view in self._views())
+
+    def _check(self) -> None:
+        if not self._healthy:
+            return
+        if not self._survives(self._healthy) or self._world.may_be_replaced(self._healthy):
+            self.give_up()
+        elif problem := self._exit() or self._stall():
+            self._world.told.violations.append(problem)
+            self.give_up()
+        elif self._world.healed:
+            self._world.told.covered.add("healthy majority")
+
+    def _exit(self) -> str | None:
+        for name in self._healthy:
+            if (ended := self._world[name].ended) is not None:
+                at_s = self._world.now
+                return f"{name} of a healthy majority exited at {at_s:.1f} s: {ended.reason}"
+        return None
+
+    def _stall(self) -> str | None:
+        world = self._world
+        self._ran_at.update(dict.fromkeys(world.running_lately(), world.now))
+        if self._is_partly_cut or world.is_workload_over:
+            self._fault_at = max(self._fault_at, world.now)
+        since = max(self._fault_at, world.store_fault_at)
+        for subject, at in self._ran_at.items():
+            if (idle_s := world.now - max(at, since)) > self.within_s:
+                return f"{subject} has not run for {idle_s:.0f} s beside a healthy majority"
+        return None

@@ -1,0 +1,80 @@
+"""A healthy majority outlasts hosts that are lost in turn, and pods that keep crashing."""
+
+import re
+
+import pytest
+
+from node import Settings
+from node.simulation import liveness_sabotage
+from node.simulation.partition import PartitionWorld
+from node.simulation.sharded import ShardedWorld
+from tests.scenarios.membership.test_store_discovery import Replicas
+
+STAGGERED_LOSS, CRASH_LOOP = 10, 16  # seeds that play these scenarios
+TOO_SLOW = re.compile(r"healthy majority|^0 instances 1\d\.\d s")
+
+
+def crash_loop_until_takeover(world, pods, up_s, *, silent):
+    """Lose the host, and return the seconds until its singleton runs again."""
+    world.until_all_up()
+    world.run_for(s=3.0)
+    world.crash(world.hosts, silent=True)
+    lost_at = world.now
+    while world.now < lost_at + 30.0 and not world.hosts:
+        world.move(pods)
+        world.run_for(s=up_s)
+        world.crash(pods, silent=silent)
+        world.run_for(s=1.0)
+    return world.now - lost_at
+
+
+@pytest.mark.parametrize(
+    ("members", "pods", "up_s", "silent"),
+    [("a b c d e", "x", 2.0, False), ("a b c", "x y", 0.5, False), ("a b c", "x", 2.0, True)],
+)
+def test_crash_looping_pods_do_not_block_a_takeover(members, pods, up_s, silent):
+    with Replicas(nodes=f"{members} {pods}", absent=pods, hosts=True) as world:
+        assert crash_loop_until_takeover(world, pods, up_s, silent=silent) < 20.0
+        assert world.exits == []
+        assert world.log.overlaps("subject") == []
+
+
+def test_shards_run_again_during_a_crash_loop():
+    with ShardedWorld(CRASH_LOOP, Settings(downing="keep-majority"), 3) as world:
+        run = world.run_scenario()
+    assert (run.kind, run.violations) == ("crash loop", [])
+
+
+def use_old_rules(monkeypatch, world, names):
+    """Let these members decide as release 0.3 does."""
+
+    def either(old, new):
+        return lambda *args: (old if world.here().name in names else new)(*args)
+
+    for _, patches in liveness_sabotage.SABOTAGES.values():
+        for owner, name, old in patches():
+            monkeypatch.setattr(owner, name, either(old, getattr(owner, name)))
+
+
+@pytest.mark.parametrize("old", ["acegikm", "bdfhjln"])
+def test_members_with_the_old_rules_never_overlap_with_the_others(old, monkeypatch, how_many):
+    """They may still exit or wait, so only uniqueness and converged views are required."""
+    for round_ in range(how_many(short=1, long=50)):
+        for seed in (20 * round_ + STAGGERED_LOSS, 20 * round_ + CRASH_LOOP):
+            world = PartitionWorld(seed, Settings(downing="keep-majority"), None if round_ else 3)
+            with monkeypatch.context() as patch, world:
+                use_old_rules(patch, world, old)
+                run = world.run_scenario()
+            assert [each for each in run.violations if not TOO_SLOW.search(each)] == []
+
+
+@pytest.mark.parametrize("recorded_s", [12.0, 30.0])
+def test_the_youngest_member_alone_keeps_the_record_renewed(recorded_s, monkeypatch):
+    monkeypatch.setattr("node.discovery.machine.FULL_RATE_READERS", 0.1)  # c is like the 80th
+    with Replicas(settings={"run_without_store_s": recorded_s}, hosts=True) as world:
+        world.settle()
+        youngest = max(world[0].view.members, key=lambda member: member.age_key).name
+        world.lease_store.cut_off = {node.name for node in world} - {youngest}
+        for _ in range(int(4 * recorded_s)):
+            world.run_for(s=0.5)
+            assert world[world.hosts[0]].system.runtime.gate.is_open_now
