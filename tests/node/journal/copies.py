@@ -246,6 +246,17 @@ class RefusalContract:
         await copy(source, target)
         assert await observed(target) == await observed(source)
 
+    async def test_commit_without_events_is_noticed_too(self, source, target, monkeypatch):
+        async def set_reminder(_store):
+            async with opened(source) as journal:
+                await write(journal, head, reminders={b"late": Reminder(KIND, b"", 60.0, 0)})
+
+        async with opened(source) as journal:
+            head = await claim(journal)
+        after_step(monkeypatch, target, "write", set_reminder)
+        with pytest.raises(errors.JournalError, match="written during the copy"):
+            await copy(source, target)
+
     async def test_verification_finds_a_row_that_the_target_has_changed(
         self, source, target, monkeypatch
     ):
