@@ -2,7 +2,7 @@
 
 It plays the scenarios of `ShardedWorld` and applies `persistence_checker` at every protection
 level. After the heal, every stream must accept a write from every node, every reminder must commit,
-every transfer must finish and the reader and the projection must catch up.
+every transfer and queued job must finish, and the reader and the projection must catch up.
 
 Nothing may happen before its commit is durable. So a purse whose effect has just been seen is
 sometimes held: its commits wait, while those of all other streams proceed. Most runs end with a
@@ -31,6 +31,7 @@ from node.settings.model import Settings
 from node.simulation import persistence_checker as checker
 from node.simulation import persistence_deploys as deploys
 from node.simulation.partition import Run
+from node.simulation.persistence_queues import check_queues, start_queues, stored_parcels
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_transfers import (
     PAUSES_S,
@@ -79,6 +80,7 @@ _COUNTED = {
     "journal: snapshots": "snapshot",
     "journal: events replayed": "replay",
     "journal: work parked": "parked",
+    "jobs: throttled": "throttled job",
     "outbox: repeats": "outbox repeat",
     "sharding: passivations": "passivation",
 }
@@ -91,7 +93,7 @@ COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "refusal", "cancelled",
     "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
     "reset", "returned", "refund", "outbox repeat", "held stream", "crash while held",
-    *deploys.COVERED,
+    "queued job", *deploys.COVERED,
 )  # fmt: skip
 
 
@@ -162,6 +164,10 @@ class PersistentWorld(ShardedWorld):
         payer = f"{node.name}{node.starts}-{self.seed}"
         pace = PAYER_PAUSE_S, PAUSES_S, BURST_MAX
         system.spawn(Payer, payer, purses, PURSES, lambda: self.history.is_closed, *pace)
+        is_new = self._deploys is not None and self._deploys.release.is_new
+        start_queues(
+            system, payer, lambda: self.history.is_closed, is_new=is_new, idle_s=self.idle_s
+        )
         for number in range(CALLERS):
             name = f"{node.name}{node.starts}-{number}-{self.seed}"
             system.spawn(Caller, name, refs, self.history, self._pace)
@@ -363,7 +369,8 @@ class PersistentWorld(ShardedWorld):
             is_done = is_read and not checker.pending_reminders(stored)
             if is_done and (self._deploys is None or self._deploys.is_drained()):
                 steps = read_now(stored_steps(self.journal))
-                if not steps.pending and len(self._projected()) >= len(steps.steps):
+                pending = steps.pending + read_now(stored_parcels(self.journal)).pending
+                if not pending and len(self._projected()) >= len(steps.steps):
                     return
             before = len(stored)
             self.run_for(s=READ_EVERY_S)
@@ -379,6 +386,7 @@ class PersistentWorld(ShardedWorld):
         try:
             stored = read_now(stored_events(self.journal))
             steps = read_now(stored_steps(self.journal))
+            parcels = read_now(stored_parcels(self.journal))
         except TenureError as error:
             run.violations.append(f"the journal cannot be read: {error}")
             return
@@ -386,6 +394,7 @@ class PersistentWorld(ShardedWorld):
             history.calls, stored, [history.seen], is_drained=self._is_drained
         )
         check_transfers(self.verdict, steps, is_drained=self._is_drained)
+        check_queues(self.verdict, parcels, is_drained=self._is_drained)
         self._witness.check(self.verdict, steps, self._projected(), is_drained=self._is_drained)
         if self._deploys is not None:
             self._deploys.check(self.verdict, is_drained=self._is_drained)
@@ -393,6 +402,8 @@ class PersistentWorld(ShardedWorld):
         run.covered.update(self.verdict.compensated)
         if self.verdict.reminders:
             run.covered.add("reminder")
+        if self.verdict.queued:
+            run.covered.add("queued job")
         run.covered.update(_ERRORS[name] for name in self.verdict.errors if name in _ERRORS)
 
 

@@ -42,6 +42,9 @@ ANOMALIES = {
 WITNESSED = {
     "premature": "effects that happened before their commit was durable",
     "misprojected": "events that a projection missed or counted twice",
+    # From `persistence_queues`.
+    "queue_out_of_order": "queued jobs that ran or ended out of turn, or ended without running",
+    "queue_unfinished": "queued jobs that never ended",
     # From `persistence_deploy_checker`.
     "runs_dropped": "runs of a schedule that never took place",
     "runs_doubled": "runs of a schedule that took place twice or early",
@@ -94,6 +97,7 @@ class Verdict:
     reminders: int = 0
     transfers: int = 0  # that moved money
     jobs: int = 0  # that ended
+    queued: int = 0  # jobs of a queue that ran
     compensated: Counter[str] = field(default_factory=Counter)  # "returned" and "refund"
     errors: Counter[str] = field(default_factory=Counter)
     anomalies: Counter[str] = field(default_factory=Counter)

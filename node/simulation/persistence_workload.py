@@ -21,6 +21,7 @@ from node.persistence.reader import JournalReader
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import Ask, message
 from node.simulation.persistence_checker import Call, Event, checksum_after
+from node.simulation.persistence_queues import COURIER
 from node.simulation.persistence_releases import INVOICE, SUBSCRIPTION
 from node.simulation.persistence_transfers import PURSE, TALLY
 
@@ -312,7 +313,7 @@ async def stored_events(journal: Journal) -> list[Event]:
     """Load every ledger as recovery does, independently of the positions that readers use."""
     events = []
     for head in await journal.streams():
-        if head.name.type_name in (catalog.TYPE_NAME, PURSE, TALLY, SUBSCRIPTION, INVOICE):
+        if head.name.type_name in (catalog.TYPE_NAME, PURSE, TALLY, SUBSCRIPTION, INVOICE, COURIER):
             continue
         stream, seq = f"{head.name.type_name}/{head.name.entity_id.decode()}", 0
         while seq < head.seq:

@@ -38,6 +38,7 @@ def test_a_split_brain_keeps_one_history_and_its_seed_reproduces_it():
     assert world.verdict.acknowledged > 100
     assert world.verdict.transfers > 20
     assert world.verdict.jobs > 10
+    assert world.verdict.queued > 10
     assert world.history.calls == again.history.calls
 
 
@@ -49,6 +50,8 @@ ANOMALY_OF = {
     "unchecked-reads": "stale",
     "outbox-without-deduplication": "money",
     "superseded-job-commits": "superseded_commits",
+    "queue-ignores-head": "queue_out_of_order",
+    "queue-resumes-in-memory": "queue_unfinished",
 }
 DEPLOY_ANOMALY_OF = {
     "deploy-drops-due-run": "runs_dropped",
@@ -92,6 +95,7 @@ def test_reminders_that_wake_no_entity_are_reported(monkeypatch):
     monkeypatch.setattr("node.simulation.persistence.PAYER_PAUSE_S", 1e6)  # they would stall too
     found = (play(seed)[1].verdict.anomalies for seed in range(20))
     stalls = {"reminders_lost", "money", "steps_wrong", "job_endings", "miscounted"}
+    stalls.add("queue_unfinished")
     assert next(each for each in found if each["reminders_lost"]).keys() <= stalls
 
 
