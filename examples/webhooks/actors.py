@@ -108,9 +108,11 @@ def start(system: node.ActorSystem, post: Post) -> None:
 
 async def setup(system: node.ActorSystem) -> AsyncIterator[None]:
     async def post(url: str, event: Event) -> None:
-        async with http.post(url, data=event.body, headers={"webhook-id": event.id}) as response:
-            response.raise_for_status()
+        headers = {"webhook-id": event.id}
+        async with http.post(url, data=event.body, headers=headers, allow_redirects=False) as reply:
+            if reply.status >= 300:  # following a redirect would turn the POST into a GET
+                raise ConnectionError(f"the endpoint replied with status {reply.status}")
 
-    async with aiohttp.ClientSession() as http:
+    async with aiohttp.ClientSession(cookie_jar=aiohttp.DummyCookieJar()) as http:
         start(system, post)
         yield

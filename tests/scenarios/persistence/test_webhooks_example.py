@@ -108,15 +108,18 @@ def test_bad_requests_and_a_full_backlog_are_refused(service, monkeypatch):
             service.ask(hooks.ENDPOINT, endpoint, command)
 
 
-async def test_it_posts_to_a_real_server(tmp_path):
+async def test_it_posts_to_a_real_server_and_keeps_no_cookie_and_follows_no_redirect(tmp_path):
     received = []
 
     async def receive(request):
-        received.append((request.headers["webhook-id"], await request.text()))
-        return web.Response()
+        event_id = request.headers["webhook-id"]
+        received.append((request.method, event_id, await request.text(), dict(request.cookies)))
+        is_moved = event_id == "b" and request.method == "POST"
+        headers = {"Set-Cookie": "tenant=shop", "Location": "/"}
+        return web.Response(status=302 if is_moved else 200, headers=headers)
 
     app = web.Application()
-    app.router.add_post("/", receive)
+    app.router.add_route("*", "/", receive)
     async with (
         TestServer(app, host="127.0.0.1") as server,
         ActorSystem(port=0, found=True, journal=f"sqlite:///{tmp_path}/journal.db") as system,
@@ -124,9 +127,13 @@ async def test_it_posts_to_a_real_server(tmp_path):
         asyncio.timeout(60),
     ):
         shop = system.cluster.sharding.get(hooks.ENDPOINT)["shop"]
-        await shop.ask(hooks.Configure(str(server.make_url("/"))), 60)
+        await shop.ask(hooks.Configure(f"http://localhost:{server.port}/"), 60)
         await shop.ask(hooks.Publish("a", "{}"), 60)
-        await until(lambda: received == [("a", "{}")])
+        await shop.ask(hooks.Publish("b", "{}"), 60)
+        await until(lambda: len(received) > 2 or system.counters().get("actor failures: resume"))
+        assert received[:2] == [("POST", "a", "{}", {}), ("POST", "b", "{}", {})]
+        assert {method for method, *_ in received} == {"POST"}
+        assert system.counters()["jobs: done"] == 1
 
 
 def test_it_is_short_and_can_be_copied():
