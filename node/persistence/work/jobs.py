@@ -137,8 +137,18 @@ class JobEntry(WorkItem):
                 by_method[method] = Slots(declared.running_max)
             self.slot = by_method[method].request(work, functools.partial(work.arm, self))
             if not self.slot.is_granted:
-                work.cell.runtime.count("jobs: throttled")
+                self._wait_for_slot()
         return self.slot.is_granted
+
+    def _wait_for_slot(self) -> None:
+        """The record of an interrupted attempt still names its member, whose loss would count."""
+        self.work.cell.runtime.count("jobs: throttled")
+        if self.has_record:
+            self.work.interrupted(self)
+        elif self.status is not NEW:
+            transaction = Transaction(self.work.cell)
+            self.work.record(transaction, self)
+            self.work.writer.submit(transaction)
 
     @property
     def is_throttled(self) -> bool:
@@ -152,10 +162,13 @@ class JobEntry(WorkItem):
         self._forget_attempt()
         _unblock_queue(self.work, transaction, self.name)
 
-    def _forget_attempt(self) -> None:
+    def _release_slot(self) -> None:
         slot, self.slot = self.slot, None
         if slot is not None:
             slot.release()
+
+    def _forget_attempt(self) -> None:
+        self._release_slot()
         if self.deadline is not None:
             self.deadline.cancel()
         self.run = self.pipe = self.deadline = None
@@ -172,6 +185,7 @@ class JobEntry(WorkItem):
         if self.work.cell.state is State.RUNNING and self.has_record:
             self.open()
         else:
+            self._release_slot()  # a slow start must not hold up the jobs of other actors
             self.work.cell.push(self)
 
     def open(self) -> None:
@@ -183,7 +197,8 @@ class JobEntry(WorkItem):
             if self.run._is_timed_out:
                 self._attempt_ended(self.run, None)
         elif self.has_record:
-            cell.variables.copy().run(self._start, declared, self.request)
+            if self.may_begin():
+                cell.variables.copy().run(self._start, declared, self.request)
         elif self.status.phase is Phase.ENDED:
             why = self.status.error or "it has no attempts left"
             error = ActorFailedError("PersistError", why)

@@ -9,10 +9,12 @@ import pytest
 from node import ActorSystem, job
 from node.journal.memory import MemoryJournal
 from tests.node.persistence.accounts import Run
+from tests.node.persistence.test_deploys import NAME
 from tests.node.persistence.workers import (
     Blocking,
     Durable,
     Endless,
+    Note,
     Script,
     Task,
     do,
@@ -92,6 +94,47 @@ def test_crashes_use_no_attempt_of_a_waiting_job(world):
     world.run_for(s=5.0)
     attempts = dict(zip(log.started[2:], log.attempts[2:], strict=True))
     assert attempts == {"a": 2, "b": 2} | dict.fromkeys("cdef", 1)
+
+
+@pytest.mark.parametrize("why", ["retry", "fence"])
+def test_a_crash_uses_no_attempt_of_an_interrupted_job_that_waits_again(world, why):
+    log = Log()
+    ref = begin(world, log.script, "a", "a")
+    begin(world, log.script, "b", "pqr")
+    world.run_for(s=0.1)
+    if why == "retry":
+        [entry] = do(world, ref, lambda actor: [actor.context._cell.executor.work].pop)()
+        world[0].call(entry.restart)
+    else:
+        world.run(world.journal.claim([NAME]))
+        ref.tell(Note("fenced"))
+        world.run_for(s=0.1)
+        ref.tell(Note("recovers"))
+    world.run_for(s=0.5)
+    assert log.started == [*"apq"]
+    world.crash(0)
+    world.start(0)
+    worker(world, log.script, cls=Limited)
+    world.run_for(s=0.5)
+    assert (log.started[3:], log.attempts[3:]) == (["a"], [1])
+
+
+def test_an_actor_that_is_slow_to_start_holds_no_slot_meanwhile(world):
+    class Slow(Limited):
+        async def pre_start(self):
+            await asyncio.sleep(1.5)
+
+    log = Log()
+    stop(world, begin(world, log.script, "a", "ab"))
+    log.started, log.attempts = [], []
+    worker(world, log.script, cls=Slow)
+    world.run_for(s=1.0)
+    begin(world, log.script, "b", "xy")
+    world.run_for(s=0.8)
+    assert log.started == [*"xy"]
+    world.run_for(s=2.0)
+    assert (sorted(log.started), log.most, set(log.attempts)) == ([*"abxy"], 2, {1})
+    assert [each.outcome for each in log.script.ended] == ["done"] * 4
 
 
 def test_no_slot_is_lost_by_a_failure_a_cancellation_or_a_stop(world):
