@@ -45,7 +45,7 @@ class RefusedError(Exception):
 def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run a command and return its exit code. argparse may raise `SystemExit`."""
     command, text = COMMANDS[name]
-    arguments = _parser(name, text).parse_args(argv)
+    arguments = _parser(name, text).parse_in_any_order(argv)
     address = arguments.http or environ.get("TENURE_HTTP")
     token_file = environ.get("TENURE_HTTP_TOKEN_FILE") or None
     if not address and (dev := running_dev()):
@@ -78,7 +78,7 @@ def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> i
         return INTERRUPTED
 
 
-def _parser(name: str, text: str) -> argparse.ArgumentParser:
+def _parser(name: str, text: str) -> Parser:
     parser = Parser(prog=f"python -m node {name}", description=f"{text}.", allow_abbrev=False)
     parser.add_argument(
         "--http",

@@ -40,7 +40,7 @@ _SETTINGS = (
 
 def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run the command and return its exit code. argparse may raise `SystemExit`."""
-    arguments = _parser().parse_args(argv)
+    arguments = _parser().parse_in_any_order(argv)
     names = ["seeds", *(flag[2:].replace("-", "_") for flag, _, _ in _SETTINGS)]
     flags = {name: getattr(arguments, name) for name in names}
     try:
@@ -111,7 +111,7 @@ def _seconds(text: str) -> float:
     raise argparse.ArgumentTypeError(f"invalid value {text!r:.40}: expected seconds above 0")
 
 
-def _parser() -> argparse.ArgumentParser:
+def _parser() -> Parser:
     parser = Parser(
         prog=f"python -m node {ASK}",
         description=f"{ASK_TEXT.capitalize()}. TENURE_* variables apply as for a member.",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import sys
+from collections.abc import Sequence
 from typing import NoReturn
 
 from lease.redaction import redact_store_urls, redact_text
@@ -19,6 +20,12 @@ class Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         """Print the error and exit with code 2."""
         sys.exit(fail(f"{redact_text(message)}: see `{self.prog} --help`", USAGE))
+
+    def parse_in_any_order(self, argv: Sequence[str]) -> argparse.Namespace:
+        """Like `parse_args`, which takes an optional argument after a flag for a surplus one."""
+        arguments, surplus = self.parse_known_args(argv)
+        # Only as a second try, because it ignores a `--` before the first argument.
+        return self.parse_intermixed_args(argv) if surplus else arguments
 
 
 def fail(what: object, exit_code: int) -> int:

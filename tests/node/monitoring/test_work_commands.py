@@ -441,6 +441,14 @@ def test_host_of_an_older_release_is_read_from_the_journal_and_gets_no_command(
     assert len(operator.items(code=1)) == 1
 
 
+def test_flags_may_stand_between_the_arguments(operator):
+    operator.do("hook", "call", then_s=5)
+    [row] = operator.items("--kind", "job", "shop/hook")
+    operator.run("work", "cancel", "--force", row["name"], "--json", row["item"])
+    operator.world.run_for(s=1)
+    assert app.seen == ["cancelled"]
+
+
 def test_mistakes_are_explained_and_start_nothing(operator):
     item = "0" * 12
     app.starts.clear()
