@@ -50,7 +50,7 @@ from node.actors.mailbox import (
     TimerTick,
     message_of,
 )
-from node.actors.parts import AfterHook, Hook, State
+from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.pipe import Pipe
 from node.actors.ref import ActorRef
 from node.actors.supervision import (
@@ -81,7 +81,7 @@ class _Ending:
     mode: StopMode = StopMode.DRAIN  # the highest so far
     is_passivated: bool = False  # even if it was already stopping for another reason
     must_restart: bool = False  # a `SiblingFailed` is queued
-    backoff: asyncio.Handle | None = None  # the pending call of `start`
+    backoff: Cancellable | None = None  # the pending call of `start`
 
 
 _NO_ENDING = _Ending()  # never changed
@@ -271,6 +271,9 @@ class Lifecycle:
             if not may_act:
                 gate.hold(self.start)
                 return
+        if reason is None and cell.executor and (held := cell.executor.hold_start(self.start)):
+            self._pending().backoff = held
+            return
         cell.state = State.STARTING
         variables = cell.variables = cell.runtime.context.copy()
         if gate is not None:

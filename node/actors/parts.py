@@ -55,6 +55,13 @@ class Supervisor(Protocol):
     def stop(self, reason: StopReason, mode: StopMode) -> None: ...
 
 
+class Cancellable(Protocol):
+    """A call that has not been made yet."""
+
+    def cancel(self) -> None:
+        """Do not make it."""
+
+
 class Executor(Protocol):
     """Decides when an actor's messages start, and when their effects leave.
 
@@ -99,6 +106,9 @@ class Executor(Protocol):
 
     def discard(self) -> None:
         """Undo the open call, which was interrupted, and leave its asker to the cell."""
+
+    def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
+        """Return None if an instance may be constructed now. Otherwise call `start` later."""
 
     def recover(self, then: Callable[[], None]) -> None:
         """Prepare a new instance. Call `then`, or else fail, replace or stop the instance."""

@@ -72,6 +72,9 @@ class PathRouter:
 class Starter(Protocol):
     """The local entities of a type. `node.entities.waking.Waking` implements and documents it."""
 
+    @property
+    def remembers(self) -> bool: ...
+
     def make_room(self, wanted: int) -> int: ...
 
     def start(self, entity_id: str) -> None: ...

@@ -6,6 +6,7 @@ import math
 from collections.abc import Hashable
 
 from node.actors.carrier import Recipient
+from node.actors.delays import Delay, seconds
 from node.actors.mailbox import TimerTick
 
 
@@ -19,20 +20,21 @@ class Timers:
         self._has_ended = False
         self._ticks: dict[Hashable, TimerTick] = {}
 
-    def once(self, key: Hashable, delay_s: float, message: object) -> None:
+    def once(self, key: Hashable, delay_s: Delay, message: object) -> None:
         """Send `message` to this actor after `delay_s` seconds, replacing the timer under `key`.
 
         Raises `ValueError` for a negative or non-finite delay, `TypeError` for an unhashable key,
         and `RuntimeError` if the instance is ending, as in `post_stop`.
         """
-        self._start(key, delay_s, None, message)
+        self._start(key, seconds(delay_s), None, message)
 
-    def every(self, key: Hashable, interval_s: float, message: object) -> None:
+    def every(self, key: Hashable, interval_s: Delay, message: object) -> None:
         """Send `message` every `interval_s` seconds, replacing the timer under `key`.
 
         The first tick comes after one interval. Ticks are skipped while one is queued or the
         process is paused. Raises like `once`, and `ValueError` for an interval of 0.
         """
+        interval_s = seconds(interval_s)
         if interval_s <= 0.0:
             raise ValueError(f"timer {key!r}: interval_s={interval_s} must be above 0")
         self._start(key, interval_s, interval_s, message)

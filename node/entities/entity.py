@@ -11,6 +11,8 @@ from typing import TYPE_CHECKING
 
 from node.actors.actor import Actor
 from node.actors.cell import Cell
+from node.actors.mailbox import Signal
+from node.actors.parts import State
 from node.actors.supervision import StopReason, Supervision
 from node.routing.hold_queue import Held
 
@@ -63,7 +65,12 @@ class Entity:
     def is_busy(self) -> bool:
         """Whether it has work and has not been asked to stop."""
         cell = self.cell
-        return cell is not None and not cell.closed and not cell.is_idle
+        if cell is None or cell.closed:
+            return False
+        if cell.state is State.BACKOFF and cell.executor is not None:
+            # It need not stay for its stored work, which will start it again.
+            return not all(isinstance(item, Signal) for item in cell.mailbox or ())
+        return not cell.is_idle
 
     def put(self, item: object) -> None:
         """Enqueue a message. The entity must not be closed."""

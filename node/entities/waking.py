@@ -34,6 +34,12 @@ class Waking:
         self._wake = wake
         self._full_since: float | None = None
 
+    @property
+    def remembers(self) -> bool:
+        """Whether the entities start with their shard, and a passivation would forget them."""
+        kind = self._lifecycle.kind
+        return kind is not None and kind.store is not None
+
     def start(self, entity_id: str) -> None:
         """Start an entity without a message."""
         if (entity := self._wake(entity_id)) is not None:

@@ -7,11 +7,11 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
+from node.actors.delays import seconds
 from node.persistence.executor import PersistentExecutor
 from node.persistence.queries import ASYNC_QUERY
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.work import schedules
-from node.persistence.work.delays import seconds
 from node.persistence.work.handles import Handle, Jobs, Outbox
 from node.persistence.work.pending import encode_key
 from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder

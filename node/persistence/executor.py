@@ -31,7 +31,7 @@ from node.actors.mailbox import (
     message_of,
 )
 from node.actors.outcomes import Repeat
-from node.actors.parts import AfterHook, Hook, State
+from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.pipe import Pipe
 from node.actors.posts import Post
 from node.actors.supervision import StopCause, StopMode, StopReason, describe, failure_for_asker
@@ -62,12 +62,12 @@ from node.persistence.state.savepoints import Savepoints
 from node.persistence.work.commands import Command, apply_at_start
 from node.persistence.work.inbox import Inbox, keyed_content
 from node.persistence.work.jobs import has_running_job
-from node.persistence.work.pending import PendingWork, WorkHost
+from node.persistence.work.pending import PendingWork, WorkHost, WorkItem
 from node.persistence.work.poller import DuePoller
-from node.persistence.work.reminders import ReminderEntry
+from node.persistence.work.reminders import ReminderEntry, find_postponed
 from node.persistence.work.rows import load_work
 from node.persistence.work.runs import Progress
-from node.persistence.work.start_guard import record_due_attempts
+from node.persistence.work.start_guard import StartGuard, record_due_attempts
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS
@@ -106,6 +106,7 @@ class PersistentExecutor:
     _receipts: Receipts | None = None  # of this instance, from its first keyed message
     _queries: QueryLane | None = None
     _savepoints: Savepoints | None = None
+    _guard: StartGuard | None = None  # until an instance has started
 
     def __post_init__(self) -> None:
         self.cell = self._lifecycle.cell
@@ -237,6 +238,27 @@ class PersistentExecutor:
 
     # Start and hooks
 
+    def guard_start(self) -> None:
+        """Count the members that are lost before an instance has started."""
+
+        def is_wanted() -> bool:
+            return bool(self.cell.mailbox) or self.name in self._persistence.commands
+
+        self._guard = StartGuard(self._persistence, self.name, self.writer, is_wanted)
+
+    def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
+        """See `Executor`."""
+        return self._guard if self._guard is not None and self._guard.holds(start) else None
+
+    def _end_guard(self, then: Callable[[], None]) -> None:
+        """Let the first message wait for this, or a crash in its handler would blame the start."""
+        guard, self._guard = self._guard, None
+        self._persistence.poller.suspects.discard(self.name)
+        if guard is not None and guard.end(has_started=True):
+            self.writer.when_settled(then)
+        else:
+            then()
+
     def recover(self, then: Callable[[], None]) -> None:
         """Claim the stream, and replay it into the new instance."""
         cell, lifecycle = self.cell, self._lifecycle
@@ -269,6 +291,7 @@ class PersistentExecutor:
                 actor,
                 self,
                 is_simulated=self._persistence.is_simulated,
+                claimed=None if self._guard is None else self._guard.head,
             )
         self.writer.open(found.head)
         if found.reminders:
@@ -280,14 +303,17 @@ class PersistentExecutor:
         commands = self._persistence.commands.get(self.name)
         if commands and await apply_at_start(commands, self.work):
             raise erasure.UnwantedError
-        if not self._persistence.poller.sources[self.name.type_name].start:
-            return  # only an entity is started by its work, and can be passivated
+        # Only an entity is started by its work, and can be passivated.
+        starter = self._persistence.poller.sources[self.name.type_name].start
         if not found.reminders:
-            erasure.check_wanted(self.writer)
-        elif not self.cell.mailbox and type(actor).pre_start is not Actor.pre_start:
-            has_work = await record_due_attempts(self.work)
-            if not (has_work or self.cell.mailbox):
-                raise erasure.UnwantedError
+            if starter is not None:
+                erasure.check_wanted(self.writer)
+        elif type(actor).pre_start is not Actor.pre_start:
+            await find_postponed(self.work)
+            if starter is not None and not (starter.remembers or self.cell.mailbox):
+                has_work = await record_due_attempts(self.work)
+                if not (has_work or self.cell.mailbox):
+                    raise erasure.UnwantedError
 
     def _stop_unrecoverable(self, error: TenureError) -> None:
         """Stop without supervision: another instance would meet the same record."""
@@ -329,7 +355,10 @@ class PersistentExecutor:
                 if transaction.size:
                     transaction.emit(_nothing)  # so that a fenced start is repeated
                 error = self._commit(transaction, None, None)
-            then(error)
+            if error is None:
+                self._end_guard(functools.partial(then, None))
+            else:
+                then(error)
 
         def ended(error: BaseException | None) -> None:
             cell.reply_to = self.transaction = None
@@ -570,6 +599,8 @@ class PersistentExecutor:
         if is_dirty and has_jobs:
             self._savepoints = self._savepoints or Savepoints()
             self._savepoints.failed.add(type(message))
+            if isinstance(stored, WorkItem):
+                self.work.yield_to_jobs(stored)
         spares_jobs = has_jobs and not is_dirty and self._lifecycle.restarts_alone
         if transaction.asker is not None:
             transaction.owes_reply = True  # a held reply or forward has been rolled back too
@@ -641,6 +672,8 @@ class PersistentExecutor:
             self._roll_back(self.transaction)
         if self._work is not None:
             self._work.clear()
+        if self._guard is not None:
+            self._guard.end(has_started=False)
         if self._receipts is not None:
             self._receipts.cancel()
             self._receipts = None
@@ -653,7 +686,7 @@ class PersistentExecutor:
         self.writer.close()
         self.cell = self.writer.cell
         self._state = UNRECOVERED
-        self._work = self._savepoints = None
+        self._work = self._savepoints = self._guard = None
         self._queries = None
         self._persistence.unregister(self.name)
 

@@ -227,7 +227,11 @@ class Persistence:
         executor = self.executors[name] = PersistentExecutor(lifecycle, self, name)
         if cell.cls in DURABLE_CLASSES:
             self._actors[type_name] = cell.cls
-        self.poller.sources.setdefault(type_name, PolledType()).actors += 1
+        source = self.poller.sources.setdefault(type_name, PolledType())
+        source.actors += 1
+        always_runs = source.start is None or source.start.remembers
+        if persistence_id is None and (always_runs or name in self.poller.suspects):
+            executor.guard_start()
         self._run_background()
         return executor
 

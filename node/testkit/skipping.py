@@ -22,6 +22,7 @@ from node.journal import rows
 from node.journal.memory import Faults, MemoryDatabase, MemoryJournal
 from node.projections.runner import Runner
 from node.testkit.loop import SimLoop
+from singleton.state import State
 
 if TYPE_CHECKING:
     from node.persistence.service import Persistence
@@ -88,7 +89,7 @@ class Skipper:
             timers = {
                 loop: [(timer, _classify(timer)) for timer in loop.timers] for loop in self._loops()
             }
-            poll_at = min(self._next_due(), end - TAIL_S)
+            poll_at = min(self._next_due(), self._next_wake(), end - TAIL_S)
             stop = min(poll_at, timeline.next_at(ignoring=SimLoop.is_step))
             for loop, own in timers.items():
                 latest = min((_latest(*each) for each in own), default=math.inf)
@@ -139,7 +140,7 @@ class Skipper:
             self._waiting = waiting
             self._waiting_since = now
         is_waiting = any(waiting) and now < self._waiting_since + PATIENCE_S
-        return now + STEP_S if is_waiting else now
+        return now + STEP_S if is_waiting or self._next_wake() <= now else now
 
     def _has_fault(self) -> bool:
         world = self._world
@@ -151,7 +152,15 @@ class Skipper:
             or any(each.is_down for each in world._entity_stores.values())
             or any(_is_failing(each) for each in world._journal_faults.values())
             or not all(system.runtime.gate.is_open_now for system in self._systems())
+            or self._is_restarting()
         )
+
+    def _is_restarting(self) -> bool:
+        """Return whether a singleton waits to start again, which its frozen machine has to time."""
+        systems = self._systems() if self._world.has_network else ()
+        cores = (system.cluster.sharding._core for system in systems)
+        machines = (machine for core in cores for machine in core.singletons.values())
+        return any(machine.state is State.STARTING for machine in machines)
 
     def _held(self) -> int:
         """Count the messages that wait for a host, which the frozen machines have to choose."""
@@ -173,6 +182,17 @@ class Skipper:
 
     def _next_due(self) -> float:
         return min((each.next_due_s() for each in self._journals()), default=math.inf)
+
+    def _next_wake(self) -> float:
+        """Return when a poll may next start an entity whose work has stayed due, if it has not."""
+        now, times = self._world.now, [math.inf]
+        for each in self._persistences():
+            for source in each.poller.sources.values():
+                local_now = each.client.runtime.clock()
+                starts = (source.starts | source.still_due).items()
+                wakes = (at for due, (_, at) in starts if due.name not in each.executors)
+                times += (now + at - local_now for at in wakes if at > local_now - PATIENCE_S)
+        return min(times)
 
     def _orphans(self) -> set[tuple[int, bytes, int]]:
         """Return the due work whose actor is not running, and which a poll has to find."""

@@ -15,6 +15,7 @@ from typing import Any, Self, TypeVar
 
 from gossip.membership import MembershipView
 from lease import LeaseStore
+from node.actors.delays import Delay, seconds
 from node.environment.interface import ClientEnvironment, Environment
 from node.errors import TenureError
 from node.testkit.client_sockets import SimClientSockets
@@ -163,9 +164,9 @@ class Stage:
 
     # -- advancing time
 
-    def run_for(self, *, s: float) -> None:
-        """Advance time by `s` virtual seconds."""
-        self.timeline.run(self.now + s)
+    def run_for(self, *, s: Delay) -> None:
+        """Advance time by `s` virtual seconds, or by a `timedelta`."""
+        self.timeline.run(self.now + seconds(s))
 
     def run_until(self, predicate: Callable[[], bool], *, within_s: float = 60.0) -> None:
         """Advance time until `predicate()` holds after a step; `WorldError` after `within_s`."""

@@ -93,9 +93,15 @@ def _other_kind(actor: type) -> str:
 
 
 async def recover(
-    client: JournalClient, name: Name, actor: Any, cursor: Cursor, *, is_simulated: bool
+    client: JournalClient,
+    name: Name,
+    actor: Any,
+    cursor: Cursor,
+    *,
+    is_simulated: bool,
+    claimed: Head | None,
 ) -> Recovered:
-    """Claim the stream and give `actor` its state.
+    """Claim the stream unless it is `claimed`, and give `actor` its state.
 
     Raises `RecoveryError`, `StreamErasedError`, or `PersistError` if it could store nothing.
     """
@@ -104,9 +110,10 @@ async def recover(
             _require(client, "retain_events")
             retention.check_policy(actor)
         policy = WatchedState() if is_simulated else EventState()
-        return await _replay(client, await _claim(client, name, actor), actor, cursor, policy)
+        head = await _claim(client, name, actor, claimed)
+        return await _replay(client, head, actor, cursor, policy)
     _require(client, "a DurableActor")
-    head = await _claim(client, name, actor)
+    head = await _claim(client, name, actor, claimed)
     page = Loaded(None, [], head.seq, {})
     if head.version:
         last = await client.loads.submit(Span(head, max(head.seq - 1, head.erased)))
@@ -161,8 +168,8 @@ async def _replay(
     return Recovered(head, reminders, loaded_at, policy)
 
 
-async def _claim(client: JournalClient, name: Name, actor: Any) -> Head:
-    head = await client.claim(name)
+async def _claim(client: JournalClient, name: Name, actor: Any, claimed: Head | None) -> Head:
+    head = claimed or await client.claim(name)
     await client.runtime.publishing.recover(actor.context._cell, head)
     return head
 

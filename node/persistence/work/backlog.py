@@ -13,6 +13,7 @@ from collections.abc import Callable, Mapping
 from typing import Protocol
 
 from node.actors.cell import Cell
+from node.actors.parts import State
 from node.actors.routing import Starter
 from node.actors.runtime import Runtime
 from node.journal.store import Name
@@ -87,6 +88,6 @@ class Backlog:
         if executor is None:
             return True
         is_recovering = not executor.is_reliable and not executor.cell.closed
-        if is_recovering and executor.cell.actor is not None:
+        if is_recovering and executor.cell.state is State.STARTING:
             return False  # a slow journal must slow the backlog down
         return age_s > SLOW_S or (not is_recovering and executor.is_settled)

@@ -124,7 +124,9 @@ class Status(NamedTuple):
         delay_s = rules.delays_s[min(step, len(rules.delays_s) - 1)]
         return status._replace(phase=Phase.BACKING_OFF, wait_s=delay_s * (1 - JITTER * spread))
 
-    def was_lost(self, rules: Rules, uid: int, now: float, mark: bytes, count: int = 1) -> Status:
+    def was_lost(
+        self, rules: Rules, uid: int, now: float, mark: bytes, spread: float = 0.0, count: int = 1
+    ) -> Status:
         """`count` members were lost during the attempt. `uid` is the last one, or 0 if unknown."""
         status = self._judged(mark)
         status = status._replace(used=status.used + count, lost=status.lost + count, blamed=uid)
@@ -133,6 +135,9 @@ class Status(NamedTuple):
         if status.lost < rules.lost_max:
             return status._replace(phase=Phase.DUE)
         wait_s = doubled_s(POSTPONED_S, status.lost - rules.lost_max, POSTPONED_MAX_S)
+        if status.lost > rules.lost_max:
+            # Items that run together are blamed together, until this separates them.
+            wait_s *= 1 - JITTER * spread
         status = status._with_error(f"postponed: it lost {status.lost} members", now)
         return status._replace(phase=Phase.BACKING_OFF, is_postponed=True, wait_s=wait_s)
 

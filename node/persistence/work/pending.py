@@ -478,10 +478,20 @@ class PendingWork:
             status = entry.status.failed(entry.rules, error, now, spread, entry.mark())
             self._enter(entry, status._replace(wait_s=status.wait_s - waited_s), cause)
 
+    def yield_to_jobs(self, entry: WorkItem) -> None:
+        """Let a row whose failure restarts the actor wait for as long as it has been failing.
+
+        The waits then double without a limit, so that any job fits between two attempts in the end.
+        """
+        if entry.status.phase is Phase.BACKING_OFF:
+            failing_s = self.cell.runtime.wall_clock() - entry.status.since
+            entry.retry_at = max(entry.retry_at, self.now() + failing_s)
+
     def lost(self, entry: WorkItem, uid: int, count: int = 1) -> None:
         """Count the members that were lost during an attempt, and go on."""
         runtime = self.cell.runtime
-        status = entry.status.was_lost(entry.rules, uid, runtime.wall_clock(), entry.mark(), count)
+        now, spread = runtime.wall_clock(), runtime.rng.random()
+        status = entry.status.was_lost(entry.rules, uid, now, entry.mark(), spread, count)
         self._enter(entry, status)
         if status.phase is Phase.BACKING_OFF:
             runtime.count("journal: reminders postponed")

@@ -50,6 +50,8 @@ class PolledType:
     scanned: int | None = None  # the rows so far of a scan that is in progress
     scan_at: float = 0.0
     must_scan: bool = False
+    has_new_shard: bool = False  # since the last scan began
+    is_taking_over: bool = False  # the scan in progress is the first one of a shard
     has_more: bool = False  # another page should follow the last one soon
     # For each reminder that stays due: how often it has started its entity, and when it may again.
     starts: dict[Due, tuple[int, float]] = field(default_factory=dict)
@@ -67,6 +69,9 @@ class DuePoller:
         working: Iterable[PendingWork],
     ) -> None:
         self.sources: dict[str, PolledType] = {}
+        # Entities whose work was due when their shard arrived, until they have started. Their start
+        # may be what has ended the previous host.
+        self.suspects: set[Name] = set()
         self._client = client
         self._cluster = cluster
         self._executors = executors
@@ -76,10 +81,11 @@ class DuePoller:
         self._hurried = asyncio.Event()
 
     def rewind(self, type_name: str, *, at_once: bool = False) -> None:
-        """Scan all due rows of a type again, at the next poll or `at_once`."""
+        """Scan all due rows of a type again, at the next poll, or `at_once` for a new shard."""
         if source := self.sources.get(type_name):
             source.must_scan = True
             if at_once:  # a little later, because shards open in groups
+                source.has_new_shard = True
                 self._client.runtime.loop.call_later(HURRIED_S, self._hurried.set)
 
     @property
@@ -153,6 +159,8 @@ class DuePoller:
         is_due = source.must_scan or self._client.runtime.clock() >= source.scan_at
         if is_due and source.scanned is None:
             source.cursor, source.scanned, source.must_scan = None, 0, False
+            source.is_taking_over = source.has_new_shard
+            source.has_new_shard = False
         request = functools.partial(
             self._client.journal.due,
             self._cluster,
@@ -172,6 +180,8 @@ class DuePoller:
                 source.must_scan |= executor.cell.closed
             elif backlog is not None and due.name.entity_id and now >= allowed_at:
                 backlog.waiting.append(due.name)
+                if source.is_taking_over or source.has_new_shard:
+                    self.suspects.add(due.name)
                 delay_s = doubled_s(WAKE_BACKOFF_S, count, WAKE_BACKOFF_MAX_S)
                 count, allowed_at = count + 1, now + delay_s
             if count:
@@ -180,6 +190,7 @@ class DuePoller:
         if source.scanned is not None:
             source.scanned += len(page)
             if not has_more:
+                source.is_taking_over = False
                 source.scan_at = now + min(source.scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S)
                 has_more = source.must_scan and source.scanned >= limit
                 source.starts, source.still_due, source.scanned = source.still_due, {}, None

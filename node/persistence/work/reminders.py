@@ -15,7 +15,7 @@ from node.journal.store import DELAY_MAX_S, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.work.life_cycle import NEW, Phase
+from node.persistence.work.life_cycle import NEW, POSTPONED_MAX_S, Phase
 from node.persistence.work.pending import KEY_MAX as KEY_MAX
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.persistence.work.schedules import Schedule, stored_schedule
@@ -66,7 +66,7 @@ class ReminderEntry(MessageEntry):
         """Whether the time of its next run has come."""
         if self.schedule is not None and self.schedule.at <= self.work.cell.runtime.wall_clock():
             return True  # also if it is postponed
-        return self.due <= self.work.now()
+        return self.status.is_postponed or self.due <= self.work.now()
 
     @property
     def is_deliverable(self) -> bool:
@@ -114,6 +114,17 @@ class ReminderEntry(MessageEntry):
             text = "a reminder has no handler and stays due; add one, or cancel the reminder"
             self.work.cell.runtime.log(text, self.work.cell.path, key=self.label)
         MessageEntry.put_back(self, transaction, why)
+
+
+async def find_postponed(work: PendingWork) -> None:
+    """Read the records of the reminders that may be postponed, before `pre_start` sets them again.
+
+    A postponement moves the due time, so only its record shows that a run is owed.
+    """
+    now = work.now()
+    soon = [each for each in work.rows(b"").values() if 0 < each.due - now <= POSTPONED_MAX_S]
+    if unknown := [each for each in soon if not each.is_known]:
+        await work.look_up(unknown)
 
 
 def set_reminder(

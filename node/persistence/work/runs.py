@@ -10,11 +10,11 @@ from dataclasses import dataclass
 from typing import Any, Literal, NamedTuple, Protocol, TypeVar, overload
 
 from node.actors.ask import LocalAsk
+from node.actors.delays import Delay, seconds
 from node.actors.mailbox import Signal
 from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import PersistError
-from node.persistence.work.delays import Delay, seconds
 from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import timedelta
 from typing import Any, assert_type
 
 import pytest
@@ -17,6 +18,7 @@ from node.errors import (
     UnhandledMessageError,
 )
 from node.serialization.messages import Ask, message
+from node.testkit import World
 from tests.support.runtimes import Add, Collector, Greet, Stage, Unheard
 
 
@@ -512,3 +514,25 @@ def test_stash_is_bounded() -> None:
     ref.tell(Greet("open"))
     stage.settle()
     assert seen == ["a", "b"]
+
+
+@message("tests.actor.rang")
+class Rang:
+    pass
+
+
+def test_timers_take_a_timedelta():
+    class Ticker(Actor):
+        def pre_start(self):
+            self.context.timers.once("once", timedelta(minutes=3), Rang())
+            self.context.timers.every("every", timedelta(minutes=2), Rang())
+
+        @on(Rang)
+        def rang(self, _):
+            times.append(round(world.now))
+
+    times = []
+    with World(seed=1) as world:
+        world.spawn(Ticker)
+        world.run_for(s=timedelta(minutes=5))
+    assert times == [120, 180, 240]

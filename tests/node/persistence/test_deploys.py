@@ -1,12 +1,13 @@
 """Stored work through deploys and rollbacks: nothing due is dropped, and nothing blocks."""
 
+import asyncio
 import importlib.resources
 import zoneinfo
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from node import message
+from node import message, on
 from node.journal.store import Commit, Kind, Name, Reminder, Span
 from node.persistence.work import schedules
 from node.persistence.work.attempts import read_record, record_key
@@ -18,6 +19,7 @@ from tests.node.persistence.workers import (
     Durable,
     Note,
     Script,
+    Sourced,
     Task,
     do,
     stop,
@@ -102,6 +104,37 @@ def test_a_deploy_does_not_restart_the_wait_of_a_repeating_reminder(world, inter
     assert texts(world, ref) == []
     world.run_for(s=1.0)
     assert texts(world, ref) == ["new"]
+
+
+@pytest.mark.parametrize("after", [every(86_400), every(5), cron(MONTHLY), once(0), once(86_400)])
+def test_a_postponed_run_keeps_its_time_whatever_pre_start_sets(world, after):
+    runs = []
+
+    async def hang(_actor):
+        runs.append(round(world.now))
+        await asyncio.sleep(3600 if len(runs) < 3 else 0)
+
+    class Hanging(Starting):
+        @on(Unhandled)
+        def run(self, _):
+            return hang(self)
+
+    def start(timing):
+        steps = {"start": lambda it: timing(it, Unhandled())}
+        return worker(world, Script(steps=steps), cls=Hanging)
+
+    start(every(20))
+    world.run_for(s=20.0)
+    for _ in range(2):
+        world.run_for(s=1.0)
+        world.crash(0)
+        world.start(0)
+        ref = start(every(20))
+    world.run_for(s=1.0)
+    stop(world, ref)
+    start(after)
+    world.run_for(s=125.0)
+    assert runs[:3] == [20, 21, 142]
 
 
 def test_a_message_that_changes_at_each_start_keeps_the_backoff_of_its_failing_run(world):
@@ -273,3 +306,28 @@ def test_a_row_in_an_unknown_form_is_kept_and_blocks_nothing(world, prefix, data
     assert texts(world, ref) == ["first", "rang"]
     assert stored_phases(world) == [Phase.PARKED]
     assert len(world.system().runtime.persistence().work()["failing"]) == 1
+
+
+# A bug in one handler
+
+
+def test_a_job_outlasts_a_reminder_whose_failure_restarts_its_actor(world):
+    class Unsaved(Sourced):
+        snapshot_every = None
+
+    async def work(*_):
+        await asyncio.sleep(200)
+
+    def fail(actor):
+        actor.add("never")
+        raise ValueError("a bug")
+
+    script = Script(work, steps={"r": fail})
+    ref = worker(world, script, cls=Unsaved)
+    begin(world, ref)
+    do(world, ref, lambda actor: actor.reminders.once("r", 1, Do("r")))
+    world.run_for(s=timedelta(seconds=800))
+    script.steps["r"] = lambda actor: actor.add("fixed")
+    assert texts(world, ref) == ["k done"]
+    world.run_for(s=800)
+    assert texts(world, ref) == ["k done", "fixed"]

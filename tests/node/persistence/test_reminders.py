@@ -160,12 +160,12 @@ def test_each_further_lost_process_doubles_a_wait_that_survives_restarts(world):
     ask(world, account(world, log, cls=Hanging), Remind("hangs", 0.0))
     world.run_for(s=0.1)
     crash(world, log)
-    for count, wait_s in enumerate([120, 240], 2):
+    for count, (wait_s, jitter_s) in enumerate([(120, 0), (240, 60)], 2):
         crash(world, log)
-        world.run_for(s=wait_s - 10)
+        world.run_for(s=wait_s - jitter_s - 10)
         crash(world, log)
         assert len(rings(log)) == count
-        world.run_for(s=10)
+        world.run_for(s=jitter_s + 10)
         assert len(rings(log)) == count + 1
 
 

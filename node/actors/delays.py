@@ -1,4 +1,4 @@
-"""Delays of stored work, which users give in seconds or as a `timedelta`."""
+"""Delays, which users give in seconds or as a `timedelta`."""
 
 from __future__ import annotations
 
