@@ -102,7 +102,7 @@ class WorkItem(StoredMessage):
     @property
     def is_current(self) -> bool:
         """Whether it has not been replaced or deleted, and its instance has not ended."""
-        return self.work.rows(prefix_of(self.key)).get(self.key) is self
+        return self.work._rows.get(prefix_of(self.key), _NO_ROWS).get(self.key) is self
 
     @property
     def has_record(self) -> bool:
@@ -188,7 +188,7 @@ class PendingWork:
 
     def now(self) -> float:
         """Return the loop's time."""
-        return self.cell.runtime.loop.time()
+        return self.writer.cell.runtime.loop.time()
 
     def rows(self, prefix: bytes) -> Mapping[bytes, WorkItem]:
         """Return the rows of one kind by key, oldest first."""
@@ -203,7 +203,10 @@ class PendingWork:
 
     def after(self, prefix: bytes, transaction: Transaction | None) -> list[WorkItem]:
         """Return the rows of one kind, as they will be after the transaction."""
-        rows = {**self.rows(prefix), **((transaction and transaction.work_changes) or {})}
+        rows = self._rows.get(prefix, _NO_ROWS)
+        if transaction is None or not transaction.work_changes:
+            return list(rows.values())
+        rows = {**rows, **transaction.work_changes}
         return [
             each for each in rows.values() if each is not None and prefix == prefix_of(each.key)
         ]
