@@ -469,3 +469,25 @@ def test_mistakes_are_explained_and_start_nothing(operator):
         assert words in operator.run("work", *arguments, code=code)
     assert [name for name in app.starts if name] == []
     assert forbidden_in(Inquiry(1, "command", "{}")) == "tenure.inquiry"
+
+
+def test_a_retry_ends_the_wait_of_a_singleton_whose_start_is_postponed(operator, monkeypatch):
+    world = operator.world
+
+    async def hang(_self):
+        app.starts.append("hangs")
+        await check_without_timeout()
+
+    operator.do("office", "once", then_s=3)
+    with monkeypatch.context() as patch:
+        patch.setattr(Shop, "pre_start", hang)
+        for count in range(3):
+            host = next(each for each in "ab" if world.system(each).journal_state()["actors"])
+            world.crash(host)
+            world.restart(host)
+            world.run_for(s=10)
+            assert app.starts.count("hangs") == min(count + 1, 2)
+    app.is_broken = False
+    (row,) = operator.items()
+    operator.act("retry", row)
+    assert app.seen == ["private content"]
