@@ -301,6 +301,8 @@ class PersistentExecutor:
         self.sequence_number = found.head.seq
         self.cell.runtime.count("journal: recoveries")
         commands = self._persistence.commands.get(self.name)
+        for command in commands or ():
+            command.ends_wait = self._guard is not None and self._guard.has_waited
         if commands and await apply_at_start(commands, self.work):
             raise erasure.UnwantedError
         # Only an entity is started by its work, and can be passivated.

@@ -52,6 +52,7 @@ class Command:
     is_forced: bool
     finished: Callable[[str, str], None]  # takes the outcome and its explanation
     passivates: bool = False  # the entity was started for it, and need not go on to `pre_start`
+    ends_wait: bool = False  # the actor's start was postponed until this came
     is_applied: bool = False
 
     def apply(self, work: PendingWork, handler: Transaction | None) -> None:
@@ -69,7 +70,10 @@ class Command:
                 raise _RefusalError("this reminder is not failing, and waits for its next run")
             text = _ACTIONS[self.action](item, status, self.is_forced)
         except _RefusalError as refusal:
-            self.finished(REFUSED, str(refusal))
+            if self.ends_wait and self.action == "retry":
+                self.finished(DONE, "its actor's start was postponed, and takes place now")
+            else:
+                self.finished(REFUSED, str(refusal))
             return
         lost = "the actor lost its stream before the journal confirmed the commit"
         check = Transaction(work.cell)  # it follows the action's commits, and shares their fate

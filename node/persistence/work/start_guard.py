@@ -34,13 +34,14 @@ class StartGuard:
     def __init__(
         self, member: Member, name: Name, writer: StreamWriter, is_wanted: Callable[[], bool]
     ) -> None:
+        self.has_waited = False
         self._member = member
         self._name = name
         self._writer = writer
         self._is_wanted = is_wanted
         self._attempts = Attempts(member, writer)
         self._status = NEW  # RUNNING while the stored record names this member
-        self._has_waited = self._may_start = False
+        self._may_start = False
         self._step: asyncio.Handle | asyncio.Task[None] | None = None
 
     def holds(self, start: Callable[[], None]) -> bool:
@@ -87,7 +88,7 @@ class StartGuard:
                 await _settled(self._writer)
         self._may_start = not wait_s
         if wait_s:
-            self._has_waited = True
+            self.has_waited = True
             self._writer.cell.state = State.BACKOFF
         self._step = loop.call_soon(self._wait, start, loop.time() + wait_s)
 
@@ -101,7 +102,7 @@ class StartGuard:
                 status = status._replace(since=now + status.wait_s)  # no row has the wait's end
                 self._store(status)
                 self._report(status)
-        must_wait = status.is_postponed and not (self._has_waited or self._is_wanted())
+        must_wait = status.is_postponed and not (self.has_waited or self._is_wanted())
         if must_wait and status.since > now:
             return min(status.since - now, POSTPONED_MAX_S)
         self._store(status.due().started(_RULES))

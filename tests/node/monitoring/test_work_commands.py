@@ -489,5 +489,7 @@ def test_a_retry_ends_the_wait_of_a_singleton_whose_start_is_postponed(operator,
             assert app.starts.count("hangs") == min(count + 1, 2)
     app.is_broken = False
     (row,) = operator.items()
-    operator.act("retry", row)
+    assert "start was postponed" in operator.act("retry", row)
+    assert app.starts[-1] != "hangs"
+    operator.act("retry", row)  # the reminder was lost with the same members
     assert app.seen == ["private content"]
