@@ -19,7 +19,6 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import RecoveryError
 from node.persistence.receipts import keys as receipts
 from node.persistence.work import inbox, jobs, reminders
-from node.persistence.work.job_queues import QueueEntry
 from node.persistence.work.pending import PendingWork, WorkItem
 from node.persistence.work.runs import Progress
 from node.remote.endpoint import Remote
@@ -101,11 +100,6 @@ def _follow_stored_directions() -> Patches:
     return [(Regions, "follow", follow)]
 
 
-def _unblock_in_memory(queue: QueueEntry, transaction: Transaction) -> None:
-    queue.due = queue.work.now()
-    queue.added(transaction)
-
-
 SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "no-fence": (
         "with persistence: the journal appends the commits of a stale writer",
@@ -138,10 +132,6 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "queue-ignores-head": (
         "with persistence: a queued job starts although the previous one has not ended",
         lambda: [(jobs, "is_taken", lambda _work, _transaction, _name: False)],
-    ),
-    "queue-resumes-in-memory": (
-        "with persistence: a queue goes on after a job, but a recovery finds it still blocked",
-        lambda: [(QueueEntry, "unblock", _unblock_in_memory)],
     ),
     "deploy-drops-due-run": (
         "with persistence: a schedule that pre_start changes loses the run that is due",

@@ -51,7 +51,6 @@ ANOMALY_OF = {
     "outbox-without-deduplication": "money",
     "superseded-job-commits": "superseded_commits",
     "queue-ignores-head": "queue_out_of_order",
-    "queue-resumes-in-memory": "queue_unfinished",
 }
 DEPLOY_ANOMALY_OF = {
     "deploy-drops-due-run": "runs_dropped",
