@@ -21,11 +21,10 @@ def test_a_slow_journal_gets_one_window_and_the_backlog_holds_one_page():
     with Herd("reminder", 4 * PAGE, limit=None) as herd:
         faults = herd.journal_faults("a")
         faults.busy = {Name("tenure", "subscription", name.encode()) for name in herd.names}
-        herd.run_until(lambda: herd.starts)
-        herd.run_for(s=3.5)
-        assert herd.starts == WINDOW
-        source = herd.system().runtime.persistence().poller.sources["subscription"]
-        assert len(source.backlog.waiting) <= PAGE
+        herd.until_all_up().run_for(s=4.0)
+        persistence = herd.system().runtime.persistence()
+        assert len(persistence.executors) == WINDOW
+        assert len(persistence.poller.sources["subscription"].backlog.waiting) <= PAGE
         faults.busy = set()
         herd.run_until(herd.is_done, within_s=10)
 
