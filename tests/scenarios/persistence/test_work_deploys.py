@@ -28,14 +28,14 @@ def step(world, name, entity_id="w", node="a", type_name="worker"):
 
 
 @pytest.mark.parametrize(
-    ("work", "lost_max"),
+    ("work", "waiting"),
     [
-        (lambda actor: actor.reminders.every("r", 2, Note("rang")), 2),
-        (lambda actor: actor.jobs.start("k", Endless()), 2),  # it also runs in the first crash
-        (lambda actor: actor.jobs.start("k", Task()), 4),  # and its `JobEnded` loses two
+        (lambda actor: actor.reminders.every("r", 2, Note("rang")), 0),
+        (lambda actor: actor.jobs.start("k", Endless()), 1),  # its start waits, without an instance
+        (lambda actor: actor.jobs.start("k", Task()), 1),
     ],
 )
-def test_a_start_that_ends_its_member_is_postponed_with_the_work_behind_it(work, lost_max):
+def test_a_start_that_ends_its_member_is_postponed_with_the_work_behind_it(work, waiting):
     poison, starts = [], []
 
     class Poisoned(Durable):
@@ -48,14 +48,14 @@ def test_a_start_that_ends_its_member_is_postponed_with_the_work_behind_it(work,
     with World(1, "a", setup=host(Poisoned, script)).until_all_up() as world:
         step(world, "set")
         poison.append(True)
-        for lost in range(lost_max + 1):
+        for lost in range(5):
             world.restart("a")
             world.until_all_up().run_for(s=4.0)
-            assert len(starts) == min(lost + 1, lost_max)
-        assert world.system("a").journal_state()["actors"] == 0
+            assert len(starts) == min(lost + 1, 2)
+        assert world.system("a").journal_state()["actors"] == waiting
         poison.clear()
         script.work = lambda *_: asyncio.sleep(0)
-        world.run_for(s=125.0)
+        world.skip(s=250.0)  # the start's postponement, and then that of its work
         assert step(world, "texts")
 
 
