@@ -256,6 +256,7 @@ def limits(
     control_pending_bytes_max: int = 4 * 1024 * 1024,
     idle_s: float = 30.0,
     unkept_idle_s: float = 1.0,
+    recent_s: float = 3.0,
     keep_delay_s: float = 0.5,
     links_max: int = 4096,
     control_links_max: int = 64,
@@ -284,6 +285,7 @@ def limits(
             heartbeat_timeout_s=heartbeat_timeout_s,
             idle_s=idle_s,
             unkept_idle_s=unkept_idle_s,
+            recent_s=recent_s,
             keep_delay_s=keep_delay_s,
         ),
     )

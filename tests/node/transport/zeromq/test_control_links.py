@@ -162,7 +162,7 @@ async def test_idle_link_closes_silently_and_the_next_send_redials() -> None:
 async def test_least_recently_used_link_is_evicted_without_loss(monkeypatch) -> None:
     monkeypatch.setattr("node.transport.zeromq.links._QUIET_LINGER_MS", int(WAIT_S * 1000))
     async with Stage() as stage:
-        a = await stage.node(1, limits=limits(control_links_max=3, keep_delay_s=0.0))
+        a = await stage.node(1, limits=limits(control_links_max=3, keep_delay_s=0.0, recent_s=0.0))
         peers = [await stage.node(number) for number in range(2, 9)]
         kept = peers[0].id
         a.transport.keep_links([kept])
@@ -181,6 +181,17 @@ async def test_least_recently_used_link_is_evicted_without_loss(monkeypatch) -> 
         assert not a.inbox.lost
         assert not any(peer.inbox.refused for peer in peers)
         assert a.transport.control_dropped_count == 0
+
+
+async def test_links_that_are_used_in_turn_are_not_evicted() -> None:
+    async with Stage() as stage:
+        a = await stage.node(1, limits=limits(control_links_max=2, recent_s=WAIT_S))
+        peers = [await stage.node(number) for number in range(2, 6)]
+        for turn in range(1, 4):
+            for peer in peers:
+                a.transport.send_control(peer.id, b"x")
+                await peer.inbox.until_control(turn)
+        assert a.transport.counters()["control_links_dialled"] == len(peers)
 
 
 @on_both_loops
