@@ -107,6 +107,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         self.client_environment: Callable[[], ClientEnvironment] | None = None
         self.callbacks = 0
         self.resume_at = -math.inf
+        self.paused_until = -math.inf  # unlike `resume_at`, without the time for which it is busy
         self._timeline = timeline
         self._ready: deque[asyncio.Handle] = deque()
         self._timers: list[tuple[float, int, asyncio.TimerHandle]] = []
@@ -131,6 +132,11 @@ class SimLoop(asyncio.AbstractEventLoop):
 
     def pause(self, until: float) -> None:
         """Do not run before the world time `until`. A longer pause stays in effect."""
+        self.paused_until = max(self.paused_until, until)
+        self.occupy(until)
+
+    def occupy(self, until: float) -> None:
+        """Like `pause`, but only the loop waits: the process's other threads keep running."""
         self.resume_at = max(self.resume_at, until)
         self._schedule(self.resume_at)
 
@@ -143,7 +149,7 @@ class SimLoop(asyncio.AbstractEventLoop):
         """Stop for good without running `finally` blocks, like SIGKILL."""
         # Keep references, or garbage collection would run those blocks during the simulation.
         self._remains.append((asyncio.all_tasks(self), [*self._ready], [*self._timers]))
-        self.resume_at = math.inf
+        self.resume_at = self.paused_until = math.inf
         self._due_at = math.inf
         self._muted = True
         self._timers.clear()

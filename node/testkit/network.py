@@ -10,6 +10,7 @@ import math
 import random
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
+from functools import partial
 from typing import TYPE_CHECKING, Literal
 
 from gossip.events import DialOutcome
@@ -361,6 +362,8 @@ class SimNetwork:
                 self._not_acknowledged(link)
             elif not link.path.is_cut:
                 self._announce_end(link)
+        elif target.processor is not None and link.lane is Lane.CONTROL:
+            target.processor.arrived(len(frame), partial(target.receive, link, frame))
         else:
             target.interrupt(target.receive, link, frame)
 

@@ -23,6 +23,7 @@ from node.testkit.dns import SimDns
 from node.testkit.host import SimHost, SimProcessWatch
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.network import IntoCut, SimNetwork
+from node.testkit.processor import CpuLimit, Processor
 from node.testkit.sim_node import SimNode
 from node.testkit.timeline import Timeline, Trace, WorldError
 from node.testkit.transport import SimTransport
@@ -82,6 +83,7 @@ class Stage:
         self._changed_at = 0.0  # of the latest fault, start or exit
         self._boot = boot
         self._loops: list[SimLoop] = []
+        self._cpu_limits: dict[SimNode, CpuLimit] = {}
         names = _names(nodes)
         hosts = self._make_hosts(len(names))
         self.nodes = [
@@ -238,6 +240,7 @@ class Stage:
                 node.transport = SimTransport(
                     self.network, loop, node.name, node.host.address, node.port
                 )
+            self._apply_cpu_limit(node)
             node.environment = Environment(
                 clock=loop.unskipped_time,
                 rng=random.Random(f"{self.seed}/{node.name}/{node.starts}"),
@@ -354,6 +357,29 @@ class Stage:
             node.loop.pause(self.now + s)
             if node.transport is not None:
                 self.network.process_paused(node.transport, self.now + s)
+
+    def limit_cpu(
+        self, where: Where | Iterable[Where] | None = None, *, share: float, load: float = 0.0
+    ) -> None:
+        """Give these nodes (default: all) `share` of a core each, also after a restart.
+
+        Control frames and new control links then cost time, and the application is assumed to ask
+        for `load` of a core besides. Actors' own steps stay free. `math.inf` lifts the limit.
+        Raises `ValueError` unless `share` is positive.
+        """
+        limit = CpuLimit(share, load)
+        for node in self._group(self.nodes if where is None else where):
+            self._note(node, "cpu", share)
+            self._cpu_limits[node] = limit
+            if node.running:
+                self._apply_cpu_limit(node)
+
+    def _apply_cpu_limit(self, node: SimNode) -> None:
+        limit, transport = self._cpu_limits.get(node), node.transport
+        if limit is not None and transport is not None:
+            if transport.processor is None:
+                transport.processor = Processor(self.timeline, node.loop, limit)
+            transport.processor.limit = limit
 
     def _running_group(self, where: Where | Iterable[Where]) -> list[SimNode]:
         group = self._group(where)

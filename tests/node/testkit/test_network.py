@@ -383,6 +383,33 @@ def test_least_recently_used_link_is_evicted_without_loss() -> None:
     assert bare.inboxes[first].lost == []
 
 
+def test_links_that_are_used_in_turn_are_not_evicted() -> None:
+    bare = Bare(CONTROL_LINKS_MAX + 8)
+    first, *others = (node.name for node in bare.world.nodes)
+    for _ in range(3):
+        for name in others:
+            bare.send(first, name, b"x")
+            bare.world.run_for(s=0.007)
+    assert bare.world[first].transport.counters()["control_links_dialled"] == len(others)
+
+
+def test_frames_and_dials_wait_for_a_limited_processor() -> None:
+    bare = Bare(2)
+    bare.world.limit_cpu("b", share=0.01)
+    bare.send("a", "b", b"x")
+    bare.world.run_for(s=0.2)
+    assert bare.inboxes["b"].control == []  # the dial alone takes 0.25 s
+    for _ in range(200):
+        bare.send("a", "b", b"x")
+        bare.world.run_for(s=0.005)
+    assert 0 < len(bare.inboxes["b"].control) < 70
+    bare.world.limit_cpu("b", share=1.0)
+    bare.world.run_for(s=2)
+    assert len(bare.inboxes["b"].control) == 201
+    with pytest.raises(ValueError, match="share must be positive"):
+        bare.world.limit_cpu(share=0)
+
+
 @pytest.mark.parametrize("away_s", [1.0, 2.5])
 def test_short_cuts_and_pauses_end_no_link(away_s: float) -> None:
     bare = Bare(3)
