@@ -12,7 +12,8 @@ member stays valid until it expires, so a host keeps running while a smaller vie
 The grace period after a grant is requested and granted in the same way. A member whose actors run
 no coroutine does not request it, and can be replaced as soon as its grants have expired.
 
-In a large cluster most grants arrive through `downing.hubs`, and only the other peers are pinged.
+In a large cluster the grants arrive through `downing.hubs`. A round then has a fixed number of
+pings and relays (`downing.ping_budget`), however many replies are late.
 
 With discovery through the lease store, contact also ends when another cluster could soon replace
 this one. Replies pass that time on, so it is enough that one member reaches the store.
@@ -24,8 +25,9 @@ import math
 from collections.abc import Callable, Collection, Iterable, Iterator
 
 from downing.crashes import Crashes, can_prove_crashes
-from downing.hubs import Hubs
+from downing.hubs import HUBS_FROM_PROTOCOL, Hubs
 from downing.messages import ContactAck, ContactPing, Grant, GrantsHeld
+from downing.ping_budget import LATE_MAX, PingBudget
 from downing.settings import DowningSettings
 from downing.strategies import Strategy
 from downing.view import addresses, counted
@@ -35,6 +37,9 @@ from gossip.membership import Member, MembershipView, NodeId, Status
 HURRY_GAP_S = 0.05
 """The minimum interval between rounds that view changes trigger."""
 ROUNDS_MAX = 64
+ROUND_SPREAD = 0.1
+"""With hubs, a member's rounds are shorter by up to this share. If all stayed in step, the first
+member would always fetch grants that are a whole round old, and the hubs would work in bursts."""
 
 
 class Contact:
@@ -73,6 +78,7 @@ class Contact:
         self.refusals: dict[NodeId, Grant] = {}
         self.crashes = Crashes(strategy)
         self.hubs = Hubs(settings, send)
+        self._budget = PingBudget(settings)
         self._promised = promised
         self._doubted = doubted
         self._verifies_crashes = verifies_crashes
@@ -87,12 +93,14 @@ class Contact:
         self._wants_grace = False
         self._grace_from = math.inf  # the first round that asked for the grace period
         self._with_grace: set[NodeId] = set()  # the peers that granted it
+        self._asked_for_grace: set[NodeId] = set()  # outside the budget, which happens once
         self._needs_grants = False  # otherwise it is active only to share its own through hubs
         self._offset = 0
         self._usual_least = 1  # the last result of `_least`, which is tried first
         self._seq = 0
         self._sent_at: dict[int, float] = {}
         self._asked: tuple[NodeId, ...] = ()  # in the newest round
+        self._unrelayed: set[NodeId] = set()  # the hubs among them whose links are not in doubt
         self._granted: dict[NodeId, float] = {}
         self._acked: dict[NodeId, float] = {}
         self._leased_until = -math.inf  # the contact that the arbiter lease makes possible
@@ -126,10 +134,11 @@ class Contact:
         self.hurry(now)
 
     def hurry(self, now: float) -> None:
-        """Begin the next round as soon as possible."""
+        """Begin the next round as soon as possible. With hubs, rounds keep their pace."""
         if self._is_active:
             last = self._sent_at.get(self._seq, -math.inf)
-            self._next_at = min(self._next_at, max(now, last + HURRY_GAP_S))
+            gap_s = self._settings.ping_interval_s if self.hubs.chosen else HURRY_GAP_S
+            self._next_at = min(self._next_at, max(now, last + gap_s))
 
     def view_changed(self, view: MembershipView, now: float) -> None:
         """Apply a new view. An agreed view becomes the base."""
@@ -152,6 +161,8 @@ class Contact:
         known = view.by_id
         self._acked = {node: at for node, at in self._acked.items() if node in known}
         self._with_grace.intersection_update(known)
+        self._asked_for_grace.intersection_update(known)
+        self._budget.keep_only(set(self._targets))
         self.refusals = {node: grant for node, grant in self.refusals.items() if node in known}
         for node in [n for n in self.given if n not in known]:
             if now - self.given[node] > self._settings.quiet_needed_s:
@@ -195,7 +206,10 @@ class Contact:
         """Relay unanswered pings and begin the next round, when due."""
         if now >= self._relay_at:
             self._relay_at = math.inf
-            self._ask_through_others()
+            if self.hubs.chosen:
+                self._retry_beside_hubs(now)
+            else:
+                self._ask_through_others()
             self.refresh(now)
         if now >= self._next_at:
             self._begin_round(now)
@@ -203,6 +217,11 @@ class Contact:
 
     def _begin_round(self, now: float) -> None:
         self._next_at = now + self._settings.ping_interval_s
+        if self.hubs.chosen:
+            self._next_at -= self._settings.ping_interval_s * ROUND_SPREAD * (self._uid % 97) / 97
+            self._count_carried(self.hubs.held_for_us())
+            if len(self.hubs.overdue(now)) > LATE_MAX:
+                self.hubs.need_spares(now)  # those members may be cut off from the hubs
         self._relay_at = min(now + self._settings.ack_timeout_s, self._next_at)
         self._seq += 1
         self._sent_at[self._seq] = now
@@ -215,30 +234,62 @@ class Contact:
             del self._sent_at[oldest]
             oldest = next(iter(self._sent_at))
         self._is_full = False
+        self.given.update(dict.fromkeys(self.hubs.share(self._seq, self._promised(), now), now))
         self._asked = tuple(self._beside_hubs(now) if self.hubs.chosen else self._chosen())
         for node in [n for n, at in self._granted.items() if self._is_over(at, now)]:
             del self._granted[node]
         ping = ContactPing(self._seq, self.base_digest, self._wants_grace)
         for node in self._asked:
             self._send(Send(node, ping))
-        self.given.update(dict.fromkeys(self.hubs.share(self._seq, self._promised(), now), now))
+
+    @property
+    def _uid(self) -> int:
+        assert self._view is not None
+        return self._view.self_id.uid
 
     def _beside_hubs(self, now: float) -> list[NodeId]:
-        """The hubs, the peers whose grants they do not carry, and one more to test its link."""
-        if not self._needs_grants:
-            return self.hubs.chosen
-        settings, targets = self._settings, self._targets
-        if self.recorded_until - now < (settings.run_without_store_s or 0.0) / 3:
-            return targets  # any of them may be the one that still reaches the store
-        since = now - settings.ping_interval_s / 2  # rounds are hurried while the view changes
-        spared = self.hubs.carried(now).union(n for n, at in self._granted.items() if at > since)
+        """The hubs, older members, one peer to test its link, and a few whose grants are late."""
+        assert self._view is not None
+        view, hubs, turn = self._view, self.hubs.asked, self._uid + self._seq
+        carried = self.hubs.carried(now)
+        older = [n for n in self._targets if view.by_id[n].protocol_max < HUBS_FROM_PROTOCOL]
+        doubted = self._doubted(now)
+        in_turn = self._targets[turn % len(self._targets)]
+        self._unrelayed = set(self.hubs.chosen).difference(doubted, [in_turn])
+        if self.recorded_until - now < (self._settings.run_without_store_s or 0.0) / 3:
+            spared = set()  # any peer may be the one that still reaches the store
+        elif self._needs_grants:
+            spared = carried.difference(self.refusals, doubted)
+        else:
+            return hubs
+        for_grace = []
         if self._wants_grace:
+            # A peer whose grant arrives knows this member, so one request is usually enough.
+            for_grace = sorted(carried - self._with_grace - self._asked_for_grace)
+            self._asked_for_grace.update(for_grace)
             spared &= self._with_grace
-        spared.difference_update(self.hubs.chosen, self.refusals, self._doubted(now))
-        if others := [node for node in targets if node in spared]:
-            assert self._view is not None
-            spared.remove(others[(self._view.self_id.uid + self._seq) % len(others)])
-        return [node for node in targets if node not in spared]
+        asked = [*hubs, *older, *(node for node in for_grace if node in view.by_id), in_turn]
+        spared.update(asked, self._unrelayed)
+        late = [node for node in self._targets if node not in spared]
+        return list(dict.fromkeys([*asked, *self._budget.choose(late, turn, now)]))
+
+    def _retry_beside_hubs(self, now: float) -> None:
+        """Turn to spare hubs if the hubs are silent, and relay a few of the unanswered pings."""
+        seq, sent_at = self._seq, self._sent_at[self._seq]
+        if self.hubs.are_silent and self.hubs.need_spares(now):
+            grantees = self.hubs.share_with_spares(seq, self._promised(), now)
+            self.given.update(dict.fromkeys(grantees, now))
+        silent = [node for node in self._asked if not self.has_answered(node, sent_at)]
+        helpers = []
+        if len(silent) < len(self._asked):  # otherwise this member is late or isolated itself
+            unfit = {*silent, *self.hubs.chosen}
+            helpers = [node for node in self._granted if node not in unfit] or self.hubs.asked
+        # A relayed ping would add to the work of a hub that is only late.
+        silent = [node for node in silent if node not in self._unrelayed]
+        ping = ContactPing(seq, self.base_digest, self._wants_grace)
+        for node, helper in self._budget.relays(silent, helpers, self._uid + seq, now):
+            if helper != node:
+                self._send(Send(node, ping, via=helper))
 
     def _is_over(self, granted_at: float, now: float) -> bool:
         return granted_at + self._settings.contact_s <= now
@@ -261,7 +312,6 @@ class Contact:
         silent = [node for node in self._asked if self._acked.get(node, -math.inf) < sent_at]
         if not answered:
             return
-        answered = [node for node in answered if node not in self.hubs.chosen] or answered
         ping = ContactPing(self._seq, self.base_digest, self._wants_grace)
         relays = 0
         for index, node in enumerate(silent):
@@ -287,10 +337,15 @@ class Contact:
         recorded_s = max(0.0, self.recorded_until - now) if has_record else 0.0
         self._send(Send(sender, ContactAck(ping.seq, grant, self.base_digest, recorded_s), via=via))
 
-    def answered(self, sender: NodeId, ack: ContactAck, now: float) -> bool:
+    def answered(
+        self, sender: NodeId, ack: ContactAck, now: float, via: NodeId | None = None
+    ) -> bool:
         """Record a reply. Return False if it matches no recent ping."""
-        sent_at = self._sent_at.get(ack.seq)
-        if sent_at is None or self._view is None or sender not in self._view.by_id:
+        if self._view is None or sender not in self._view.by_id:
+            return False
+        if self.hubs.chosen:
+            self._budget.answered(sender, via, now)
+        if (sent_at := self._sent_at.get(ack.seq)) is None:
             return False
         self._hear_base(ack.base_digest)
         self._acked[sender] = max(sent_at, self._acked.get(sender, -math.inf))
@@ -313,29 +368,40 @@ class Contact:
         return True
 
     def hub_answered(self, hub: NodeId, reply: GrantsHeld, now: float) -> bool:
-        """Record the grants that a hub holds. Return False if it matches no recent request.
-
-        They do not include the grace period. A peer remembers having granted that once, so its
-        later grants count for a member that needs it.
-        """
+        """Record the grants that a hub holds. Return False if it matches no recent request."""
         sent_at = self._sent_at.get(reply.seq)
         if sent_at is None or self._view is None or hub not in self._view.by_id:
             return False
+        self._count_carried(self.hubs.received(hub, reply, sent_at, now))
+        self.refresh(now)
+        return True
+
+    def _count_carried(self, grants: dict[NodeId, float]) -> None:
+        """Carried grants do not include the grace period. A peer remembers having granted that
+        once, so its later grants count for a member that needs it."""
+        assert self._view is not None
         granted, acked, never = self._granted, self._acked, -math.inf
         usable = self._with_grace if self._wants_grace else self._view.by_id
-        for node, at in self.hubs.received(hub, reply, sent_at, now).items():
+        for node, at in grants.items():
             if node in usable and at > granted.get(node, never):
                 granted[node] = at
                 if at > acked.get(node, never):
                     acked[node] = at
-        self.refresh(now)
-        return True
 
     def _hear_base(self, digest: int) -> None:
         """Adopt a peer's base. This is how members other than the leader learn of convergence."""
         view = self._view
         if view is not None and digest != self.base_digest and digest == view.members_digest:
             self.take_base()
+
+    @property
+    def newest_round(self) -> tuple[int, tuple[NodeId, ...]]:
+        """Its number, and the peers that it has pinged."""
+        return self._seq, self._asked
+
+    def is_late(self, seq: int, now: float) -> bool:
+        """Whether a grant for the ping of round `seq` would have expired already."""
+        return seq <= self._seq and self._is_over(self._sent_at.get(seq, -math.inf), now)
 
     def has_answered(self, node: NodeId, since: float) -> bool:
         """Whether a member answered a ping sent at or after `since`."""

@@ -5,7 +5,8 @@ A hub replies with the age of each member's latest grant to the sender. A hub on
 they are recorded, counted and waited for like those of a direct ping. Every time that is passed
 between two clocks is rounded towards the past, so a grant never looks newer than it is.
 
-`downing.contact` pings the peers whose grants do not arrive this way.
+While the hubs fail, members also use two *spare* hubs. They take them in the order of the uids,
+which is the same for all members and unrelated to machines and zones.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ import math
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from itertools import islice
+from operator import attrgetter
 
 from downing.messages import GrantsHeld, GrantsShared
 from downing.settings import DowningSettings
@@ -23,6 +25,8 @@ from gossip.membership import MembershipView, NodeId, Status
 
 DIRECT_MEMBERS_MAX = 9  # a cluster of up to this size has no hubs
 HUBS = 2
+SPARES = 2
+MISSES_MAX, RETRY_ROUNDS = 2, 4  # a hub that misses more rounds is asked less, so it can catch up
 HUBS_FROM_PROTOCOL = 5
 ROSTERS_MAX = 16
 NO_GRANT = 255  # a smaller age counts steps of `contact_s` / NO_GRANT
@@ -38,7 +42,7 @@ class _Roster:
 
 
 class Hubs:
-    """One member's exchange with the hubs in `chosen`, and its own part as a hub."""
+    """One member's exchange with the hubs in `chosen` and with spares, and its part as a hub."""
 
     def __init__(self, settings: DowningSettings, send: Callable[[Send], None]) -> None:
         self.chosen: list[NodeId] = []
@@ -50,21 +54,28 @@ class Hubs:
         self._clocks: dict[NodeId, tuple[float, float]] = {}  # a hub's time, and ours on receipt
         self._held: dict[NodeId, tuple[float, frozenset[NodeId]]] = {}  # by grantor: when, to whom
         self._carried: dict[NodeId, float] = {}  # the latest grants that hubs brought us
+        self._able: list[NodeId] = []  # the members that can be hubs, by address
+        self._seq = 0
+        self._asked: set[NodeId] = set()  # the hubs and spares of that round
+        self._answered: set[NodeId] = set()
+        self._misses: dict[NodeId, int] = {}  # consecutive rounds that a hub has not answered
+        self._silent_until: dict[NodeId, float] = {}  # the spares to pass over
+        self._spares_until = -math.inf
 
     def view_changed(self, view: MembershipView) -> None:
         """Choose the reachable members with the lowest addresses as hubs."""
         before, self._view = self._view, view
         if before is None or before.members != view.members:
             self._digest = None
-        able = (
+        self._able = [
             member.id
             for member in view.members
             if member.status is Status.UP
             and member.protocol_max >= HUBS_FROM_PROTOCOL
             and member.id not in view.unreachable
-        )
+        ]
         count = HUBS if len(view.members) > DIRECT_MEMBERS_MAX else 0
-        self.chosen = [node for node in islice(able, count) if node != view.self_id]
+        self.chosen = [node for node in self._able[:count] if node != view.self_id]
 
     def _note_roster(self, view: MembershipView) -> int:
         """Return the digest of the current roster, and forget removed members if it is new."""
@@ -83,19 +94,82 @@ class Hubs:
         self._carried = {node: at for node, at in self._carried.items() if node in known}
         return digest
 
+    @property
+    def are_silent(self) -> bool:
+        """True if none of `chosen` has answered this round."""
+        return self._answered.isdisjoint(self.chosen)
+
+    @property
+    def asked(self) -> list[NodeId]:
+        """Those of `chosen` that this round has asked."""
+        return [hub for hub in self.chosen if hub in self._asked]
+
+    def need_spares(self, now: float) -> bool:
+        """Use spare hubs for the next `contact_s`. Return True if none were in use."""
+        were_unused = self._spares_until <= now
+        self._spares_until = now + self._settings.contact_s
+        return were_unused
+
+    def _spares(self, now: float) -> list[NodeId]:
+        assert self._view is not None
+        if self._spares_until <= now:
+            return []
+        self._silent_until = {node: at for node, at in self._silent_until.items() if at > now}
+        in_order = sorted(self._able[HUBS:], key=attrgetter("uid"))
+        usable = (node for node in in_order if node not in self._silent_until)
+        return [node for node in islice(usable, SPARES) if node != self._view.self_id]
+
     def share(self, seq: int, promised: Collection[NodeId], now: float) -> frozenset[NodeId]:
         """Grant contact through the hubs, and return the members to which it was granted."""
         if self._view is None or not self.chosen:
             return frozenset()
+        for spare in self._asked.difference(self._answered, self.chosen):
+            self._silent_until[spare] = now + 2 * self._settings.contact_s
+        self._misses = {
+            hub: self._misses.get(hub, 0) + 1 for hub in self.chosen if hub not in self._answered
+        }
+        hubs = self.chosen
+        if self._answered and (self._view.self_id.uid + seq) % RETRY_ROUNDS:
+            hubs = [hub for hub in hubs if self._misses.get(hub, 0) <= MISSES_MAX]
+        self._seq = seq
+        self._asked.clear()
+        self._answered.clear()
+        return self._grant([*hubs, *self._spares(now)], seq, promised, now)
+
+    def share_with_spares(
+        self, seq: int, promised: Collection[NodeId], now: float
+    ) -> frozenset[NodeId]:
+        """Like `share`, for spares that were not needed when the round began."""
+        return self._grant(self._spares(now), seq, promised, now)
+
+    def _grant(
+        self, hubs: list[NodeId], seq: int, promised: Collection[NodeId], now: float
+    ) -> frozenset[NodeId]:
+        assert self._view is not None
         digest = self._note_roster(self._view)
         refused = tuple(sorted({*self._view.unreachable, *promised}))
-        for hub in self.chosen:
+        for hub in hubs:
             hub_at = None
             if hub in self._clocks:
                 read, read_at = self._clocks[hub]
                 hub_at = read + (now - read_at) * (1.0 - self._settings.clock_margin)
             self._send(Send(hub, GrantsShared(seq, digest, refused, hub, hub_at)))
-        return self._rosters[digest].members.difference(refused)
+        self._asked.update(hubs)
+        grantees = self._rosters[digest].members.difference(refused)
+        self._held[self._view.self_id] = (now, grantees)
+        return grantees
+
+    def held_for_us(self) -> dict[NodeId, float]:
+        """Return the new grants to this member among those that it holds as a hub."""
+        assert self._view is not None
+        me, carried = self._view.self_id, self._carried
+        grants = {
+            node: at
+            for node, (at, to) in self._held.items()
+            if node != me and me in to and at > carried.get(node, -math.inf)
+        }
+        carried.update(grants)
+        return grants
 
     def serve(self, sender: NodeId, shared: GrantsShared, now: float) -> None:
         """As a hub, keep the sender's grant and reply with the grants to the sender."""
@@ -124,6 +198,9 @@ class Hubs:
         if not (math.isfinite(reply.hub_at) and 0 < reply.span_s < math.inf):
             return {}
         self._clocks[hub] = (reply.hub_at, now)
+        if reply.seq == self._seq:
+            self._answered.add(hub)
+        self._silent_until.pop(hub, None)
         roster = self._rosters.get(reply.roster)
         if self._view is None or roster is None or len(reply.ages) != len(roster.ids):
             return {}
@@ -142,3 +219,8 @@ class Hubs:
         """The members whose grants arrive through the hubs in time."""
         since = now - FRESH_ROUNDS * self._settings.ping_interval_s
         return {node for node, at in self._carried.items() if at > since}
+
+    def overdue(self, now: float) -> set[NodeId]:
+        """The reachable members whose grants arrived through the hubs before, and are late."""
+        assert self._view is not None
+        return self._carried.keys() - self.carried(now) - self._view.unreachable

@@ -10,14 +10,14 @@ Both classes are driven by messages and have no timers. Part of `downing.machine
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Collection
+from collections import defaultdict
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 
 from downing.settings import DowningSettings
 from downing.view import age_key
 from gossip.events import LinkChanged
-from gossip.membership import MembershipView, NodeId
+from gossip.membership import MembershipView, NodeId, Status
 
 WATCH_AFTER_ROUNDS = 3
 REPORT_AFTER_ROUNDS = 10
@@ -116,7 +116,35 @@ class LinkReports:
     def end_to_down(
         self, ends: Collection[NodeId], view: MembershipView, can_spare: Callable[[NodeId], bool]
     ) -> NodeId:
-        """Prefer the end that the strategy can spare, then the one with more failed links, then
-        the younger one. A restarted member is the youngest, so it does not displace its peer."""
-        failed = Counter(end for link in self._reports for end in link)
-        return max(ends, key=lambda end: (can_spare(end), failed[end], age_key(view.by_id[end])))
+        """Prefer the end that the strategy can spare, then the one on the smaller side of a cut,
+        the one with more failed links, and the younger one. A restarted member is the youngest, so
+        it does not displace its peer."""
+        peers: defaultdict[NodeId, set[NodeId]] = defaultdict(set)
+        alive = {member.id for member in view.members if member.status < Status.DOWN}
+        for one, other in self._reports:
+            if one in alive and other in alive:
+                peers[one].add(other)
+                peers[other].add(one)
+
+        def rank(end: NodeId) -> tuple[object, ...]:
+            # Members report only a few links each. Counting those would down parts of both sides.
+            side = _side_of(end, peers)
+            if side is None:
+                return can_spare(end), len(peers[end]), age_key(view.by_id[end])
+            return can_spare(end), -len(side), min(age_key(view.by_id[node]) for node in side)
+
+        return max(ends, key=rank)
+
+
+def _side_of(end: NodeId, peers: Mapping[NodeId, set[NodeId]]) -> set[NodeId] | None:
+    """The group of `end`, if the failed links connected to it all run between two groups."""
+    is_near, ahead = {end: True}, [end]
+    while ahead:
+        node = ahead.pop()
+        for peer in peers[node]:
+            if peer not in is_near:
+                is_near[peer] = not is_near[node]
+                ahead.append(peer)
+            elif is_near[peer] == is_near[node]:
+                return None
+    return {node for node, near in is_near.items() if near}

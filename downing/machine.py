@@ -24,6 +24,7 @@ from typing import Any
 from downing import events, messages
 from downing.arbitration import arbitration_for
 from downing.contact import Contact
+from downing.lateness import LatePeers
 from downing.links import LinkReports, OwnLinks
 from downing.messages import ContactAck, ContactPing, Grant, LinkFailed, StopOrder, Stopped
 from downing.orders import ManualDowning, StopRequests
@@ -42,7 +43,7 @@ from downing.strategies import (
 )
 from downing.view import COUNTED, PartitionView, addresses
 from gossip.effects import Paused, PeerMessage, Publish, Send
-from gossip.events import Exit, LinkChanged, PortRefused
+from gossip.events import Exit, LinkChanged, MemberTooSlow, PortRefused
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 
 DOWNED_EXIT = 10
@@ -96,6 +97,7 @@ class DowningMachine:
             promised=lambda: self._promises.made,
             doubted=self._doubted,
         )
+        self._late_peers = LatePeers(self._contact, settings)
         self._link_reports = LinkReports(settings)
         self._orders = ManualDowning(settings, emit)
         self._stops = StopRequests(settings.ack_timeout_s)
@@ -319,10 +321,12 @@ class DowningMachine:
         """The peers whose own replies are needed, even if a hub carries their grants."""
         if now < self._doubtful_until:
             return self._alive
-        return self._links.doubted | self._view.unreachable
+        late = set(self._late_peers.peers).difference(self._contact.hubs.chosen)
+        return self._links.doubted | self._view.unreachable | late
 
     def _on_ack(self, sender: NodeId, ack: ContactAck, via: NodeId | None, now: float) -> None:
-        if not self._contact.answered(sender, ack, now):
+        self._late_peers.replied(sender, ack.seq, now)
+        if not self._contact.answered(sender, ack, now, via):
             self.ignored["ack unasked"] += 1
             return
         self._note_base(sender, ack.base_digest)
@@ -487,8 +491,11 @@ class DowningMachine:
         contact = self._contact
         is_deciding = self._has_unreachable or self._round is not None or now < self._doubtful_until
         ping_all = is_deciding or self._links.needs_pings
-        contact.ask(now, wanted=self._needs_contact, all_members=ping_all)
+        # A member that hosts nothing also pings while a peer may be too slow.
+        is_wanted = self._needs_contact or bool(self._late_peers.peers or self._view.unresponsive)
+        contact.ask(now, wanted=is_wanted, all_members=ping_all)
         contact.tick(now)
+        self._out += map(MemberTooSlow, self._late_peers.too_slow(self._alive, now))
         previous_until = self._set_contact.until
         if (current := self._current_contact()) != self._set_contact:
             self._set_contact = current

@@ -146,6 +146,13 @@ class MembersDowned:
 
 
 @dataclass(frozen=True, slots=True)
+class MemberTooSlow:
+    """The member has long been too slow to do its work, although it replies. Quarantine it."""
+
+    peer: NodeId
+
+
+@dataclass(frozen=True, slots=True)
 class MembersDoomed:
     """We promised to down these members, so any report that they are down is accepted."""
 

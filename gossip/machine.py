@@ -113,6 +113,7 @@ class GossipMachine:
             events.LeaveRequested: self._leaving.requested,
             events.MembersDowned: self._roster.members_downed,
             events.MembersDoomed: self._merger.members_doomed,
+            events.MemberTooSlow: self._prober.too_slow,
             events.TypesHosted: self._roster.types_hosted,
         }
         self._messages = self._message_handlers()

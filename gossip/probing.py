@@ -11,7 +11,7 @@ import math
 from collections.abc import Container
 from dataclasses import dataclass, field
 
-from gossip.events import KeepLinks, LinkChanged
+from gossip.events import KeepLinks, LinkChanged, MemberTooSlow
 from gossip.health import LocalHealth
 from gossip.membership import NodeId
 from gossip.messages import Ack, Nack, Ping, PingRequest
@@ -263,6 +263,11 @@ class Prober:
         if self._watch.probed(probe.target, is_missed, self._health.loss) and self._health.is_good:
             self._state.counters["held-for-losses"] += 1
             self.unreachable.quarantine(probe.target, now)
+
+    def too_slow(self, event: MemberTooSlow, now: float) -> None:
+        """Quarantine a member whose late acks would keep ending its suspicions."""
+        if not self._is_plain and self._state.table.live(event.peer):
+            self.unreachable.quarantine(event.peer, now)
 
     def roster_changed(self, now: float) -> None:
         """Choose the watched members again after a delay, so that mass joins cause few dials."""

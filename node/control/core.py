@@ -41,6 +41,7 @@ from gossip.events import (
     LinkLost,
     MembersDoomed,
     MembersDowned,
+    MemberTooSlow,
     PeerFrame,
     PortRefused,
     ProcessEnded,
@@ -133,6 +134,7 @@ READERS: dict[type, tuple[str, ...]] = {
     TypesHosted: (GOSSIP,),
     MembersDowned: (GOSSIP,),
     MembersDoomed: (GOSSIP,),
+    MemberTooSlow: (GOSSIP,),
     Paused: (GOSSIP, DOWNING, EVERY_SINGLETON),
     MembershipView: (DOWNING, EVERY_SINGLETON, EVERY_REGION),
     PeerMessage: (SINGLETON,),  # or DOWNING, REGION or COORDINATOR, depending on the message
@@ -558,6 +560,8 @@ class NodeCore:
                         self._check_released()
                 case NoteDoomed():
                     self._inbox.append(MembersDoomed(effect.members))
+                case MemberTooSlow():
+                    self._inbox.append(effect)
                 case MarkDown():
                     self._inbox.append(MembersDowned(effect.members, effect.cause))
                 case Send() if effect.via is not None:

@@ -1,4 +1,4 @@
-"""Hubs carry grants in a large cluster, and members ping each other when they do not."""
+"""Hubs carry grants in a large cluster, and a round's cost is bounded when they do not."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import pytest
 
 from downing.events import GraceWanted
 from downing.hubs import Hubs
+from downing.links import LinkReports
 from downing.messages import ContactPing, GrantsHeld, GrantsShared
 from downing.settings import DowningSettings
 from gossip.effects import Send
@@ -47,6 +48,48 @@ def test_member_pings_the_hubs_and_one_peer_per_round(sent) -> None:
     net.run_for(1.2)
     rounds = Counter((by, s.message.seq) for by, s in sent if isinstance(s.message, ContactPing))
     assert max(rounds.values()) == 3
+
+
+@pytest.mark.parametrize("fault", [("pause", "ab", "9"), ("cut", "abcdef", "ghijkl")])
+def test_late_replies_do_not_widen_a_round(sent, fault) -> None:
+    net = Net("abcdefghijklmnopqr", [(1.0, *fault)])
+    net.run_for(0.9)
+    sent.clear()
+    net.run_for(1.5)
+    requests = (ContactPing, GrantsShared)
+    rounds = Counter((by, s.message.seq) for by, s in sent if isinstance(s.message, requests))
+    assert 5 < max(rounds.values()) <= 18
+
+
+def test_spare_hubs_keep_contact_for_more_members_than_can_be_pinged(monkeypatch) -> None:
+    monkeypatch.setattr("downing.ping_budget.LATE_MAX", 0)
+    net = Watched("abcdefghijklmn", [(1.0, "crash", "ab", "")])
+    net.run_for(0.9)
+    net.healthy = "cdefghijklmn"
+    net.run_for(2.0)
+
+
+def test_hub_counts_no_grant_that_it_holds_for_others() -> None:
+    sent: list[Send] = []
+    hub, grantor, refuser = (hubs_of(name, sent) for name in "acd")
+    for now in (0.0, 0.5):
+        hub.share(1, (), now)
+        exchange(grantor, hub, sent, now, now)
+        exchange(refuser, hub, sent, now, now, promised=[A])
+    assert hub.held_for_us() == {C: pytest.approx(0.49)}
+
+
+def test_partial_reports_of_a_cut_always_down_the_same_side() -> None:
+    members = tuple(
+        Member(node_of(name), status=Status.UP, up_number=number)
+        for number, name in enumerate("aebfcgd", start=1)
+    )
+    links = [tuple(map(node_of, link)) for link in ["ae", "af", "ag", "be", "cf", "dg"]]
+    reports = LinkReports(DowningSettings())
+    for link in links:
+        reports.reported(*link, 0.0)
+    view = MembershipView(A, 1, members)
+    assert {reports.end_to_down(link, view, lambda _: True).host for link in links} == set("efg")
 
 
 def test_members_of_the_previous_release_are_pinged_and_are_no_hubs(sent) -> None:

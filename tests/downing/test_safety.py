@@ -159,10 +159,10 @@ def from_the_ack() -> AbstractContextManager[None]:
     """Fault: a grant counts from the arrival of the reply."""
 
     def make(answered: Callable[..., bool]) -> Callable[..., bool]:
-        def late(self: Contact, sender: NodeId, ack: ContactAck, now: float) -> bool:
+        def late(self: Contact, sender: NodeId, ack: ContactAck, now: float, via) -> bool:
             if ack.seq in self._sent_at:
                 self._sent_at[ack.seq] = now
-            return answered(self, sender, ack, now)
+            return answered(self, sender, ack, now, via)
 
         return late
 
@@ -200,11 +200,12 @@ def test_injected_fault_is_detected(fault: str) -> None:
 
 
 def ageless_grants() -> AbstractContextManager[None]:
-    """Fault: a hub reports every grant that it holds as new."""
+    """Fault: the hub `a` reports every grant that it holds as new."""
 
     def make(serve: Callable[..., None]) -> Callable[..., None]:
         def as_new(self: Hubs, sender: NodeId, shared: object, now: float) -> None:
-            self._held = {node: (now, to) for node, (_, to) in self._held.items()}
+            if shared.hub.host == "a":
+                self._held = {node: (now, to) for node, (_, to) in self._held.items()}
             serve(self, sender, shared, now)
 
         return as_new
@@ -249,6 +250,8 @@ def test_hub_that_hides_the_age_of_grants_is_detected(monkeypatch: pytest.Monkey
     """Only the majority notices the partition, which leaves a hub with the minority."""
     monkeypatch.setattr(downing.hubs, "DIRECT_MEMBERS_MAX", 2)
     schedule = [(1.0, "cut", "ae", "bcd"), (1.1, "lose", "bcd", "ae")]
-    Net("abcde", schedule).run_for(4.0)
+    net = Net("abcde", schedule)
+    net.run_for(4.0)
+    assert net.marks
     with ageless_grants(), pytest.raises(ViolationError):
         Net("abcde", schedule).run_for(4.0)
