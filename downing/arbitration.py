@@ -81,11 +81,9 @@ class LeaseArbitration(Arbitration):
         self._is_wanted = False  # requested, and not released yet
 
     def watch(self, *, wanted: bool) -> None:
-        """See `Arbitration`."""
         self._emit(WatchArbiter(wanted))
 
     def ask(self, proposal: Proposal, stable_at: float, now: float) -> None:
-        """See `Arbitration`."""
         if self.is_held or self._is_pending:
             return
         if self.ask_at == math.inf:
@@ -98,12 +96,10 @@ class LeaseArbitration(Arbitration):
             self._emit(AskArbiter(self._attempt))
 
     def answered(self, attempt: int) -> bool:
-        """See `Arbitration`."""
         self._is_pending &= attempt != self._attempt
         return attempt == self._attempt
 
     def release(self, view: MembershipView, now: float, *, is_settled: bool) -> bool:
-        """See `Arbitration`."""
         self.ask_at = math.inf
         if not self.is_held:
             self.release_at = math.inf

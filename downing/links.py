@@ -76,7 +76,9 @@ class OwnLinks:
         detour = self._detours.setdefault(peer, _Detour(0, 0, via))
         if seq <= detour.seq:
             return False
-        detour.rounds, detour.seq, detour.helper = detour.rounds + 1, seq, via
+        detour.rounds = detour.rounds + 1
+        detour.seq = seq
+        detour.helper = via
         return detour.rounds >= REPORT_AFTER_ROUNDS
 
     def helper_for(self, peer: NodeId) -> NodeId | None:

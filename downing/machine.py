@@ -197,7 +197,9 @@ class DowningMachine:
         return node in self._alive
 
     def _on_view(self, view: MembershipView, now: float) -> None:
-        before, self._latest_view, self.self_id = self._latest_view, view, view.self_id
+        before = self._latest_view
+        self._latest_view = view
+        self.self_id = view.self_id
         self._alive = alive = frozenset(m.id for m in view.members if m.status < Status.DOWN)
         self._voters = frozenset(m.id for m in view.members if m.status in COUNTED)
         if before is None or _judged_part(before) != _judged_part(view):
@@ -237,7 +239,8 @@ class DowningMachine:
                 self._decided(self._proposal)
                 if self.self_id in self._proposal.downed:
                     self._exit(self._proposal.why)
-                arbiter.is_held, arbiter.status = True, "was granted"
+                arbiter.is_held = True
+                arbiter.status = "was granted"
                 self._contact.hold_arbiter(event.until, now)
             case events.ArbiterGranted():  # the view has changed since the request
                 self._emit(events.ReleaseArbiter())

@@ -48,7 +48,8 @@ class Stability:
             self.exit_at = math.inf  # even for joiners: those that outvote us may yet time out
         self.ignored = self.joiners.ignored(lost)
         lost -= self.ignored
-        was_split, self.lost = bool(self.lost), lost
+        was_split = bool(self.lost)
+        self.lost = lost
         # Joiners restart the wait only while no other member is lost.
         awaited = self.joiners.without(lost) or lost
         voters = frozenset(member.id for member in view.members if member.status in COUNTED)
@@ -56,7 +57,8 @@ class Stability:
             return False
         self._awaited = awaited
         self._voters = voters
-        self.changed_at, self.exit_at = now, math.inf
+        self.changed_at = now
+        self.exit_at = math.inf
         downed = before is not None and any(
             member.status is Status.DOWN
             and before.by_id.get(member.id, member).status is not Status.DOWN
@@ -67,7 +69,8 @@ class Stability:
                 self._healed_at = -math.inf if downed else now
         elif downed or (not was_split and now >= self._healed_at + self._settings.down_after_s):
             # Downing a member is progress and restarts the clock. A brief recovery is not.
-            self._began_at, self._has_warned = now, False
+            self._began_at = now
+            self._has_warned = False
         return True
 
     def paused(self, gap_s: float, now: float) -> None:

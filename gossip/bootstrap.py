@@ -123,7 +123,8 @@ class Bootstrap:
         self._resolved_at = now
         if (current, unresolved) == (self._seeds, self._unresolved):
             return
-        self._seeds, self._unresolved = current, unresolved
+        self._seeds = current
+        self._unresolved = unresolved
         if may_change:
             self._changed_at = now
             self.discard_replies()  # they were given before we may have become a candidate

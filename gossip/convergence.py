@@ -76,7 +76,9 @@ class Convergence:
         else:
             if equal is not known.equal or known.seen_at_counter != table.counter:
                 self.version += 1
-            known.counter, known.equal, known.seen_at_counter = head.counter, equal, table.counter
+            known.counter = head.counter
+            known.equal = equal
+            known.seen_at_counter = table.counter
         seen = self._holders()
         if equal:
             seen.add(sender)
@@ -128,7 +130,8 @@ class Convergence:
             self._counting = (table.roster, counting - {state.self_id})
         self._unseen = self._counting[1] - state.unreachable - self._holders()
         undecided = (node for node in state.unreachable if members[node].status < Status.LEAVING)
-        was_blocked, self.undecided = bool(self.undecided), tuple(sorted(undecided))
+        was_blocked = bool(self.undecided)
+        self.undecided = tuple(sorted(undecided))
         if was_blocked and not self.undecided:
             # Joiners may have died unnoticed while they waited, and as voters could outnumber us.
             for node in self._reports.keys() - self._counting[1] - self._holders():

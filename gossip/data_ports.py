@@ -66,7 +66,8 @@ class PortChecks:
         if event.data is DialOutcome.ANSWERED:
             works = True
         elif event.control is DialOutcome.ANSWERED:
-            works, check.failures = False, check.failures + 1
+            works = False
+            check.failures = check.failures + 1
             if check.failures < FAILURES_MIN:
                 self._state.out.append(check.dial)
                 return True

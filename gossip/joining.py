@@ -89,7 +89,8 @@ class Joiner:
         memory = Memory(event.remembered, event.lineage)
         self.looking = True
         self._wall_offset_s = event.wall_s - now
-        self._started_at, self._warn_at = now, now + BLOCKED_REPEAT_S
+        self._started_at = now
+        self._warn_at = now + BLOCKED_REPEAT_S
         self._seeds = event.seeds
         self._bootstrap.remember(memory, now)
         self._remembered = tuple(self._bootstrap.take_added())

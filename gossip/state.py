@@ -199,7 +199,8 @@ class Throttle:
     """Allows an action once per interval and key. It forgets all keys when it is full."""
 
     def __init__(self, interval_s: float, keys_max: int) -> None:
-        self._interval_s, self._keys_max = interval_s, keys_max
+        self._interval_s = interval_s
+        self._keys_max = keys_max
         self._allowed_at: dict[object, float] = {}
 
     def allows(self, key: object, now: float) -> bool:

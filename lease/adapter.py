@@ -91,13 +91,15 @@ class BackendLease(Lease):
     def want(self) -> None:
         """Acquire the lease, retrying until it is held or `unwant` is called."""
         if self._state is State.IDLE:
-            self._state, self._wanted_at = State.ACQUIRING, self._clock()
+            self._state = State.ACQUIRING
+            self._wanted_at = self._clock()
         self._wake(interrupt=self._is_waiting)
 
     def unwant(self) -> None:
         """Stop acquiring or holding. Answered by `LeaseReleased`."""
         was_acquiring = self._state is State.ACQUIRING
-        self._state, self._is_alive = State.IDLE, False
+        self._state = State.IDLE
+        self._is_alive = False
         self._wake(interrupt=self._is_waiting or (was_acquiring and not self._is_release_wanted))
         self._is_release_wanted = True
 
@@ -127,7 +129,8 @@ class BackendLease(Lease):
 
     async def close(self) -> None:
         """Stop calling the backend. The backend itself belongs to the application."""
-        self._closed, self._is_alive = True, False
+        self._closed = True
+        self._is_alive = False
         if self._timer is not None:
             self._timer.cancel()
         unsubscribe, self._unsubscribe = self._unsubscribe, None
@@ -176,7 +179,8 @@ class BackendLease(Lease):
     def _lose(self, why: str) -> None:
         if not self._is_alive:
             return
-        self._is_alive, self._status = False, why
+        self._is_alive = False
+        self._status = why
         self._counts["losses"] += 1
         late_s = max(0.0, self._clock() - self._polled_at - POLL_S)
         # Deferred, because the caller may be an actor in the middle of a step.
@@ -238,7 +242,8 @@ class BackendLease(Lease):
             await self._wait(self._wait_for_holder, interval_s)
             return
         now = self._polled_at = self._allowed_at = self._clock()
-        self._state, self._is_alive = State.HELD, True
+        self._state = State.HELD
+        self._is_alive = True
         self._counts["grants"] += 1
         self._acquire_s_sum += now - self._wanted_at
         if self._timer is None:
@@ -251,7 +256,8 @@ class BackendLease(Lease):
                 lambda: self.backend.on_lost(self._on_backend_loss)
             )
             self._is_subscribed = True
-        self._loss, self._may_be_held = None, True
+        self._loss = None
+        self._may_be_held = True
         if not await self._call_acquire(self._acquire_timeout_s):
             self._may_be_held = False
             return False
@@ -293,7 +299,8 @@ class BackendLease(Lease):
                 self._may_be_held = False
                 await self._call(self.backend.release)
         except LeaseUnavailableError as error:
-            self._may_be_held, failure = True, error
+            self._may_be_held = True
+            failure = error
         except asyncio.CancelledError:
             self._may_be_held = True
             raise
@@ -369,7 +376,6 @@ class BackendLease(Lease):
 
     @property
     def state(self) -> State:
-        """See `Lease.state`."""
         return self._state
 
     @property
@@ -379,11 +385,9 @@ class BackendLease(Lease):
 
     @property
     def acquire_s_sum(self) -> float:
-        """See `Lease.acquire_s_sum`."""
         return self._acquire_s_sum
 
     def explain(self) -> str:
-        """See `Lease.explain`."""
         if self._state is State.IDLE:
             return "not requested by this process"
         return "held here, according to its backend" if self._is_alive else self._status or "asking"
@@ -418,7 +422,6 @@ class SubclassLease(BackendLease):
         await self._lease.wait_for_change(within_s)
 
     def watch(self, wanted: bool = True) -> None:
-        """See `Lease.watch`."""
         self._lease.watch(wanted)
 
     async def close(self) -> None:
@@ -428,7 +431,6 @@ class SubclassLease(BackendLease):
 
     @property
     def token(self) -> int | None:
-        """See `Lease.token`."""
         return self._lease.token if self._is_alive else None
 
     @property
@@ -445,22 +447,18 @@ class SubclassLease(BackendLease):
 
     @property
     def is_at_risk(self) -> bool:
-        """See `Lease.is_at_risk`."""
         return self._lease.is_at_risk
 
     @property
     def record(self) -> LeaseRecord | None:
-        """See `Lease.record`."""
         return self._lease.record
 
     @property
     def seen_ago_s(self) -> float | None:
-        """See `Lease.seen_ago_s`."""
         return self._lease.seen_ago_s
 
     @property
     def store_answers(self) -> bool | None:
-        """See `Lease.store_answers`."""
         return self._lease.store_answers
 
 

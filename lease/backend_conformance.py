@@ -62,7 +62,8 @@ class LeaseBackendContract:
 
     @pytest_asyncio.fixture(autouse=True)
     async def _prepared(self, tmp_path: Path) -> AsyncIterator[None]:
-        self.folder, self.name = tmp_path, f"contract-{secrets.token_hex(6)}"
+        self.folder = tmp_path
+        self.name = f"contract-{secrets.token_hex(6)}"
         self._backends: list[LeaseBackend] = []
         self._processes: list[asyncio.subprocess.Process] = []
         yield
@@ -168,7 +169,8 @@ async def _result(value: object) -> object:
 async def _hold_until_lost(module: str, class_name: str, folder: str, name: str) -> None:
     """Act while `check_alive` allows it, then print the time of the last step and the losses."""
     contract: LeaseBackendContract = getattr(importlib.import_module(module), class_name)()
-    contract.folder, contract.name = Path(folder), name
+    contract.folder = Path(folder)
+    contract.name = name
     backend = await contract.make_backend("child")
     losses: list[object] = []
     await _result(backend.on_lost(_recorder(losses)))

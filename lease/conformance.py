@@ -802,7 +802,8 @@ class LeaseStoreContract:
     async def test_retry_after_is_honoured(self) -> None:
         """A contender sends nothing until the time is up, and then acquires the lease."""
         a = await self._contender("a")
-        a.connection.down, a.connection.retry_after_s = True, 0.8
+        a.connection.down = True
+        a.connection.retry_after_s = 0.8
         began_at = boot_time_s()
         a.lease.want()
         await self._until(lambda: a.connection.requests == 1)

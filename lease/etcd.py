@@ -117,7 +117,6 @@ class EtcdStore(LeaseStore):
         return _compare(self.fence_key(name), "MOD", token)
 
     async def read(self, name: str) -> LeaseRecord | None:
-        """See `LeaseStore`."""
         answer = await self._client.call("kv/range", {"key": text(self.record_key(name))})
         with self._parsing():
             return self._found(name, answer)
@@ -150,7 +149,6 @@ class EtcdStore(LeaseStore):
             return None if kv is None else _record(name, kv)
 
     async def close(self) -> None:
-        """See `LeaseStore`."""
         await self._watch.close()
         await self._client.close()
         for grant in self._grants.values():

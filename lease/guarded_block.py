@@ -46,7 +46,9 @@ class GuardedBlock:
         except BaseException:
             self._turn.release()
             raise
-        self._task, self._cancellations, self._lost = task, task.cancelling(), None
+        self._task = task
+        self._cancellations = task.cancelling()
+        self._lost = None
         self._left.clear()
 
     async def exit(self, lease: Lease, error: BaseException | None) -> None:

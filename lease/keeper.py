@@ -111,7 +111,6 @@ class LeaseKeeper:
         self._feed(WatchWanted(self._settings.name, wanted))
 
     async def acquire(self) -> bool:
-        """See `Lease.acquire`."""
         if self._closed:
             raise LeaseUnavailableError(f"lease {self._settings.name!r} was closed by this process")
         answer: asyncio.Future[bool] = self._loop.create_future()
@@ -158,26 +157,21 @@ class LeaseKeeper:
 
     @property
     def token(self) -> int | None:
-        """See `Lease.token`."""
         return None if self._closed else self.machine.token
 
     @property
     def valid_until(self) -> float:
-        """See `Lease.valid_until`."""
         return -math.inf if self._closed else self.machine.valid_until
 
     @property
     def state(self) -> State:
-        """See `Lease.state`."""
         return self.machine.state
 
     @property
     def is_at_risk(self) -> bool:
-        """See `Lease.is_at_risk`."""
         return not self._closed and self.machine.is_at_risk and self.check_alive()
 
     def remaining_s(self) -> float:
-        """See `Lease.remaining_s`."""
         return max(0.0, self.valid_until - self._clock()) if self.check_alive() else 0.0
 
     def check_alive(self) -> bool:
@@ -202,12 +196,10 @@ class LeaseKeeper:
             self.want()
 
     def explain(self) -> str:
-        """See `Lease.explain`."""
         return "closed" if self._closed else self.machine.explain(self._clock())
 
     @property
     def seen_ago_s(self) -> float | None:
-        """See `Lease.seen_ago_s`."""
         at = self.machine.seen_at
         return None if at == -math.inf else max(0.0, self._clock() - at)
 
@@ -234,7 +226,9 @@ class LeaseKeeper:
 
     def _tick(self) -> None:
         # The loop's rounding can fire a timer early, and the machine would then do nothing.
-        due, self._armed_for, self._timer = self._armed_for, math.inf, None
+        due = self._armed_for
+        self._armed_for = math.inf
+        self._timer = None
         self._feeding = True
         try:
             now, timeouts = max(self._clock(), due), self.machine.counts["timeouts"]
@@ -451,7 +445,8 @@ class LeaseKeeper:
         for answer in waiting:
             if not answer.done():
                 answer.set_exception(error)
-        self._acquirers, self._releasers = [], []
+        self._acquirers = []
+        self._releasers = []
 
 
 def _log_unexpected(error: Exception) -> str:

@@ -159,7 +159,6 @@ class KubernetesStore(LeaseStore):
         return f"{plain}-{digest}"
 
     async def read(self, name: str) -> LeaseRecord | None:
-        """See `LeaseStore`."""
         return _record_or_none(name, await self._get(name, Priority.OTHER))
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
@@ -203,7 +202,6 @@ class KubernetesStore(LeaseStore):
         return _record_or_none(name, found)
 
     async def close(self) -> None:
-        """See `LeaseStore`."""
         await self._watch.close()
         await self._pool.close()
         await self._access.close()

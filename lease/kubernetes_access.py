@@ -82,7 +82,6 @@ class TokenAccess:
         self._fingerprint: object = None
 
     async def credentials(self) -> Credentials:
-        """See `Access`."""
         try:
             self._tls = self._tls or TlsFiles(self._ca_file)
         except OSError as error:
@@ -93,15 +92,15 @@ class TokenAccess:
                 header = _authorization(f"Bearer {self._token.read()}")
             except (OSError, ValueError) as error:
                 raise AccessError(f"{self._token.path} cannot be read: {error}") from error
-            self._loaded, self._fingerprint = Credentials([header], self._tls, self._proxy), current
+            self._loaded = Credentials([header], self._tls, self._proxy)
+            self._fingerprint = current
         return self._loaded
 
     def rejected(self, credentials: Credentials) -> None:
-        """See `Access`."""
         self._loaded = None
 
     async def close(self) -> None:
-        """See `Access`."""
+        pass
 
 
 class KubeconfigAccess:
@@ -141,7 +140,6 @@ class KubeconfigAccess:
         self._reload_at = -math.inf
 
     async def credentials(self) -> Credentials:
-        """See `Access`."""
         due = self._loaded is None or time.monotonic() >= self._reload_at
         if self._loading is None and (due or fingerprint(self._files) != self._fingerprint):
             self._loading = asyncio.create_task(self._reload())
@@ -153,12 +151,10 @@ class KubeconfigAccess:
         return self._loaded
 
     def rejected(self, credentials: Credentials) -> None:
-        """See `Access`."""
         if credentials is self._loaded:
             self._loaded = None
 
     async def close(self) -> None:
-        """See `Access`."""
         if self._loading is not None:
             self._failure = "the store is closed"
             self._loading.cancel()

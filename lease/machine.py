@@ -303,7 +303,8 @@ class LeaseMachine:
         if is_new and self.state is State.IDLE and not self._write_may_land:
             # A delivered record may be outdated. That is safe: its ttl counts from now, and an
             # acquisition starts with a read.
-            self._record, self._changed_after = record, self._shown_at
+            self._record = record
+            self._changed_after = self._shown_at
             self._seen_at = self._delivered_at = now
             self._failures_in_a_row = 0
             if self.store_answers and self._skips_left > 0:
@@ -322,7 +323,8 @@ class LeaseMachine:
         self._heard(self._request)
         self._request = None
         self._skips_left -= 1
-        self._failure, self._failures_in_a_row = "", 0
+        self._failure = ""
+        self._failures_in_a_row = 0
         if self.state is State.IDLE and self._skips_left >= 0:
             self._evaluate(None, now)
 
@@ -338,7 +340,8 @@ class LeaseMachine:
             self._fail(event.why, now)
         else:
             self._heard(request)
-            self._failure, self._failures_in_a_row = "", 0
+            self._failure = ""
+            self._failures_in_a_row = 0
             self._evaluate(None, now)
 
     # -- store replies
@@ -373,7 +376,8 @@ class LeaseMachine:
                 if (None if current is None else current.version) == request.if_version:
                     self._fail("the lease store refused a write based on its current version", now)
                     return
-                self._failure, self._failures_in_a_row = "", 0
+                self._failure = ""
+                self._failures_in_a_row = 0
                 self.counts["conflicts"] += 1
                 self._must_read = False
                 landed = self._adopt(current, request, event.remaining_s, now)
@@ -381,7 +385,8 @@ class LeaseMachine:
                     self._races_lost += 1
                 self._evaluate(landed, now)
             case RecordWritten():
-                self._failure, self._failures_in_a_row = "", 0
+                self._failure = ""
+                self._failures_in_a_row = 0
                 self._must_read = False
                 self._evaluate(self._adopt(event.record, request, None, now), now)
 
@@ -407,7 +412,8 @@ class LeaseMachine:
         now: float,
     ) -> float | None:
         """Adopt `record` as current. Return its send time if it is one of our pending writes."""
-        landed, self._is_behind = None, False
+        landed = None
+        self._is_behind = False
         version = None if record is None else record.version
         if not self._has_read or version != self._base_version():
             landed = self._landed(record)

@@ -42,11 +42,9 @@ class MemoryStore(LeaseStore):
         return self._identity
 
     async def read(self, name: str) -> LeaseRecord | None:
-        """See `LeaseStore`."""
         return self._records.get(name)
 
     async def write(self, record: LeaseRecord, *, if_version: str | None) -> LeaseRecord:
-        """See `LeaseStore`."""
         current = self._records.get(record.name)
         if (None if current is None else current.version) != if_version:
             raise WriteConflict(current)

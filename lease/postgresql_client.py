@@ -147,7 +147,8 @@ class PostgresqlClient:
         if connection is None or self._closed:
             raise self._unavailable("the connection was closed")
         self.requests += 1
-        self._used_at, reply = boot_time_s(), None
+        self._used_at = boot_time_s()
+        reply = None
         try:
             left = await self._leftovers.end(host, functools.partial(self._inquire, connection))
             if left is None:
@@ -251,9 +252,14 @@ class PostgresqlClient:
                 order.append(index)
                 continue
             connection.add_log_listener(self._on_notice)
-            self._connection, self._statements, self._pid = connection, {}, None
-            self._host, self._lost_host, self._used_at = index, None, boot_time_s()
-            choice.host, choice.timeline = index, timeline
+            self._connection = connection
+            self._statements = {}
+            self._pid = None
+            self._host = index
+            self._lost_host = None
+            self._used_at = boot_time_s()
+            choice.host = index
+            choice.timeline = timeline
             return None
         return f"cannot connect to {'; '.join(failures)}"
 

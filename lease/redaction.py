@@ -78,7 +78,8 @@ def redact_error(error: Exception, url: str) -> None:
     error.args = tuple(redact_text(arg, url) if isinstance(arg, str) else arg for arg in error.args)
     causes = "".join(traceback.format_exception(error.__cause__ or error.__context__))
     if redact_text(causes, url) != causes:
-        error.__cause__, error.__suppress_context__ = None, True
+        error.__cause__ = None
+        error.__suppress_context__ = True
 
 
 def _redact_match(match: re.Match[str]) -> str:

@@ -150,7 +150,6 @@ class SqliteStore(LeaseStore):
         return f"sqlite://{self.path}"
 
     async def read(self, name: str) -> LeaseRecord | None:
-        """See `LeaseStore`."""
         return await self._ask(_Read(name))
 
     async def look(self, name: str) -> LeaseRecord | None:

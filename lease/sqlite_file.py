@@ -160,7 +160,9 @@ class SqliteFile:
 
     def close(self) -> None:
         """Close the connection, if there is one. Never raises."""
-        connection, self._connection, self.inode = self._connection, None, None
+        connection = self._connection
+        self._connection = None
+        self.inode = None
         self._closed.set()
         if connection is not None:
             with contextlib.suppress(sqlite3.Error, OSError):
@@ -238,7 +240,8 @@ class SqliteFile:
             self._locks[-1].share(where)
         if None in opened or opened[0] != database or opened != self._inodes():
             raise BlockingIOError("the file was deleted while it was opened")
-        self._opened, self.inode = opened, database
+        self._opened = opened
+        self.inode = database
         if self._executor is not None:
             self._closed = threading.Event()
             arguments = (weakref.ref(self), self._closed)

@@ -31,7 +31,8 @@ class StoreTraffic:
     def __init__(self) -> None:
         self.paused_until = -math.inf
         self._strained_until = -math.inf
-        self._ration, self._ration_at = RATION_BURST, -math.inf
+        self._ration = RATION_BURST
+        self._ration_at = -math.inf
         self._looked_at = -math.inf
         self._look_error: Exception | None = None
         self._looks: dict[asyncio.Event, None] = {}  # in progress, oldest first
@@ -66,12 +67,14 @@ class StoreTraffic:
         try:
             record = await store.look(name)
         except Exception as error:
-            self._looked_at, self._look_error = now(), error
+            self._looked_at = now()
+            self._look_error = error
             raise
         finally:
             del self._looks[ended]
             ended.set()
-        self._looked_at, self._look_error = now(), None
+        self._looked_at = now()
+        self._look_error = None
         return record
 
     async def recent_outcome(self) -> Exception | bool:

@@ -67,7 +67,8 @@ class HostLostError(DeadActorError):
     def of(cls, member: NodeId, text: str, *, is_confirmed: bool = True) -> HostLostError:
         """Return the error for one member. For internal use."""
         error = cls(text)
-        error.member, error.is_confirmed = member, is_confirmed
+        error.member = member
+        error.is_confirmed = is_confirmed
         return error
 
 

@@ -105,5 +105,6 @@ class BackgroundHandler(logging.Handler):
     def _report_dropped(self) -> None:
         text = "dropped log lines because their reader was too slow"
         record = logging.LogRecord(__name__, logging.WARNING, "", 0, text, None, None)
-        vars(record)["count"], self._reported = self.dropped - self._reported, self.dropped
+        vars(record)["count"] = self.dropped - self._reported
+        self._reported = self.dropped
         self._append(f"{self.format(record)}\n".encode())

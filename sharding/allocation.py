@@ -87,7 +87,8 @@ class RendezvousPlanner:
     def moves(self, shards: Mapping[NodeId, Collection[int]], limit: int) -> dict[int, NodeId]:
         """Plan up to `limit` moves to the nodes that the hash selects, as shard → destination."""
         if self._nodes != shards.keys():
-            self._nodes, self._best = frozenset(shards), {}
+            self._nodes = frozenset(shards)
+            self._best = {}
         moves: dict[int, NodeId] = {}
         left = self._comparisons_max
         for node in sorted(shards):

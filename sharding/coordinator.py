@@ -194,7 +194,8 @@ class CoordinatorMachine:
         if not event.settings.hosts:
             return
         differs = self._settings.agreement != event.settings.agreement
-        self._settings, self._out.retry_s = event.settings, event.settings.retry_s
+        self._settings = event.settings
+        self._out.retry_s = event.settings.retry_s
         if differs and self.phase in (Phase.REBUILDING, Phase.LEADING):
             self._begin_term(now, "the shared settings changed here")
 
@@ -408,7 +409,8 @@ class CoordinatorMachine:
                 self._on_want(sender, message, now)
             case ShardsBusy():
                 if region := self._regions.get(sender):
-                    region.busy, region.busy_until = message, now + BUSY_S
+                    region.busy = message
+                    region.busy_until = now + BUSY_S
             case RebalanceAsk():
                 self._rebalance(now, requested=True)
             case ShardsStarted() if message.term == self.term:

@@ -228,7 +228,8 @@ class RegionMachine:
             del self._homes[shard]
         if gone:
             self._route(gone, None)
-        changed, self._unreachable = self._unreachable ^ view.unreachable, view.unreachable
+        changed = self._unreachable ^ view.unreachable
+        self._unreachable = view.unreachable
         for node in sorted(changed):
             hosted = tuple(s for s, home in self._homes.items() if home == node)
             hosted = tuple(s for s in hosted if s not in self._moving)

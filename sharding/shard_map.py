@@ -117,7 +117,9 @@ class ShardMap:
     ) -> None:
         """Make `regions` buffer the shard's messages. It stops when all have confirmed."""
         entry = self._shards[shard]
-        entry.state, entry.to, entry.silent = Shard.BEGINNING, to, regions
+        entry.state = Shard.BEGINNING
+        entry.to = to
+        entry.silent = regions
         entry.begun_at = entry.sent_at = now
         self._changed(shard)
         self._command(shard, entry)
@@ -146,7 +148,9 @@ class ShardMap:
     def hand_off(self, shard: int, now: float) -> None:
         """Make the shard's home stop it."""
         entry = self._shards[shard]
-        entry.state, entry.sent_at, entry.order = Shard.STOPPING, now, self._out.step
+        entry.state = Shard.STOPPING
+        entry.sent_at = now
+        entry.order = self._out.step
         self._changed(shard)
         self._command(shard, entry)
         self._out.expect_reply(now)

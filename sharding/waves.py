@@ -55,7 +55,9 @@ class Waves:
         if shards:
             self._begun_at = now
         if is_done:
-            self.due_at, self._begun_at, self._size = math.inf, -math.inf, self._first_size
+            self.due_at = math.inf
+            self._begun_at = -math.inf
+            self._size = self._first_size
         elif is_stalled or self.due_at == math.inf:
             self.due_at = now + STALL_S
         return shards

@@ -49,7 +49,8 @@ class Candidates:
         self.refresh()
         alive = frozenset(member.id for member in view.members if member.status < Status.DOWN)
         reachable = alive - view.unreachable - {view.self_id}
-        arrived, self.reachable = reachable - self.reachable, reachable
+        arrived = reachable - self.reachable
+        self.reachable = reachable
         self._rivals -= reachable
         self.doubted = self.undecided | view.suspects if self._has_strategy else frozenset()
         self.claims = {peer: claim for peer, claim in self.claims.items() if peer in known}

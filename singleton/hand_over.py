@@ -140,7 +140,9 @@ class HandOverRound:
         self.resend_at = now + self._context.settings.ask_resend_s
         for reply in self.asked.values():
             if reply.kind is not None:
-                reply.kind, reply.why, reply.heard_at = None, "", now
+                reply.kind = None
+                reply.why = ""
+                reply.heard_at = now
         before = set(self.asked)
         self._update_asked(now)
         for peer in sorted(before & self.asked.keys()):
@@ -172,7 +174,9 @@ class HandOverRound:
     def answered(self, peer: NodeId, answer: HandOverAnswer, now: float) -> None:
         """Record the reply of a peer in `asked`."""
         reply = self.asked[peer]
-        reply.kind, reply.why, reply.heard_at = answer.kind, answer.why, now
+        reply.kind = answer.kind
+        reply.why = answer.why
+        reply.heard_at = now
         if answer.kind is AnswerKind.STOPPING and reply.stopping_since is None:
             reply.stopping_since = now
         if answer.kind is AnswerKind.NONE:
@@ -181,7 +185,8 @@ class HandOverRound:
     def refused_by(self, host: NodeId, now: float) -> None:
         """Treat a host's notice as a refusal."""
         if reply := self.asked.get(host):
-            reply.kind, reply.heard_at = AnswerKind.REFUSED, now
+            reply.kind = AnswerKind.REFUSED
+            reply.heard_at = now
 
     @property
     def pending(self) -> dict[NodeId, _Reply]:

@@ -26,25 +26,31 @@ class Instance:
         self.started_at = self.restart_at = self.stopping_since = math.inf
         self.stop_reason = self.end_reason = ""
         self.saved: tuple[int, bytes] | None = None  # its epoch, and the state for its successor
-        self._context, self._name = context, context.type_name
+        self._context = context
+        self._name = context.type_name
         self._epoch = 0
         self._failures = 0
 
     def begin(self, epoch: int, state: bytes | None) -> None:
         """Start the first instance of a hosting period."""
-        self._epoch, self._failures, self.saved, self.is_rivalled = epoch, 0, None, False
+        self._epoch = epoch
+        self._failures = 0
+        self.saved = None
+        self.is_rivalled = False
         self.start(state)
 
     def start(self, state: bytes | None = None) -> None:
         """Start the next instance."""
         self.attempt += 1
-        self.is_live, self.restart_at = True, math.inf
+        self.is_live = True
+        self.restart_at = math.inf
         self.record(InstanceEvent.STARTING)
         self._context.out.append(StartInstance(self._name, self.attempt, state))
 
     def ended(self, reason: str) -> None:
         """Record that the instance has terminated."""
-        self.is_live, self.end_reason = False, reason or "no reason given"
+        self.is_live = False
+        self.end_reason = reason or "no reason given"
         self.record(InstanceEvent.STOPPED, reason)
 
     def restart_later(self, now: float) -> None:
@@ -63,7 +69,9 @@ class Instance:
         self, now: float, cause: StopCause, why: str, unguarded: bool = False, at_once: bool = False
     ) -> None:
         """Stop the instance, if one is live. See `StopInstance`."""
-        self.stopping_since, self.stop_reason, self.is_rivalled = now, why, at_once
+        self.stopping_since = now
+        self.stop_reason = why
+        self.is_rivalled = at_once
         if self.is_live:
             self.record(InstanceEvent.STOPPING, why)
             stop = StopInstance(self._name, self.attempt, cause, why, unguarded, at_once)
@@ -77,7 +85,8 @@ class Instance:
 
     def save(self, state: bytes | None, *, was_moved: bool) -> None:
         """Keep the state of a stopped instance, unless a rival has made it stale."""
-        self.saved, self.was_moved = None, was_moved
+        self.saved = None
+        self.was_moved = was_moved
         if state is None or self.is_rivalled:
             return
         if len(state) > STATE_BYTES_MAX:

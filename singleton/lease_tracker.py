@@ -40,7 +40,9 @@ class LeaseTracker:
         """Apply an event of `lease.events`."""
         match event:
             case events.LeaseGranted():
-                self.is_granted, self.status, self.risk = self.is_wanted, "", ""
+                self.is_granted = self.is_wanted
+                self.status = ""
+                self.risk = ""
             case events.LeaseRenewed():
                 self.risk = ""
             case events.LeaseAtRisk():
@@ -53,7 +55,9 @@ class LeaseTracker:
                 self.status = f"its holder is unknown: {event.why}"
             case events.LeaseLost():
                 self.is_wanted &= event.needs_release
-                self.is_granted, self.status, self.risk = False, event.why, ""
+                self.is_granted = False
+                self.status = event.why
+                self.risk = ""
                 self.may_drain = event.late_s <= DRAIN_LATE_MAX_S
                 self.retry_at = now + self._context.settings.acquire_retry_interval_s
                 self._outlived = has_instance
@@ -68,13 +72,17 @@ class LeaseTracker:
 
     def want(self) -> None:
         """Request the lease."""
-        self.is_wanted, self.is_granted, self.status = True, False, ""
+        self.is_wanted = True
+        self.is_granted = False
+        self.status = ""
         self._context.out.append(WantLease(self._context.type_name))
 
     def drop(self, now: float) -> None:
         """Release the lease or cancel the request. A later grant is ignored."""
         if self.is_wanted:
-            self.is_wanted, self.is_granted, self.is_releasing = False, False, True
+            self.is_wanted = False
+            self.is_granted = False
+            self.is_releasing = True
             self.release_by = now + self._context.settings.release_wait_s
             self._context.out.append(DropLease(self._context.type_name))
 
@@ -105,7 +113,8 @@ class StoreHealth:
 
     def update(self, event: events.StoreAnswers, now: float) -> None:
         """Record the start or end of an outage."""
-        self.is_reached, self._error = event.answers, event.why
+        self.is_reached = event.answers
+        self._error = event.why
         self._heard_at = math.inf if event.answers else event.heard_at
         self._failed_at = math.inf if event.answers else now
 

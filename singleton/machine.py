@@ -61,7 +61,9 @@ class SingletonMachine:
         self._lease = LeaseTracker(context)
         self._store = StoreHealth(context, self._candidates)
         self._instance = Instance(context)
-        self.type_name, self.self_id, self.ignored = type_name, self_id, context.ignored
+        self.type_name = type_name
+        self.self_id = self_id
+        self.ignored = context.ignored
         self.deadline = math.inf
         self.state = State.STANDBY
         self.host: NodeId | None = None  # the destination of messages, if one is known
@@ -201,7 +203,8 @@ class SingletonMachine:
         if self._is_leaving:
             self.ignored["start while leaving"] += 1
             return
-        self.is_offered, self._context.settings = True, event.settings
+        self.is_offered = True
+        self._context.settings = event.settings
         self._candidates.refresh()
         self._round.ask_set.type_started(now)
         if self._latch and not self._is_unfit:
@@ -212,7 +215,8 @@ class SingletonMachine:
         self._is_leaving |= leaves
         why = "this node is leaving" if leaves else "stopped by the user"
         if self._is_unfit:  # already withdrawn; make it permanent
-            self._is_unfit, self._latch = False, why
+            self._is_unfit = False
+            self._latch = why
         elif not self._latch:
             self._latch = why
             self._fire(Trigger.WITHDRAWN, now)
@@ -518,7 +522,8 @@ class SingletonMachine:
         # While the lease is at risk, messages wait in the proxy, where they are not lost.
         route = None if risk and host == self.self_id else host
         if route != self._route:
-            former_in_reach, self._route = self._route in self._candidates.reachable, route
+            former_in_reach = self._route in self._candidates.reachable
+            self._route = route
             claim = self._candidates.claims.get(host) if host is not None else None
             epoch = self._epoch if host == self.self_id else claim.epoch if claim else 0
             self._context.out.append(RouteSingleton(name, route, epoch, former_in_reach))
@@ -582,7 +587,8 @@ class SingletonMachine:
         self._lease.drop(now)
 
     def _become_unfit(self, now: float) -> None:
-        self._is_unfit, self._latch = True, self._store.explain(now)
+        self._is_unfit = True
+        self._latch = self._store.explain(now)
         self._context.publish(events.FitnessChanged(self.type_name, False, self._latch))
         self._withdraw(now)
 

@@ -81,7 +81,8 @@ class LocalAsk:
                 self.fail(ActorFailedError("MessageError", str(error)))
                 raise
         if not self.future.done():
-            self.value, self.late_at = value, inf
+            self.value = value
+            self.late_at = inf
             self.future.set_result(None)
 
     def complete(self, value: object) -> None:
@@ -133,7 +134,8 @@ class RemoteAsk:
         """Send the reply. One of the wrong type fails the ask and raises `MessageError`."""
         if self.is_done:
             return
-        self.is_done, self.late_at = True, inf
+        self.is_done = True
+        self.late_at = inf
         try:
             self._remote.send_reply(self.node, self.corr, self.cls, value)
         except MessageError as error:

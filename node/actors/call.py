@@ -181,7 +181,8 @@ class Call:
                 copy = item.redirect(ref.path, ref.uid, asker)
                 copy.is_backlog = False
                 if content is not item.message:
-                    copy.message, copy.original = content, None
+                    copy.message = content
+                    copy.original = None
             else:
                 copy = Delivery(content, None, None, ref.path, ref.uid)
             self.outgoing(copy, ref, is_new=message is not None)

@@ -54,7 +54,9 @@ class HandOver:
                 if is_private or (item.uid and not self.is_shared):
                     rest.append(item)
                 else:
-                    item.uid, item.credit, item.is_backlog = 0, item.credit or KEPT, True
+                    item.uid = 0
+                    item.credit = item.credit or KEPT
+                    item.is_backlog = True
                     back.append(item)
             elif not self.is_shared or isinstance(item, Signal):
                 rest.append(item)

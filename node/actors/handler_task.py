@@ -52,7 +52,9 @@ class HandlerTask:
     def start(self, coroutine: Driven, after_hook: AfterHook | None) -> None:
         """Await a hook, or a handler if `after_hook` is None."""
         cell = self._cell
-        self.driven, self._began_at, self._cancels = coroutine, math.inf, 0
+        self.driven = coroutine
+        self._began_at = math.inf
+        self._cancels = 0
         self._after_hook = after_hook
         self.task = None  # tells the driver that an eager task factory has started it
         if after_hook is None:
@@ -81,7 +83,8 @@ class HandlerTask:
             if gate is not None and not gate.authority.is_open and self._put_back(coroutine):
                 return
             while True:
-                self._began_at, self._cancels = runtime.looked_at, 0
+                self._began_at = runtime.looked_at
+                self._cancels = 0
                 if gate is not None:
                     gate.is_in_coroutine = True
                     self.driven = coroutine = cell.tasks.guard(coroutine, mine, self._abandon_lost)
@@ -100,7 +103,9 @@ class HandlerTask:
                     break
                 count += 1
                 if count % BATCH == 0 or runtime.looked_at >= runtime.until:
-                    self._began_at, self._cancels, self.driven = math.inf, 0, None
+                    self._began_at = math.inf
+                    self._cancels = 0
+                    self.driven = None
                     with contextlib.suppress(asyncio.CancelledError):  # no handler is running
                         await asyncio.sleep(0)
                     if self.task is not mine:

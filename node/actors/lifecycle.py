@@ -340,7 +340,8 @@ class Lifecycle:
             elif not during:
                 self._interrupt(Why.AUTHORITY_LOST)
         elif cell.executor is None or not cell.executor.fail(error, message, during):
-            call, cell.reply_to = Call.of(cell), None
+            call = Call.of(cell)
+            cell.reply_to = None
             if isinstance(error, DomainError) and is_running and not during:
                 call.reject(error)
                 return
@@ -377,7 +378,8 @@ class Lifecycle:
         cell = self.cell
         if cell.executor is not None:
             cell.executor.discard()
-        call, cell.reply_to = Call.of(cell), None
+        call = Call.of(cell)
+        cell.reply_to = None
         call.drop(why)
 
     def _supervise(
@@ -526,7 +528,8 @@ class Lifecycle:
             cell.executor.settle(end_dependents)
 
     def _end_tasks(self, then: Callable[[], None]) -> None:
-        self.cell.actor, tasks = None, self.cell.scope
+        self.cell.actor = None
+        tasks = self.cell.scope
         if tasks is None:
             then()
             return
@@ -537,12 +540,12 @@ class Lifecycle:
     # Stop
 
     def stop(self, reason: StopReason, mode: StopMode) -> None:
-        """See `Cell.stop`."""
         cell = self.cell
         if cell.state is State.STOPPED or (mode is StopMode.CANCEL and cell.state in _OVER):
             return
         ending = self._pending()
-        is_new, ending.reason = ending.reason is None, ending.reason or reason
+        is_new = ending.reason is None
+        ending.reason = ending.reason or reason
         ending.mode = max(ending.mode, mode)
         if mode is StopMode.ABANDON:
             self._abandon(reason)
@@ -599,7 +602,8 @@ class Lifecycle:
         cell = self.cell
         # A successor can handle what a failed message leaves behind, but not a failed start.
         is_failed_message = reason.cause is StopCause.FAILED and cell.state is State.RUNNING
-        cell.state, self._pending().reason = State.STOPPING, reason
+        cell.state = State.STOPPING
+        self._pending().reason = reason
         if cell.gate is not None:
             cell.gate.drop_held()
         self._close()
@@ -661,7 +665,8 @@ class Lifecycle:
         # Break all cycles: the collector does not see a frozen cell (see `node.tuning`).
         cell.ref = ActorRef(runtime, None, cell.path, cell.ref.uid)
         cell.timers = cell.behaviour = cell.dependents = cell.limits = self._runner = None
-        self.cell, self._ending.backoff = weakref.proxy(cell), None
+        self.cell = weakref.proxy(cell)
+        self._ending.backoff = None
         if cell.gate is not None:
             cell.gate.tasks = None
 

@@ -73,7 +73,8 @@ class Delivery:
         """
         copy = Delivery(self.message, self.sender, asker, path, uid, 0, self.original, self.credit)
         if path == self.path:
-            copy.hops, copy.is_backlog = self.hops, self.is_backlog
+            copy.hops = self.hops
+            copy.is_backlog = self.is_backlog
         return copy
 
     @property

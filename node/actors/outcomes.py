@@ -84,7 +84,6 @@ class Outcomes:
         return kept.served
 
     def sweep(self, now: float) -> int:
-        """See `Queue`."""
         for key in [key for key, kept in self._kept.items() if kept.until <= now]:
             self._forget(key)
         return len(self._kept)

@@ -242,7 +242,8 @@ class ActorRef(Extension, Generic[M_contra]):
             return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         now = runtime.ask_timers.add(pending, timeout_s)
-        pending.life_s, pending.late_at = timeout_s, now + timeout_s * runtime.sweeper.late_part
+        pending.life_s = timeout_s
+        pending.late_at = now + timeout_s * runtime.sweeper.late_part
         if runtime.tracer is not None:
             runtime.tracer.ask(pending, message)
         try:

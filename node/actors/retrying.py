@@ -64,7 +64,8 @@ class _Copy(LocalAsk):
         super().__init__(of.runtime.loop.create_future(), of.schema, of.ref, of.timeout_s)
         self.of = of
         self.link: object = None  # the connection that carried it, once that is known
-        self.request, self.trace = request_id(of) + of.runtime.rng.randbytes(COPY_BYTES), of.trace
+        self.request = request_id(of) + of.runtime.rng.randbytes(COPY_BYTES)
+        self.trace = of.trace
         self.life_s = max(of.deadline - now, 1e-6)
         self.late_at = now + self.life_s * of.runtime.sweeper.late_part
 
@@ -104,12 +105,15 @@ class _Request(LocalAsk):
         self, runtime: Carrier[Any], ref: Asked, message: object, timeout_s: float
     ) -> None:
         super().__init__(runtime.loop.create_future(), ANSWERS[type(message)], ref, timeout_s)
-        self.runtime, self.ref, self.message = runtime, ref, message
+        self.runtime = runtime
+        self.ref = ref
+        self.message = message
         self.deadline = runtime.clock() + timeout_s
         self.pending: list[_Copy] = []  # the copies that may still get an outcome
         self.latest: _Copy | None = None  # the one that is expected to; None during a backoff
         self.send_at = 0.0  # when the backoff or the latest copy's silence ends
-        self.delay_s, self.silence_s = RETRY_S, SILENCE_S
+        self.delay_s = RETRY_S
+        self.silence_s = SILENCE_S
         self.is_in_doubt = False  # a copy that has ended may have taken effect
         self.last_error: TenureError | None = None
         self.lost: tuple[HostLostError, ...] = ()
@@ -161,7 +165,9 @@ class _Request(LocalAsk):
 
     def _back_off(self, error: TenureError) -> None:
         now = self.runtime.clock()
-        self.latest, self.last_error, self.send_at = None, error, now + self.delay_s
+        self.latest = None
+        self.last_error = error
+        self.send_at = now + self.delay_s
         self._wait(min(self.delay_s, self.deadline - now))
         self.delay_s = min(2 * self.delay_s, RETRY_MAX_S)
 

@@ -164,9 +164,13 @@ class Runtime:
         self.context = contextvars.copy_context()
         self._pump_context = self.context.copy()
         self.diagnostics = report = Diagnostics(loop, clock)
-        self.events, self.counters = report.events, report.counters
-        self.count, self.log, self.isolate = report.count, report.log, report.isolate
-        self.abandon, self.loop_blocked = report.abandon, report.loop_blocked
+        self.events = report.events
+        self.counters = report.counters
+        self.count = report.count
+        self.log = report.log
+        self.isolate = report.isolate
+        self.abandon = report.abandon
+        self.loop_blocked = report.loop_blocked
         self.meters = Meters()
         self.tracer: Tracer | None = None
         self.checks: Checks | None = None  # set in tests and under `tenure dev`
@@ -315,7 +319,8 @@ class Runtime:
         self.check_thread()
         bounds = bounds_of(mailbox_max, when_full, stash_max)
         lifecycle = self._register(path, cls, args, None, supervision, bounds, None)
-        cell, lifecycle.on_started = lifecycle.cell, on_started
+        cell = lifecycle.cell
+        lifecycle.on_started = on_started
         self.ready(cell.begin)
         if authority is not None or gated:
             cell.gate_by(authority or Authority(self.gate))
@@ -551,12 +556,15 @@ class Runtime:
         Clearing the cached thread makes every sender call `check_thread`, so other actors pay
         nothing for this feature.
         """
-        thread, self._thread, self.output = self._thread, 0, gate
+        thread = self._thread
+        self._thread = 0
+        self.output = gate
         return thread
 
     def release_output(self, thread: int) -> None:
         """Undo `hold_output`, within the same callback of the event loop."""
-        self._thread, self.output = thread, None
+        self._thread = thread
+        self.output = None
 
     def forked(self) -> None:
         """Disable this runtime in a forked child, which must not use its parent's sockets."""

@@ -156,7 +156,9 @@ class Failures:
 
     def started(self, policy: Supervision, now: float) -> None:
         """Record a successful start."""
-        self.count, self.poll_s, self._ran_since = 0, math.inf, now
+        self.count = 0
+        self.poll_s = math.inf
+        self._ran_since = now
         directive = policy.directive if isinstance(policy, AllForOne) else policy
         if isinstance(directive, Restart) and directive.starts_only:
             self.at.clear()

@@ -104,7 +104,8 @@ class TimerWheel:
         self._timer = self._loop.call_later(delay_s, self._fire, context=self._context)
 
     def _fire(self) -> None:
-        self._timer, self._armed_for = None, math.inf
+        self._timer = None
+        self._armed_for = math.inf
         now = self._clock()
         deadlines, buckets = self._deadlines, self._buckets
         while deadlines and (deadlines[0] <= now or not buckets[deadlines[0]]):

@@ -92,7 +92,8 @@ class Signals:
 
     def then(self, loop: asyncio.AbstractEventLoop, act: Callable[[], None]) -> None:
         """Call `act` in `loop` on the first signal, or now if it has already arrived."""
-        self._loop, self._act = loop, act
+        self._loop = loop
+        self._act = act
         if self.first is not None:
             act()
 

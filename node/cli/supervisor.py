@@ -253,7 +253,9 @@ class Supervisor:
         """Run one process of a member. If it fails, report its exit and release its leases."""
         loop = asyncio.get_running_loop()
         reads, writes = os.pipe()
-        member.process, member.leases, member.exit_report = None, [], None
+        member.process = None
+        member.leases = []
+        member.exit_report = None
         try:
             command = (*MEMBER_COMMAND, *self._given, *member.flags, "--guard-fd", str(writes))
             member.process = await self._launch(member.number, command, (writes,))

@@ -86,7 +86,8 @@ class Client:
         for prefix in (SINGLETON, SHARDED, FEEDS):
             runtime.add_router(ClientRouter(runtime, dispatcher, prefix))
         runtime.feeds = Subscriber(runtime)
-        self._runtime, self._dispatcher = runtime, dispatcher
+        self._runtime = runtime
+        self._dispatcher = dispatcher
         dispatcher.start()
         if wait:
             try:

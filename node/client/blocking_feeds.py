@@ -53,8 +53,12 @@ class BlockingSubscription(Generic[T]):
     ) -> None:
         check_arguments(feed, after, name, timeout_s)
         self.offset = 0
-        self._start, self._ref = worker, ref
-        self._feed, self._after, self._name, self._timeout_s = feed, after, name, timeout_s
+        self._start = worker
+        self._ref = ref
+        self._feed = feed
+        self._after = after
+        self._name = name
+        self._timeout_s = timeout_s
         self._worker: Worker | None = None
         self._reader: Any = None
         self._stamp: int | None = None

@@ -69,7 +69,6 @@ class Budget:
         return OwnCredit(self, self._window, size + TELL_BYTES, is_exempt=False)
 
     def give_back(self, window: Window, cost: int, mailbox_max: int) -> None:
-        """See `Lender`."""
         self.add(-cost)
 
     def note_loss(self, window: Window, why: str) -> None:

@@ -308,7 +308,8 @@ class Channels:
             case Listing() if channel is not None:
                 self._listed(channel, event, now)
             case Confirmed() if channel is not None:
-                channel.confirmed_at, channel.has_contact = event.sent_at, event.has_contact
+                channel.confirmed_at = event.sent_at
+                channel.has_contact = event.has_contact
             case Going() if channel is not None:
                 channel.is_going = True
             case Ended() if channel is not None:
@@ -336,7 +337,8 @@ class Channels:
 
     def _listed(self, channel: Channel, event: Listing, now: float) -> None:
         directory, uid = event.directory, event.directory.self_id.uid
-        is_welcome, channel.directory = channel.directory is None, directory
+        is_welcome = channel.directory is None
+        channel.directory = directory
         # Members may see different sides of a partition, so no directory replaces another.
         known = [each.directory for each in self._channels.values() if each.directory]
         self._members = {member.id.uid: member for each in known for member in each.members}
@@ -369,7 +371,8 @@ class Channels:
         pause_s = doubled_s(BACKOFF_MIN_S, attempts.failures, longest_s)
         attempts.next_at = now + pause_s * self._rng.uniform(0.5, 1.0)
         attempts.failures += 1
-        attempts.why, attempts.is_refusal = why, is_refusal
+        attempts.why = why
+        attempts.is_refusal = is_refusal
         for other in self._channels.values():
             if channel.target.uid and other.uid == channel.target.uid and other.directory:
                 other.usable_from = min(other.usable_from, now)

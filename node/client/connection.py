@@ -133,7 +133,8 @@ class Connection:
             return
         writer = self._writer
         writer.write(self._owner.codec.pack((protocol.PING, self._reader.read_bytes)))
-        self._pinged_written, self._pinged_read = writer.written_bytes, self._reader.read_bytes
+        self._pinged_written = writer.written_bytes
+        self._pinged_read = self._reader.read_bytes
         count = self._confirmed_count + len(self._unconfirmed)
         self._pings.append((self._clock(), count, writer.written_bytes))
 
@@ -202,7 +203,8 @@ class Connection:
             case [protocol.PONG, bool(has_contact), *_] if self._pings:
                 self._confirm(has_contact)
             case [protocol.WELCOME, _, bool(is_data_lane), int(frame_bytes_max), directory, *_]:
-                self._is_data_lane, self.frame_bytes_max = is_data_lane, frame_bytes_max
+                self._is_data_lane = is_data_lane
+                self.frame_bytes_max = frame_bytes_max
                 self._list(directory)
             case [protocol.DIRECTORY, directory, *_]:
                 self._list(directory)

@@ -330,7 +330,8 @@ class Dispatcher:
             self.feed(Waiting(self._reported))
 
     def _enqueue(self, request: Request, queue: dict[Request, None]) -> None:
-        queue[request], request.queue = None, queue
+        queue[request] = None
+        request.queue = queue
         self._queued_bytes += len(request.payload) + ITEM_BYTES
 
     def dequeue(self, request: Request) -> None:

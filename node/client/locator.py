@@ -25,7 +25,8 @@ class Locator:
 
     def __init__(self, settings: ClientSettings, environment: ClientEnvironment) -> None:
         self._settings = settings
-        self._rng, self._open_store = environment.rng, environment.open_store
+        self._rng = environment.rng
+        self._open_store = environment.open_store
         self._keys = None if settings.keys is None else KeyDirectory(settings.keys)
         self._shared: ClientKey | ClusterKey | None = None
         if settings.client_key is not None:

@@ -146,7 +146,6 @@ class ClientRouter(PathRouter):
         return self._dispatcher.member_for(path)
 
     def explain(self, path: str, ask: LocalAsk | None) -> tuple[str, str] | None:
-        """See `PathRouter.explain`."""
         return None if ask is None else self._dispatcher.explain(ask, path)
 
 
@@ -157,11 +156,9 @@ class ClientRemoting:
         self._dispatcher = dispatcher  # which is built after the runtime
 
     def forget(self, ask: LocalAsk) -> None:
-        """See `Dispatcher.forget`."""
         self._dispatcher().forget(ask)
 
     def presence(self, node: NodeId) -> Presence:
-        """See `Dispatcher.presence`."""
         return self._dispatcher().presence(node)
 
     def link_to(self, _node: NodeId) -> None:

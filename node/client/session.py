@@ -86,7 +86,8 @@ class ClientAsk(LocalAsk):
     ) -> None:
         super().__init__(future, schema)
         self.session = session
-        self.number, self.path = of.corr, of.path
+        self.number = of.corr
+        self.path = of.path
         self.size = 0  # what it takes of the client's budget
         self.is_json = self.is_explained = self.is_query = False
         self.began_at: float | None = None  # of an ask
@@ -267,7 +268,8 @@ class Session:
                 self._write((protocol.FAILED, 0, envelope.corr, *error_fields(full)))
                 return
             ask = ClientAsk(self, runtime.loop.create_future(), schema, envelope)
-            ask.is_json, ask.size = message is not read, size
+            ask.is_json = message is not read
+            ask.size = size
             ask.is_query = is_ask and type(message) in READ_ONLY
             self._asks[ask] = None
             self._budget.add(size)
@@ -299,7 +301,8 @@ class Session:
         ask.late_at = now + timeout_s * self._runtime.sweeper.late_part
         if type(extras) is not dict:
             return
-        ask.trace, ask.request = trace_from(extras.get(TRACE)), request_from(extras.get(REQUEST))
+        ask.trace = trace_from(extras.get(TRACE))
+        ask.request = request_from(extras.get(REQUEST))
         if ask.request is not None:
             self._copies.setdefault(request_id(ask), {})[ask] = None
 

@@ -321,7 +321,8 @@ class NodeCore:
                 self._split(event, now)
                 return
             case LeaveStarted():
-                self._released, self._leaves = set(), True
+                self._released = set()
+                self._leaves = True
                 for name in sorted(self.regions):
                     self._inbox.append(EvacuateRequested(name, at_once=self._has_exited))
             case Evacuated():

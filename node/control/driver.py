@@ -244,7 +244,8 @@ class Daemon:
         # Most views differ only in reachability, and share their unchanged records.
         if view.gone is self._seen_gone and view.members == self._seen_members:
             return
-        self._seen_members, self._seen_gone = view.members, view.gone
+        self._seen_members = view.members
+        self._seen_gone = view.gone
         transport = self._transport
         members = {member.id: member for member in view.members if member.status is not Status.DOWN}
         for node, member in members.items():

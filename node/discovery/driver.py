@@ -58,7 +58,8 @@ class StoreDiscovery:
         self._is_stopped = False
         self._was_expelled = False
         self.problem = ""  # why the store is unavailable; empty while it works
-        self._period_s, self._failed_at = settings.period_s, 0.0
+        self._period_s = settings.period_s
+        self._failed_at = 0.0
         self._failed: type | None = None  # the kind of request whose failure has been logged
         self._rearm()
 
@@ -138,7 +139,8 @@ class StoreDiscovery:
                 self._failed = type(request)
                 logger.warning("the discovery store is unavailable", extra={"error": reply.why})
         elif self._failed is type(request):
-            self._failed, self.problem = None, ""
+            self._failed = None
+            self.problem = ""
             logger.info("the discovery store has recovered")
         elif self._clock() - self._failed_at > 2 * self._period_s:
             self.problem = ""  # this member no longer makes the kind of request that failed

@@ -207,17 +207,21 @@ class DiscoveryMachine:
     # observing
 
     def _observe(self, stored: LeaseRecord | None, now: float) -> None:
-        self._request, self.deadline = None, now + self._interval_s()
+        self._request = None
+        self.deadline = now + self._interval_s()
         if _version(stored) != _version(self._stored):
             before, record = self._record, decode(stored)
             self._is_renewed = _is_renewal(before, record)
-            self._stored, self._record, self._unchanged_s = stored, record, 0.0
+            self._stored = stored
+            self._record = record
+            self._unchanged_s = 0.0
             self._expects_record |= record is not None
             self._count_renewal(before, now)
         elif self._observed_at is not None:
             # A pause of this process may have been a pause of the members or the store as well.
             self._unchanged_s += min(now - self._observed_at, 2 * self._interval_s())
-        self._observed_at, self._current_at = now, self._requested_at
+        self._observed_at = now
+        self._current_at = self._requested_at
 
     def _count_renewal(self, before: ClusterRecord | None, now: float) -> None:
         """Extend this member's time if the new version is a renewal by its cluster.
@@ -237,7 +241,9 @@ class DiscoveryMachine:
     def _failed(self, event: StoreFailed, now: float) -> None:
         if self._view is None and isinstance(self._request, WriteRecord):
             self._unchanged_s = 0.0  # the store may have rejected the members' writes too
-        self._request, self._observed_at, self._has_failed = None, None, True
+        self._request = None
+        self._observed_at = None
+        self._has_failed = True
         self.deadline = now + max(self._interval_s(), min(event.retry_after_s, self._renew_s))
         if self._view is None:
             self._report(f"the lease store does not reply ({event.why})")
@@ -252,7 +258,8 @@ class DiscoveryMachine:
             self._out.append(BootstrapRequested())
 
     def _view_changed(self, view: MembershipView, now: float) -> None:
-        is_first, self._view = self._view is None, view
+        is_first = self._view is None
+        self._view = view
         if is_first:
             self._is_renewed = False  # that cluster may have stopped before ours began
             self._is_forced = len(view.members) == 1 and not self._is_own_write(self._stored)
@@ -261,7 +268,8 @@ class DiscoveryMachine:
         members = tuple(node.address for node in nodes[:MEMBERS_MAX])
         rank = nodes.index(view.self_id) if view.self_id in nodes else None
         is_due = is_first or (rank == 0 and (members, rank) != (self._members, self._rank))
-        self._members, self._rank = members, rank
+        self._members = members
+        self._rank = rank
         if is_due and self._request is None:
             self.deadline = now
 
@@ -389,7 +397,8 @@ class DiscoveryMachine:
         self._send(self._write_of(record, stored, token), now)
 
     def _stop(self, other: ClusterRecord, what: str) -> None:
-        self._has_ended, self.deadline = True, math.inf
+        self._has_ended = True
+        self.deadline = math.inf
         reason = (
             f"the lease store records another cluster of this name, {other.cluster_id:016x} at "
             f"{_listed(other.members)}, which {what}"
@@ -451,7 +460,9 @@ class DiscoveryMachine:
         return stored is not None and stored.write_id.startswith(f"{self._nonce}.")
 
     def _send(self, request: ReadRecord | WriteRecord, now: float) -> None:
-        self._request, self._requested_at, self.deadline = request, now, math.inf
+        self._request = request
+        self._requested_at = now
+        self.deadline = math.inf
         self._out.append(request)
 
     @property

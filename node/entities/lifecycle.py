@@ -65,8 +65,10 @@ class EntityLifecycle:
         self._type_name = type_name
         self._prefix = f"{PREFIX}{type_name}/"
         self._buffer = buffer
-        self._shard_of, self._requeue = shard_of, requeue
-        self._opened, self._closed = opened, closed
+        self._shard_of = shard_of
+        self._requeue = requeue
+        self._opened = opened
+        self._closed = closed
         self._hand_over = HandOver(self._hand_back, is_shared=True)
         self._remembering: Remembering | None = None
         self._closing: dict[int, LocalShard] = {}  # out of `here`, until their last entity ends
@@ -75,7 +77,8 @@ class EntityLifecycle:
         self._ended_why: dict[Entity, str] = {}  # for entities that wait for a restart
         # The first message that an entity handed back, and whether it did so twice in a row.
         self._handed_back: dict[Entity, tuple[Delivery, bool]] = {}
-        self._restores, self._stops = Pacer(runtime), Pacer(runtime)
+        self._restores = Pacer(runtime)
+        self._stops = Pacer(runtime)
         self._may_drain = True  # false for good once the shutdown is short of time
         self._warnings: set[str] = set()  # each is logged once
         self._are_daemons = False
@@ -210,7 +213,8 @@ class EntityLifecycle:
 
     def _restore(self, shard: LocalShard, ids: list[str], first: int) -> Job:
         """Start remembered entities in batches. A message starts its entity sooner."""
-        shard.restore, end = None, first + RESTORED_TOGETHER
+        shard.restore = None
+        end = first + RESTORED_TOGETHER
         for entity_id in ids[first:end]:
             if shard.closing:
                 return
@@ -230,7 +234,8 @@ class EntityLifecycle:
             self._closed(number)
             return
         at_once = force_after_s <= 0.0
-        shard.closing, shard.drains = True, self._may_drain and not at_once
+        shard.closing = True
+        shard.drains = self._may_drain and not at_once
         if shard.restore is not None:
             shard.restore.cancel()
         if at_once:

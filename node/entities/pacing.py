@@ -66,7 +66,8 @@ class Pacer:
     def _run(self) -> None:
         if self._is_running:
             return
-        self._is_running, jobs = True, self._jobs
+        self._is_running = True
+        jobs = self._jobs
         try:
             while jobs and self._steps_left and self._stopping < self._window:
                 self._steps_left -= 1
@@ -94,7 +95,8 @@ class Pacer:
             self._runtime.ready(self._turn)
 
     def _turn(self) -> None:
-        self._is_scheduled, self._steps_left = False, STEPS_PER_TURN
+        self._is_scheduled = False
+        self._steps_left = STEPS_PER_TURN
         self._run()
         self._runtime.looked_at = self._runtime.clock()  # the pump's time slice depends on it
 

@@ -44,7 +44,8 @@ class Passivation:
 
     def configure(self, settings: ShardingSettings, *, is_remembered: bool) -> None:
         """Apply new settings. Daemons and remembered entities never count as idle."""
-        self.limit, self._idle_s = settings.entities_max, settings.idle_s
+        self.limit = settings.entities_max
+        self._idle_s = settings.idle_s
         self._is_exempt = is_remembered or settings.daemons
         self._counts_any = settings.activity == "any"
         if self.limit is not None and self.lru is None:

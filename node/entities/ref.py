@@ -97,7 +97,6 @@ class EntityRef(ActorRef[M_contra]):
         self._locate().post(delivery)
 
     def destination(self) -> NodeId | None:
-        """See `ActorRef.destination`."""
         return self._region.homes[self.shard_id]
 
     def window_group(self) -> str:

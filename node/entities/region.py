@@ -82,7 +82,8 @@ class Region:
             closed=lambda number: self._report(self._closed_shards, number),
             requeue=self._requeue,
         )
-        self.here, self.homes = self.lifecycle.here, self.routes.homes
+        self.here = self.lifecycle.here
+        self.homes = self.routes.homes
         self.waking = Waking(runtime, self.prefix[:-1], self.lifecycle, self._wake)
         self.on_opened: Callable[[], None] | None = None  # called when a shard opens here
         self._runtime = runtime
@@ -97,7 +98,8 @@ class Region:
 
     def configure(self, settings: ShardingSettings, kind: Kind | None) -> None:
         """Apply the arguments of a start; `kind` is None for a proxy."""
-        self.settings, self.buffer.size = settings, settings.buffer_size
+        self.settings = settings
+        self.buffer.size = settings.buffer_size
         self.lifecycle.configure(settings, kind)
 
     def shard_of(self, entity_id: str) -> int:
@@ -308,7 +310,8 @@ class Region:
     def _report_now(self) -> None:
         self._reporter = None
         wanted, closed = sorted(self._wanted_shards), sorted(self._closed_shards)
-        self._wanted_shards, self._closed_shards = set(), set()
+        self._wanted_shards = set()
+        self._closed_shards = set()
         if wanted:
             self._feed(ShardsWanted(self.type_name, tuple(wanted)))
         behind = dict.fromkeys(filter(self._has_backlog, closed))

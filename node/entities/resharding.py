@@ -34,7 +34,9 @@ class Resharding:
         remove: Callable[[int, Sequence[str]], Awaitable[object]],
     ) -> None:
         self._count = count
-        self._load, self._add, self._remove = load, add, remove
+        self._load = load
+        self._add = add
+        self._remove = remove
 
     async def run(self, *, distrusts_counts: bool) -> tuple[int, int]:
         """Return how many ids were moved, and how many did not fit into their new shards."""

@@ -109,7 +109,6 @@ class Regions(PathRouter):
             return None
 
     def directions_to(self, path: str) -> list[Any]:
-        """See `PathRouter`."""
         region = self.parse(path)[0]
         return [region.count, region.settings.role, region.settings.daemons] if region else []
 
@@ -136,7 +135,6 @@ class Regions(PathRouter):
         return None if region is None or "/" in rest else (region.type_name, unescaped(rest))
 
     def explain(self, path: str, ask: LocalAsk | None) -> tuple[str, str] | None:
-        """See `PathRouter.explain`."""
         region, rest = self.parse(path)
         if region is None or not rest or "/" in rest:
             return None

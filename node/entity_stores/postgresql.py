@@ -93,7 +93,6 @@ class PostgresqlEntityStore(EntityStore):
         return self._identity
 
     async def load(self, type_name: str, shard: int) -> frozenset[str]:
-        """See `EntityStore`."""
         check_shard(type_name, shard)
         file, ids = await self._client.call(
             "load", raw_of(type_name), shard, timeout_s=REQUEST_TIMEOUT_S
@@ -110,7 +109,6 @@ class PostgresqlEntityStore(EntityStore):
     async def update(
         self, type_name: str, shard: int, *, add: Iterable[str] = (), remove: Iterable[str] = ()
     ) -> None:
-        """See `EntityStore`."""
         added, removed = (
             [raw_of(each).hex() for each in ids]
             for ids in checked_update(type_name, shard, add, remove)
@@ -129,7 +127,6 @@ class PostgresqlEntityStore(EntityStore):
         return self._losses
 
     async def close(self) -> None:
-        """See `EntityStore`."""
         await self._client.close()
 
     def _note_file(self, file: str) -> None:

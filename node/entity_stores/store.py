@@ -79,7 +79,6 @@ class MemoryEntityStore(EntityStore):
         return self._identity
 
     async def load(self, type_name: str, shard: int) -> frozenset[str]:
-        """See `EntityStore`."""
         check_shard(type_name, shard)
         self._check_up()
         return frozenset(self._shards.get((type_name, shard), ()))
@@ -87,7 +86,6 @@ class MemoryEntityStore(EntityStore):
     async def update(
         self, type_name: str, shard: int, *, add: Iterable[str] = (), remove: Iterable[str] = ()
     ) -> None:
-        """See `EntityStore`."""
         added, removed = checked_update(type_name, shard, add, remove)
         self._check_up()
         ids = self._shards.get((type_name, shard), set())

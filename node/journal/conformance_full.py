@@ -309,7 +309,8 @@ class FullJournalContract(JournalContract):
         def following(number: int) -> Commit:
             """Streams 0 and 1 keep their events, 2 and 3 supersede, and 4 and 5 release."""
             head, count = heads[number], chance.randint(1, 3)
-            heads[number], each = advanced(head, count), commit(head, *[b"x"] * count)
+            heads[number] = advanced(head, count)
+            each = commit(head, *[b"x"] * count)
             if number in (2, 3):
                 floors[number] = each.superseded = head.seq + count - 1
             elif number > 3 and chance.random() < 0.5:

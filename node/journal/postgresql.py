@@ -57,12 +57,12 @@ class PostgresJournal(Journal):
     ) -> None:
         self._calls = Calls(url, read_only=read_only, timeout_s=request_timeout_s)
         self._commits, self._recoveries, self._background = self._calls.clients
-        self._call, self._check_writable = self._calls.call, self._calls.check_writable
+        self._call = self._calls.call
+        self._check_writable = self._calls.check_writable
         self._kinds: dict[int, Kind] = {}
 
     @property
     def location(self) -> str:
-        """See `Journal`."""
         return self._calls.location
 
     @property
@@ -71,11 +71,9 @@ class PostgresJournal(Journal):
         return sum(client.requests for client in self._calls.clients)
 
     async def identity(self) -> str:
-        """See `Journal`."""
         return await self._calls.open(self._recoveries)
 
     async def claim(self, names: Sequence[Name]) -> list[Head | None]:
-        """See `Journal`."""
         self._check_writable()
         for name in names:
             rows.check_name(name)
@@ -86,7 +84,6 @@ class PostgresJournal(Journal):
         return rows.claimed(names, heads)
 
     async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
-        """See `Journal`."""
         rows.check_spans(spans)
         results: list[Loaded | JournalDamagedError | None] = []
         while len(results) < len(spans):  # a reply covers at least one span
@@ -98,7 +95,6 @@ class PostgresJournal(Journal):
         return results
 
     async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
-        """See `Journal`."""
         batch = rows.Batch(commits)
         if batch.heads:
             self._check_writable()
@@ -131,7 +127,6 @@ class PostgresJournal(Journal):
     async def receipts(
         self, keys: Sequence[tuple[Head, bytes]]
     ) -> list[Receipt | JournalDamagedError | None]:
-        """See `Journal`."""
         rows.check_keys(keys)
         arguments = pack_tables([(head.id, key) for head, key in keys])
         results: list[Receipt | JournalDamagedError | None] = [None] * len(keys)
@@ -141,7 +136,6 @@ class PostgresJournal(Journal):
         return results
 
     async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
-        """See `Journal`."""
         self._check_writable()
         age_us = rows.microseconds("age", age_s)
         rows.check_number("limit", limit, 1)
@@ -158,7 +152,6 @@ class PostgresJournal(Journal):
         after: Due | None = None,
         limit: int = 1000,
     ) -> list[Due]:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_shards(shards, shard_count)
         start = (-rows.INT_MAX, 0) if after is None else after[:2]
@@ -173,17 +166,14 @@ class PostgresJournal(Journal):
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
-        """See `Journal`."""
         return await self._read(cluster, type_name, after, limit, is_whole=True)
 
     async def read_remaining(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
-        """See `Journal`."""
         return await self._read(cluster, type_name, after, limit, is_whole=False)
 
     async def backlog(self, cluster: str, type_name: str, after: int, limit: int = 100_000) -> int:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_number("position", after, 0)
         type_id = rows.type_id(cluster, type_name)
@@ -191,7 +181,6 @@ class PostgresJournal(Journal):
         return int(count)
 
     async def erase(self, head: Head) -> Outcome:
-        """See `Journal`."""
         self._check_writable()
         client, key, (size, size_max) = self._background, (head.id, head.epoch), ERASE_ROWS
         try:
@@ -210,7 +199,6 @@ class PostgresJournal(Journal):
         return Outcome.DONE
 
     async def head(self, name: Name) -> Head | None:
-        """See `Journal`."""
         rows.check_name(name)
         found = await self._list(name.cluster, name.type_name, name, 1)
         return found[0] if found and found[0].name == name else None
@@ -223,14 +211,12 @@ class PostgresJournal(Journal):
         after: Name | None = None,
         limit: int = 1000,
     ) -> list[Head]:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, limit, after)
         return await self._list(cluster, type_name, rows.first_after(after), limit)
 
     async def values(
         self, ranges: Sequence[Range]
     ) -> list[list[tuple[bytes, bytes]] | JournalDamagedError]:
-        """See `Journal`."""
         rows.check_ranges(ranges)
         try:
             found = await self._for_rows("values", [(head.id, *rest) for head, *rest in ranges])
@@ -239,7 +225,6 @@ class PostgresJournal(Journal):
         return [rows.values(each.head, page) for each, page in zip(ranges, found, strict=True)]
 
     async def receipt_keys(self, heads: Sequence[Head], limit: int) -> list[list[bytes] | None]:
-        """See `Journal`."""
         rows.check_number("limit", limit, 0)
         wanted = [(head.id,) for head in heads]
         try:
@@ -251,7 +236,6 @@ class PostgresJournal(Journal):
     async def first_reminders(
         self, head: Head, ranges: Sequence[tuple[bytes, bytes]], limit: int
     ) -> list[tuple[int, dict[bytes, Reminder]]]:
-        """See `Journal`."""
         rows.check_ranges([Range(head, *bounds, limit) for bounds in ranges])
         try:
             pages = await self._for_rows("reminders", [(head.id, *each, limit) for each in ranges])
@@ -266,14 +250,12 @@ class PostgresJournal(Journal):
     async def set_reader(
         self, cluster: str, type_name: str, reader: str, position: int | None
     ) -> None:
-        """See `Journal`."""
         self._check_writable()
         rows.check_reader(cluster, type_name, reader, position)
         type_id = rows.type_id(cluster, type_name)
         await self._call(self._background, "set_reader", type_id, reader.encode(), position)
 
     async def readers(self, cluster: str, type_name: str) -> dict[str, int]:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, 1)
         try:
             found = await self._call(self._background, "readers", rows.type_id(cluster, type_name))
@@ -282,14 +264,12 @@ class PostgresJournal(Journal):
         return {name.decode(): position for name, position in found}
 
     async def discard(self, heads: Sequence[Head]) -> None:
-        """See `Journal`."""
         self._check_writable()
         arguments = pack_tables([(head.id, head.epoch) for head in heads])
         with contextlib.suppress(NotUpgradedError):
             await self._call(self._background, "discard", *arguments)
 
     async def compact(self, limit: int = 10_000) -> int:
-        """See `Journal`."""
         self._check_writable()
         rows.check_number("limit", limit, 1)
         try:
@@ -305,7 +285,6 @@ class PostgresJournal(Journal):
         return int(total)
 
     async def close(self) -> None:
-        """See `Journal`."""
         await asyncio.gather(*(client.close() for client in self._calls.clients))
 
     async def _oldest_snapshot(self) -> OldestSnapshot:

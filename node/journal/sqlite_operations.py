@@ -51,23 +51,19 @@ class SqliteOperations(Journal):
         self._kinds: dict[int, Kind] = {}
 
     async def identity(self) -> str:
-        """See `Journal`."""
         return await self._run("identity", lambda: self._db.identity)
 
     async def claim(self, names: Sequence[Name]) -> list[Head | None]:
-        """See `Journal`."""
         for name in names:
             rows.check_name(name)
         heads = await self._run("claim", lambda: self._claim(names), writes=True)
         return rows.claimed(names, heads)
 
     async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
-        """See `Journal`."""
         rows.check_spans(spans)
         return await self._run("load", lambda: [self._load(span) for span in spans])
 
     async def append(self, commits: Sequence[Commit]) -> list[Outcome]:
-        """See `Journal`."""
         batch = rows.Batch(commits)
         outcomes = await self._run(
             "append", lambda: self._append(commits, batch), writes=bool(batch.heads)
@@ -79,7 +75,6 @@ class SqliteOperations(Journal):
     async def receipts(
         self, keys: Sequence[tuple[Head, bytes]]
     ) -> list[Receipt | JournalDamagedError | None]:
-        """See `Journal`."""
         rows.check_keys(keys)
         wanted = [(head.id, key) for head, key in keys]
         stored = await self._run("receipts", lambda: self._db.for_rows(sql.RECEIPTS, wanted))
@@ -87,7 +82,6 @@ class SqliteOperations(Journal):
         return [rows.receipt(head, key, found.get((head.id, key))) for head, key in keys]
 
     async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
-        """See `Journal`."""
         age_us = rows.microseconds("age", age_s)
         rows.check_number("limit", limit, 1)
 
@@ -110,7 +104,6 @@ class SqliteOperations(Journal):
         after: Due | None = None,
         limit: int = 1000,
     ) -> list[Due]:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_shards(shards, shard_count)
         type_id = rows.type_id(cluster, type_name)
@@ -127,17 +120,14 @@ class SqliteOperations(Journal):
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
-        """See `Journal`."""
         return await self._read(cluster, type_name, after, limit, is_whole=True)
 
     async def read_remaining(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS
     ) -> Page:
-        """See `Journal`."""
         return await self._read(cluster, type_name, after, limit, is_whole=False)
 
     async def backlog(self, cluster: str, type_name: str, after: int, limit: int = 100_000) -> int:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, limit)
         rows.check_number("position", after, 0)
         arguments = (rows.type_id(cluster, type_name), after, limit)
@@ -147,14 +137,12 @@ class SqliteOperations(Journal):
         return int(count)
 
     async def erase(self, head: Head) -> Outcome:
-        """See `Journal`."""
         outcome = None
         while outcome is None:
             outcome = await self._run("erase", lambda: self._erase(head), writes=True)
         return outcome
 
     async def head(self, name: Name) -> Head | None:
-        """See `Journal`."""
         rows.check_name(name)
         key = (rows.type_id(*name[:2]), name.entity_id)
         row = await self._run("head", lambda: self._db.execute(sql.HEAD, *key).fetchone())
@@ -168,7 +156,6 @@ class SqliteOperations(Journal):
         after: Name | None = None,
         limit: int = 1000,
     ) -> list[Head]:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, limit, after)
         first = rows.first_after(after)
 
@@ -188,7 +175,6 @@ class SqliteOperations(Journal):
     async def values(
         self, ranges: Sequence[Range]
     ) -> list[list[tuple[bytes, bytes]] | JournalDamagedError]:
-        """See `Journal`."""
         rows.check_ranges(ranges)
         return await self._run(
             "values",
@@ -199,7 +185,6 @@ class SqliteOperations(Journal):
         )
 
     async def receipt_keys(self, heads: Sequence[Head], limit: int) -> list[list[bytes] | None]:
-        """See `Journal`."""
         rows.check_number("limit", limit, 0)
         wanted, most = [(head.id,) for head in heads], min(limit + 1, rows.INT_MAX)
         stored = dict(
@@ -215,7 +200,6 @@ class SqliteOperations(Journal):
     async def first_reminders(
         self, head: Head, ranges: Sequence[tuple[bytes, bytes]], limit: int
     ) -> list[tuple[int, dict[bytes, Reminder]]]:
-        """See `Journal`."""
         rows.check_ranges([Range(head, *bounds, limit) for bounds in ranges])
 
         def work(start: bytes, end: bytes) -> tuple[int, dict[bytes, Reminder]]:
@@ -229,7 +213,6 @@ class SqliteOperations(Journal):
     async def set_reader(
         self, cluster: str, type_name: str, reader: str, position: int | None
     ) -> None:
-        """See `Journal`."""
         rows.check_reader(cluster, type_name, reader, position)
         key = (rows.type_id(cluster, type_name), reader)
 
@@ -242,18 +225,15 @@ class SqliteOperations(Journal):
         await self._run("set_reader", work, writes=True)
 
     async def readers(self, cluster: str, type_name: str) -> dict[str, int]:
-        """See `Journal`."""
         rows.check_query(cluster, type_name, 1)
         type_id = rows.type_id(cluster, type_name)
         return await self._run("readers", lambda: dict(self._db.execute(sql.READERS, type_id)))
 
     async def discard(self, heads: Sequence[Head]) -> None:
-        """See `Journal`."""
         wanted = [(head.id, head.epoch) for head in heads]
         await self._run("discard", lambda: self._discard(wanted), writes=True)
 
     async def compact(self, limit: int = 10_000) -> int:
-        """See `Journal`."""
         rows.check_number("limit", limit, 1)
 
         def work() -> int:

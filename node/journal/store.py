@@ -261,7 +261,8 @@ class Page(_Page):
     ) -> Page:
         """Create a page, which has no erasures by default."""
         page = super().__new__(cls, entries, position)
-        page.erasures, page.is_last = erasures, is_last or not entries
+        page.erasures = erasures
+        page.is_last = is_last or not entries
         return page
 
 

@@ -74,7 +74,8 @@ class LeaseArbiter:
 
     def watch(self, effect: WatchArbiter) -> None:
         """Start or stop watching the lease ahead of a request."""
-        keeper, self._is_watching = self._open(), effect.wanted
+        keeper = self._open()
+        self._is_watching = effect.wanted
         if keeper is not None:
             keeper.watch(effect.wanted)
 

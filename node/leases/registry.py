@@ -89,7 +89,6 @@ class Leases:
         ttl_s: float | None = None,
         store: str | LeaseStore | None = None,
     ) -> Lease:
-        """See `ActorSystem.lease`."""
         from lease import Lease
 
         self._forget_closed()

@@ -57,7 +57,8 @@ class _Spans:
                 "extra `otel`, and an SDK such as opentelemetry-sdk"
             ) from error
         self._runtime = runtime
-        self._api, self._contexts = trace, context
+        self._api = trace
+        self._contexts = context
         self._tracer = trace.get_tracer("tenure", tracer_provider=provider)
         self._w3c = TraceContextTextMapPropagator()
 
@@ -138,7 +139,8 @@ class _Spans:
             "tenure.member": self._runtime.here.address,
         }
         if method:
-            name, attributes["rpc.method"] = f"{name} {method}", method
+            name = f"{name} {method}"
+            attributes["rpc.method"] = method
         if path:
             attributes["tenure.actor.path"] = path
         context = None

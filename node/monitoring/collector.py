@@ -79,7 +79,8 @@ class Collector:
             if not peer.is_asked or now - peer.asked_at >= RESEND_S:
                 if not peer.is_asked:
                     self._awaited.add(member.id)  # a silent member delays only one round
-                peer.is_asked, peer.asked_at = True, now
+                peer.is_asked = True
+                peer.asked_at = now
                 self._reporter.request(member.id)
 
     def _received(self, node: NodeId, report: Report) -> None:
@@ -94,8 +95,10 @@ class Collector:
         latest = peer.report
         if latest is None or report.uptime_s > latest.uptime_s:
             is_recent = latest and report.uptime_s - latest.uptime_s <= RATE_WINDOW_MAX_S
-            peer.previous, peer.report = latest if is_recent else None, report
-        peer.received_at, peer.is_asked = now, False
+            peer.previous = latest if is_recent else None
+            peer.report = report
+        peer.received_at = now
+        peer.is_asked = False
         for row in report.failovers:
             self.failovers.setdefault((node, row.number), (now - row.ago_s, row))
         if len(self.failovers) > FAILOVERS_MAX:

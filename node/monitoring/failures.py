@@ -59,7 +59,8 @@ class Kind:
 
     def add(self, path: str, now: float) -> None:
         """Count a failure of the actor at `path`."""
-        self.count, self.at = self.count + 1, now
+        self.count = self.count + 1
+        self.at = now
         if path in self.paths:
             self.paths.remove(path)
         self.paths.appendleft(path)

@@ -42,7 +42,8 @@ class StoredActor(Actor, Generic[S]):
 
     def __init_subclass__(cls, **kwargs: Any) -> None:
         super().__init_subclass__(**kwargs)
-        name, cls._tenure_jobs = cls.__qualname__, collect_jobs(cls)
+        name = cls.__qualname__
+        cls._tenure_jobs = collect_jobs(cls)
         if getattr(type(vars(cls).get("state")), "__hash__", None) is None:
             raise TypeError(
                 f"{name}.state is a mutable class attribute, which all instances would share: "

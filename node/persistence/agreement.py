@@ -70,7 +70,8 @@ class JournalAgreement:
                     f"{member.id.address}, and this member's has id {self.identity}"
                 )
                 self.is_abandoned = label.startswith(WITNESSED)
-                self._stage, self.identity = WITNESSED, identity
+                self._stage = WITNESSED
+                self.identity = identity
         is_contested = any(
             not label.startswith(WITNESSED)
             and label[len(PROPOSED) :] != self.identity

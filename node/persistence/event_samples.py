@@ -188,7 +188,8 @@ class Samples:
     async def _save(self) -> None:
         while self._found or self._gone:
             change = functools.partial(_merged, self._found, self._gone)
-            self._found, self._gone = {}, {}
+            self._found = {}
+            self._gone = {}
             update = functools.partial(self._catalog.update, self._key, change)
             await self._client.insist(self._key, update)
         self._is_saving = False

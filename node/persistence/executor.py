@@ -114,7 +114,6 @@ class PersistentExecutor:
 
     @property
     def is_settled(self) -> bool:
-        """See `Executor`."""
         work = self._work
         if work is None or not self.writer.is_settled:
             return self.writer.is_settled
@@ -132,7 +131,6 @@ class PersistentExecutor:
 
     @property
     def silence(self) -> str:
-        """See `Executor`."""
         cell, location = self.cell, self._persistence.client.journal.location
         if self.writer.is_blocked:
             return f"it is waiting for the journal {location}"
@@ -247,7 +245,6 @@ class PersistentExecutor:
         self._guard = StartGuard(self._persistence, self.name, self.writer, is_wanted)
 
     def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
-        """See `Executor`."""
         return self._guard if self._guard is not None and self._guard.holds(start) else None
 
     def _end_guard(self, then: Callable[[], None]) -> None:
@@ -378,7 +375,6 @@ class PersistentExecutor:
     # Messages
 
     def admit(self, item: Any) -> bool:
-        """See `Executor`."""
         writer, client, kind = self.writer, self._persistence.client, type(item)
         claim, lifecycle = writer.claim, self._lifecycle
         assert claim is not None
@@ -422,7 +418,6 @@ class PersistentExecutor:
         return _is_async(self.cell.handler_for(kind))
 
     def resume(self) -> None:
-        """See `Executor`."""
         self.writer.resume()
 
     def ask_waits(self, delivery: Delivery) -> None:
@@ -439,7 +434,6 @@ class PersistentExecutor:
             self._receipts.trim()
 
     def run(self, item: object) -> Driven | None:
-        """See `Executor`."""
         cell, stored = self.cell, None
         if type(item) is not Delivery:
             stored = item if isinstance(item, StoredMessage) else None
@@ -625,7 +619,6 @@ class PersistentExecutor:
         return True
 
     def discard(self) -> None:
-        """See `Executor`."""
         cell, transaction = self.cell, self.transaction
         if transaction is None:
             return
@@ -684,7 +677,6 @@ class PersistentExecutor:
         self.writer.when_settled(settled)
 
     def close(self) -> None:
-        """See `Executor`."""
         self.writer.close()
         self.cell = self.writer.cell
         self._state = UNRECOVERED

@@ -45,7 +45,8 @@ class Losses:
             confirmed_seq=seq,
         )
         if is_new or runtime.clock() - self._recovered_at >= SAME_LOSS_S:
-            self._recovered_at, executors = runtime.clock(), list(self._executors.values())
+            self._recovered_at = runtime.clock()
+            executors = list(self._executors.values())
             runtime.outcomes.forget_actors({each.cell.path for each in executors})
             for each in executors:
                 if (claim := each.writer.claim) is not None and not claim.is_fenced:

@@ -58,7 +58,9 @@ class QueryLane:
 
     def _turn(self) -> None:
         cell, runner = self._cell, self._runner
-        self._is_scheduled, outer, claim = False, runner.transaction, runner.writer.claim
+        self._is_scheduled = False
+        outer = runner.transaction
+        claim = runner.writer.claim
         if outer is None or cell.state is not State.RUNNING or claim is None or claim.is_fenced:
             return
         if not outer.coroutine.cr_suspended:
@@ -80,7 +82,8 @@ class QueryLane:
     def _overtake(self, outer: Transaction) -> None:
         cell, runner, queries = self._cell, self._runner, self._take()
         current, reply_to, state = cell.current, cell.reply_to, getattr(cell.actor, "state", None)
-        self.is_overtaking, runner.transaction = True, None
+        self.is_overtaking = True
+        runner.transaction = None
         try:
             while queries:
                 runner.run(queries.pop())
@@ -90,8 +93,10 @@ class QueryLane:
                 if cell.look():
                     break
         finally:
-            self.is_overtaking, runner.transaction = False, outer
-            cell.current, cell.reply_to = current, reply_to
+            self.is_overtaking = False
+            runner.transaction = outer
+            cell.current = current
+            cell.reply_to = reply_to
             self.count += len(queries)
             cell.ensure_mailbox().extendleft(queries)
 

@@ -60,7 +60,8 @@ class EventPage(_EventPage):
     ) -> EventPage:
         """Create a page, which has no erasures by default."""
         page = super().__new__(cls, entries, position)
-        page.erasures, page.is_last = erasures, is_last
+        page.erasures = erasures
+        page.is_last = is_last
         return page
 
 

@@ -285,7 +285,8 @@ class Persistence:
         if offered is None:
             offered = self._types[key] = _HostedType(name, actor, start, stop)
             self.client.start(functools.partial(self._check_events, key, offered))
-        offered.start, offered.stop = start, stop
+        offered.start = start
+        offered.stop = stop
         if offered.is_hosted:
             start()
 
@@ -304,7 +305,9 @@ class Persistence:
         """Start the entities of the local `shards` whenever they have due work, and report
         those with running jobs. Returns what to call when a shard opens."""
         source = self.poller.sources.setdefault(type_name, PolledType())
-        source.shard_count, source.shards, source.start = shard_count, shards, start
+        source.shard_count = shard_count
+        source.shards = shards
+        source.start = start
         source.report_busy = report_busy
         return functools.partial(self.poller.rewind, type_name, at_once=True)
 

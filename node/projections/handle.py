@@ -86,13 +86,15 @@ class Projection:
     def _nudge(self) -> None:
         """Wake the projection now or, if that was done just before, a moment later."""
         if not self._is_nudging:
-            self._is_nudging, runtime = True, self._runtime
+            self._is_nudging = True
+            runtime = self._runtime
             delay_s = max(0.0, self._nudged_at + NUDGE_EVERY_S - runtime.clock())
             runtime.loop.call_later(delay_s, self._send_nudge, context=runtime.context.copy())
 
     def _send_nudge(self) -> None:
         runtime, path = self._runtime, self._ref.path
-        self._is_nudging, self._nudged_at = False, runtime.clock()
+        self._is_nudging = False
+        self._nudged_at = runtime.clock()
         router = runtime.router(path, 0)
         if (
             router and router.host_of(path) and not runtime.is_closing

@@ -147,12 +147,10 @@ class DatabasePositions:
         return True
 
     async def forget(self) -> None:
-        """See `Positions`."""
         async with self._database.transaction() as connection:
             await connection.execute(f"DELETE FROM {self._database.table} WHERE {_ROW}", *self._key)
 
     async def close(self) -> None:
-        """See `Positions`."""
         await self._database.close()
 
 
@@ -163,7 +161,6 @@ class StatePositions:
         self._actor = actor
 
     async def load(self) -> Progress:
-        """See `Positions`."""
         state: Progress = self._actor.state
         return state
 
@@ -177,8 +174,7 @@ class StatePositions:
         return True
 
     async def forget(self) -> None:
-        """See `Positions`."""
         self._actor.state = Progress()
 
     async def close(self) -> None:
-        """See `Positions`."""
+        pass

@@ -45,7 +45,6 @@ class PostgresqlDatabase:
 
     @contextlib.asynccontextmanager
     async def transaction(self) -> AsyncIterator[Any]:
-        """See `Database`."""
         connection = await self._client.connection()
         try:
             transaction = connection.transaction()
@@ -64,12 +63,10 @@ class PostgresqlDatabase:
             await connection.execute(f"CREATE SCHEMA IF NOT EXISTS {self._schema}")
 
     async def call(self, callback: Callback, arguments: list[Any], connection: Any) -> None:
-        """See `Database`."""
         await connection.execute(_FORBID_COMMIT)
         await call(callback, [*arguments, connection])
         if connection.is_in_transaction():  # or else the caller reports the rollback
             await connection.execute("CLOSE tenure_page")
 
     async def close(self) -> None:
-        """See `Database`."""
         await self._client.close()

@@ -85,7 +85,10 @@ class Runner(DurableActor[Progress]):
         running: dict[str, Runner],
     ) -> None:
         self.state = Progress()
-        self._plan, self._open_store, self._doubt, self._running = plan, open_store, doubt, running
+        self._plan = plan
+        self._open_store = open_store
+        self._doubt = doubt
+        self._running = running
         self._runtime = cast("Runtime", self.context._cell.runtime)
         self._persistence = cast("Persistence", self._runtime.persistence())
         self._journal = self._persistence.client.journal
@@ -101,7 +104,9 @@ class Runner(DurableActor[Progress]):
         self._registered: tuple[int, float] | None = None  # the journal's record, and its time
         self._started_at = self.context.now()
         self._complete_at: float | None = None  # every earlier commit has been handled
-        self._step_at, self._earliest, self._reload_at = math.inf, -math.inf, -math.inf
+        self._step_at = math.inf
+        self._earliest = -math.inf
+        self._reload_at = -math.inf
 
     def pre_start(self) -> None:
         """Begin to read."""
@@ -148,7 +153,8 @@ class Runner(DurableActor[Progress]):
 
     @on(_Step)
     async def _step(self, _step: _Step) -> None:
-        self._step_at, limit = math.inf, asyncio.timeout(self._plan.timeout_s)
+        self._step_at = math.inf
+        limit = asyncio.timeout(self._plan.timeout_s)
         self._attempted = []
         self._step_soon(POLL_S)  # in case this step is interrupted, and the instance continues
         try:
@@ -164,7 +170,8 @@ class Runner(DurableActor[Progress]):
         else:
             self._clear_failure()
             pause_s = min(delay_s, PAUSE_S)
-        self._step_at, self._earliest = math.inf, self.context.now() + pause_s
+        self._step_at = math.inf
+        self._earliest = self.context.now() + pause_s
         self._step_soon(delay_s)
 
     def _timeout_error(self, cause: BaseException) -> ProjectionError:
@@ -208,7 +215,8 @@ class Runner(DurableActor[Progress]):
             is_stored = await positions.replace(old, new, plan.reset, [])
             self._progress = new if is_stored else None
             return 0.0
-        self._position, began_at = old.position, self.context.now()
+        self._position = old.position
+        began_at = self.context.now()
         await self._register(min(old.position, self._registered[0] if self._registered else 0))
         size = 1 if self._crashes.is_suspect else self._page_size
         batch = await self._source.read(old.position, size)
@@ -221,7 +229,8 @@ class Runner(DurableActor[Progress]):
                 return PAUSE_S
             if not handled.is_last:
                 return 0.0
-        is_first, self._complete_at = self._complete_at is None, began_at
+        is_first = self._complete_at is None
+        self._complete_at = began_at
         if is_first and (why := self.status().warning):
             self._runtime.log("a projection has nothing to read", self.context.path, why=why)
         return POLL_S
@@ -278,7 +287,8 @@ class Runner(DurableActor[Progress]):
                 f"its position belongs to {found.origin}, but it reads {self._origin}: rebuild "
                 "it, or give it another name"
             )
-        self._progress, self._reload_at = found, self.context.now() + RELOAD_EVERY_S
+        self._progress = found
+        self._reload_at = self.context.now() + RELOAD_EVERY_S
         return found
 
     async def _register(self, position: int) -> None:
@@ -286,7 +296,8 @@ class Runner(DurableActor[Progress]):
         known, now = self._registered, self.context.now()
         if known and known[0] <= position and (known[0] == position or now < known[1]):
             return
-        self._registered, plan = None, self._plan
+        self._registered = None
+        plan = self._plan
         await self._journal.set_reader(self._persistence.cluster, plan.source, plan.name, position)
         self._registered = position, now + REGISTER_EVERY_S
 
@@ -356,7 +367,8 @@ class Runner(DurableActor[Progress]):
                 self._source.decode(await self._source.read(0, 1))
                 await self._crashes.load()
                 await self._crashes.reset()
-                self._complete_at, self._started_at = None, self.context.now()
+                self._complete_at = None
+                self._started_at = self.context.now()
                 source = (await self._opened().load()).origin.partition(" ")[0]
                 if source not in ("", self._plan.source):  # retention must not wait for it there
                     cluster = self._persistence.cluster

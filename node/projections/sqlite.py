@@ -103,7 +103,6 @@ class SqliteDatabase:
 
     @contextlib.asynccontextmanager
     async def transaction(self) -> AsyncIterator[SqliteConnection]:
-        """See `Database`."""
         is_open = True
 
         async def run(work: Callable[[sqlite3.Connection], T]) -> T:
@@ -139,7 +138,7 @@ class SqliteDatabase:
             ) from error
 
     async def close(self) -> None:
-        """See `Database`."""
+        pass
 
     def _start(self, work: Callable[[], None]) -> None:
         work()
@@ -181,7 +180,6 @@ class SqliteFileDatabase(SqliteDatabase):
         self._thread = StoreThread("tenure-projection")
 
     async def close(self) -> None:
-        """See `Database`."""
         closed = asyncio.wrap_future(self._thread.submit(self._file.close))
         self._thread.shutdown(wait=False)
         await asyncio.shield(closed)

@@ -120,7 +120,8 @@ class BacklogNotices:
             self._timer = self._runtime.loop.call_later(REPEAT_S, self._tick, context=self._context)
 
     def _tick(self) -> None:
-        self._timer, self._is_due = None, False
+        self._timer = None
+        self._is_due = False
         now = self._runtime.loop.time()
         self._own = {key: until for key, until in self._own.items() if until > now}
         if self._own or self._has_notified:

@@ -42,11 +42,9 @@ class HeldCredit(Credit):
         self.is_exempt = number > 0
 
     def release(self, mailbox_max: int = 0) -> None:
-        """See `Credit`."""
         self._credits.report(self, mailbox_max)
 
     def lose(self, why: str) -> None:
-        """See `Credit`."""
         self._credits.report(self, printable(why))
 
 

@@ -195,7 +195,8 @@ class Remote:
             self.send(ref.node, Delivery(message, None, ask, ref.path, ref.uid))
             return
         definitions = with_definitions(names, b"") if names.fresh else b""
-        ask.corr, ask.node = corr, ref._node
+        ask.corr = corr
+        ask.node = ref._node
         asks[corr] = ask
         link.send_short(definitions + payload, (ASKED, ref, message, ask, definitions))
         link.urgent_count = count = link.urgent_count + 1
@@ -277,7 +278,8 @@ class Remote:
             self._queries.forwarded(delivery.asker, node)
             self._runtime.sweeper.watch(self._queued_asks)
         elif asker is not None:
-            asker.corr, asker.node = corr, node
+            asker.corr = corr
+            asker.node = node
             self._asks[corr] = asker
         if delivery.credit is not None:
             if extras is None:  # the peer would never return it

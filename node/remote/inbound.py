@@ -469,7 +469,8 @@ class Inbound:
         if envelope.kind is Kind.ASK:
             asker, sender = self._asker(node, envelope, type(message), extras), None
         delivery = Delivery(message, sender, asker, envelope.path, envelope.uid, envelope.hops)
-        delivery.credit, delivery.is_backlog = credit, credit is not None and BACKLOG in extras
+        delivery.credit = credit
+        delivery.is_backlog = credit is not None and BACKLOG in extras
         if shape is None:
             self._warn_of_count(node, type(message), envelope.body)
         elif shape.data != SHAPES[type(message)]:

@@ -122,7 +122,8 @@ class Links:
                 check_path(ref.path)
                 target = names.targets[(ref.path, ref.uid)] = names.take_number()
                 self._add_definition(link, names, (DEFINE_TARGET, target, ref.path, ref.uid))
-            ref.names, ref.target = names, target
+            ref.names = names
+            ref.target = target
         tag = names.tags.get(cls)
         if tag is None:
             shape = self.shape_field(link, SHAPES[cls])

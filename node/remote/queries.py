@@ -45,7 +45,8 @@ class RemoteQueries:
     def forwarded(self, asker: RemoteAsk, node: NodeId) -> None:
         """Note that an ask is sent on, and that `asker` stands for it if it comes back."""
         if (entry := self._received.get(asker.request or b"")) is not None:
-            entry.asker, entry.forwarded_to = asker, node
+            entry.asker = asker
+            entry.forwarded_to = node
 
     def withdraw(self, node: NodeId, request: bytes) -> None:
         """Tell a member that the copy which it was sent is no longer needed."""
@@ -63,7 +64,6 @@ class RemoteQueries:
                 self.withdraw(entry.forwarded_to, request)
 
     def sweep(self, now: float) -> int:
-        """See `Queue`."""
         self._received = {
             request: entry
             for request, entry in self._received.items()

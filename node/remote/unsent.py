@@ -37,7 +37,6 @@ class QueuedAsks:
         self._links = links
 
     def sweep(self, now: float) -> int:
-        """See `Queue`."""
         expired: list[tuple[NodeId, object]] = []
 
         def replace(node: NodeId, item: object) -> bytes | None:

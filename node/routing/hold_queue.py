@@ -108,7 +108,6 @@ class HoldQueue:
         return [queue for line in self.lines.values() for queue in (line.backlog, line.rest)]
 
     def sweep(self, now: float) -> int:
-        """See `node.actors.flow.sweeps.Queue`."""
         expired: list[Delivery] = []
         has_asks = False
         watched, self._watched = self._watched, {}

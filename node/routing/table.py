@@ -64,7 +64,9 @@ class RouteTable:
         self._runtime = runtime
         self._held = held
         self._transfer = transfer
-        self._route, self._retry, self._is_backlog = route, retry, is_backlog
+        self._route = route
+        self._retry = retry
+        self._is_backlog = is_backlog
         self._pause_s = pause_s
         self._retry_timer: asyncio.TimerHandle | None = None
         self._batch_timer: asyncio.Handle | None = None  # set from a batch's start to the next
@@ -147,7 +149,8 @@ class RouteTable:
         return True
 
     def _next_batch(self) -> None:
-        self._batch_timer, self._batch_count = None, 0
+        self._batch_timer = None
+        self._batch_count = 0
         while self._paused and self._batch_count < FORWARDED_TOGETHER:
             key = next(iter(self._paused))
             del self._paused[key]
@@ -156,7 +159,8 @@ class RouteTable:
     def fail_asks(self, why: str, *, is_leave: bool = False) -> None:
         """Fail and discard this member's current and future asks that no other member is known to
         host. An empty `why` lets them wait again. Tells and other members' asks stay."""
-        self._fails_why, self._is_leave = why, is_leave
+        self._fails_why = why
+        self._is_leave = is_leave
         for key, line in list(self._held.lines.items()):
             for queue in (line.backlog, line.rest):
                 self._held.remove(queue, functools.partial(self._fail_ask, key))

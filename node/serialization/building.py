@@ -58,7 +58,8 @@ class Builder:
         self._kinds = {_EXTRA if f.name == EXTRA else f.name: kind for f, kind in kinds}
         self._kinds_of = kinds_of
         self._names = [field.name for field in fields]
-        self._is_model, self._is_tuple = is_model(cls), is_named_tuple(cls)
+        self._is_model = is_model(cls)
+        self._is_tuple = is_named_tuple(cls)
         self._init_vars = _init_vars(cls)
         self._hook = _hook_of(cls, fields, self._init_vars)
         self._has_room = bool(cls.__dictoffset__ or slots_of(cls).keys() - self._names)

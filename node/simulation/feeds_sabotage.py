@@ -38,7 +38,8 @@ def _resume_at(choose: Callable[[Reader[Any], int], int]) -> Patches:
         attached(self, reply)
         for reader in self.readers if is_resumed else ():
             if isinstance(reader, Reader) and reader._stamp is not None and not reader._left:
-                reader._offset, reader._stamp = choose(reader, self.position.last), None
+                reader._offset = choose(reader, self.position.last)
+                reader._stamp = None
 
     return [(SharedSubscription, "_attached", and_move)]
 

@@ -149,7 +149,8 @@ async def listen(
             if session is None:
                 session = Session(name, feed, after or 0)
                 record.sessions.append(session)
-            session.gap_at, after = record.stored(feed) or error.last, None
+            session.gap_at = record.stored(feed) or error.last
+            after = None
         except FeedTimeoutError:
             record.errors.add("feed timeout")
         finally:

@@ -215,7 +215,7 @@ class Purse(PersistentActor[Cash]):
 
     @job(Audit, attempts=None, drain_s=0.0)
     async def audit(self, audit: Audit, run: Run) -> None:
-        """See `Audit`."""
+        """Commit progress, then cancel this job while a further commit waits."""
         progress = Step(audit.transfer, "progress")
         await run.commit(progress)
         self._saw("reply", self._id, audit.transfer, "progress")
@@ -272,7 +272,8 @@ class Payer(Actor):
         self._purses = purses
         self._count = count
         self._is_closed = is_closed
-        self._pause_s, self._pauses_s = pause_s, pauses_s
+        self._pause_s = pause_s
+        self._pauses_s = pauses_s
         self._burst_max = burst_max
 
     def pre_start(self) -> None:

@@ -177,7 +177,8 @@ class History:
         """Make one call, cancel it after `cancel_s`, and record it."""
         call = Call(stream, "", self._clock())
         if not isinstance(request, Read):
-            call.command, call.must_fail = request.command, request.fails
+            call.command = request.command
+            call.must_fail = request.fails
         self.calls.append(call)
         try:
             async with asyncio.timeout(cancel_s):

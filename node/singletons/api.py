@@ -82,7 +82,8 @@ class Singletons:
     def __post_init__(self) -> None:
         self.store_names = StoreNames()
         self._leased_as: dict[str, object] = {}  # the `lease` argument of each leased type
-        self._proxies.reach, self._proxies.role_of = self._reach, self._role_of
+        self._proxies.reach = self._reach
+        self._proxies.role_of = self._role_of
 
     @overload
     def start(

@@ -99,7 +99,6 @@ class SingletonProxies(PathRouter):
         return None if proxy is None else proxy.ref
 
     def directions_to(self, path: str) -> list[Any]:
-        """See `PathRouter`."""
         return self.role_of(path[len(PREFIX) :])
 
     def follow(self, path: str, directions: list[Any]) -> None:
@@ -118,7 +117,6 @@ class SingletonProxies(PathRouter):
         return None if "/" in type_name else (type_name, "")
 
     def explain(self, path: str, ask: LocalAsk | None) -> tuple[str, str] | None:
-        """See `PathRouter.explain`."""
         proxy = self._proxies.get(name := path[len(PREFIX) :])
         if proxy is None:
             return None
@@ -302,7 +300,8 @@ class SingletonProxy:
     def hand_back(self, deliveries: list[Delivery]) -> None:
         """Route the messages that a local instance did not handle, ahead of all later ones."""
         for each in reversed(deliveries):
-            each.credit, each.is_backlog = each.credit or KEPT, True
+            each.credit = each.credit or KEPT
+            each.is_backlog = True
             # Not the asker's node, whose messages would wait for a new view.
             node = self._runtime.here if isinstance(each.asker, RemoteAsk) else None
             if self.buffer.reserve(node, each):
@@ -379,7 +378,8 @@ class SingletonProxy:
         self.routes.hold(_KEY, node, delivery)
 
     def _pause_over(self) -> None:
-        self._pause, self._is_pause_over = None, True
+        self._pause = None
+        self._is_pause_over = True
         self._flush()
         self._is_pause_over = False
 

@@ -184,7 +184,8 @@ class ActorSystem:
 
     def _exited(self, exit_: Exit) -> None:
         # Only the first exit decides how the member ends.
-        is_first, self._has_exited = not self._has_exited, True
+        is_first = not self._has_exited
+        self._has_exited = True
         if is_first and exit_.code:
             logger.error(
                 "member ended",

@@ -255,7 +255,8 @@ class ClusterNode:
         if strategy is not None:
             gate = self.runtime.gate
             gate.extend(-math.inf)  # closed until this member has contact
-            gate.longest_s, gate.grace_s = timings.contact_s, timings.grace_s
+            gate.longest_s = timings.contact_s
+            gate.grace_s = timings.grace_s
             gate.request_grace = lambda: self.runtime.loop.call_soon(
                 self.feed, GraceWanted(), context=contextvars.Context()
             )

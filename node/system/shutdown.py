@@ -188,7 +188,8 @@ class CoordinatedShutdown:
         stop_s = self._settings.stop_timeout_s
         limit_s = min((5 if had_shards else 3) * stop_s, until - self._loop.time())
         spare_s = min(stop_s, limit_s / 2)
-        end_at, self._fewest_actors = self._loop.time() + limit_s, self._runtime.actor_count
+        end_at = self._loop.time() + limit_s
+        self._fewest_actors = self._runtime.actor_count
         if not await self._await_release(end_at - spare_s, limit):
             _hurry(node, end_at + self._extra_s - spare_s / 5)
         if not await self._await_release(end_at, limit):

@@ -42,14 +42,17 @@ class Watchdog:
         self._thread.join(CHECK_S)
 
     def _ran(self) -> None:
-        self._has_run, self._loop_thread = True, threading.get_ident()
+        self._has_run = True
+        self._loop_thread = threading.get_ident()
 
     def _watch(self) -> None:
         # Checks are counted rather than timed, so that a paused process is not reported.
         blocked_s, report_at_s = 0.0, self._after_s
         while not (self._closed.wait(CHECK_S) or self._loop.is_closed()):
             if self._has_run:
-                self._has_run, blocked_s, report_at_s = False, 0.0, self._after_s
+                self._has_run = False
+                blocked_s = 0.0
+                report_at_s = self._after_s
                 try:
                     self._loop.call_soon_threadsafe(self._ran)
                 except RuntimeError:  # the loop was closed just now

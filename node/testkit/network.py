@@ -146,7 +146,8 @@ class SimNetwork:
         With `rejects`, `source` sees its links reset and its dials refused.
         """
         path = self.path(source, target)
-        path.is_severed, path.rejects = severed, rejects
+        path.is_severed = severed
+        path.rejects = rejects
         for link in path.links if rejects else ():
             self._announce_end(link)
         if not path.is_cut:

@@ -63,7 +63,9 @@ class SimStore:
 
     def heal(self) -> None:
         """End all faults. Delayed writes may still be applied."""
-        self.down, self.loses, self.is_late = False, 0.0, 0.0
+        self.down = False
+        self.loses = 0.0
+        self.is_late = 0.0
         self.cut_off.clear()
         self.loses_next.clear()
 

@@ -111,7 +111,8 @@ class KeyFile(Generic[K]):
                 f"secret to a file with mode 0600, and set {setting} to the path of that file"
             )
         self._clock = clock
-        self._setting, self._name = setting, setting.replace("_", " ")
+        self._setting = setting
+        self._name = setting.replace("_", " ")
         self._parse = parse
         self._create = create
         self._watch = FileWatch(self.path)
@@ -158,7 +159,8 @@ class KeyFile(Generic[K]):
             return
         if listed == self._listed:
             return
-        self._listed, self._replaced_until = listed, 0.0
+        self._listed = listed
+        self._replaced_until = 0.0
         if set(listed).isdisjoint(self.keys):
             # Members that have not seen the new file yet would be cut off.
             log.warning(

@@ -89,7 +89,6 @@ class ControlOutbox:
         return True
 
     def next_frame(self, *, full_only: bool) -> Frame | None:
-        """See `Outbox`."""
         queue = self._queue
         if full_only and self.pending_bytes < FRAME_BYTES_TARGET:
             return None
@@ -104,11 +103,9 @@ class ControlOutbox:
         return Frame((b"".join([head, *batch]),), batch, size - len(head))
 
     def sent(self, frame: Frame) -> None:
-        """See `Outbox`."""
         self.pending_bytes -= frame.cost
 
     def drain(self) -> Iterator[object]:
-        """See `Outbox`."""
         while self._queue:
             yield self._queue.popleft()
         self.pending_bytes = 0
@@ -117,7 +114,7 @@ class ControlOutbox:
         """Do nothing: control messages are few and probe the peer, so they await the next dial."""
 
     def unbar(self) -> None:
-        """See `bar`."""
+        pass
 
     def close(self) -> None:
         """Do nothing: no sender waits for a control link."""
@@ -385,14 +382,15 @@ class DataOutbox:
     # Sending
 
     def next_frame(self, *, full_only: bool) -> Frame | None:
-        """See `Outbox`."""
         if self._frames:
             payloads, items, cost = self._frames.popleft()
         elif self._size and not full_only:
             payloads, items = self._payloads, self._items  # `_seal`, inlined
             cost = self._size + ITEM_BYTES * len(items)
             self._sealed_cost += cost
-            self._payloads, self._items, self._size = [], [], 0
+            self._payloads = []
+            self._items = []
+            self._size = 0
             self.urgent_count = 0
         elif self.is_streaming and not self._size:
             return self._next_mixed()
@@ -406,7 +404,6 @@ class DataOutbox:
         return tuple.__new__(Frame, (parts, items, cost))  # skips a constructor in Python
 
     def sent(self, frame: Frame) -> None:
-        """See `Outbox`."""
         self._sealed_cost -= frame.cost
         self._sent_cost += frame.cost
         if not self.takes_short:
@@ -415,12 +412,12 @@ class DataOutbox:
             self._wake_first()
 
     def drain(self) -> Iterator[object]:
-        """See `Outbox`."""
         frames, self._frames = self._frames, deque()
         for _, items, _ in frames:
             yield from items
         items, self._items = self._items, []
-        self._payloads, self._size = [], 0
+        self._payloads = []
+        self._size = 0
         yield from items
         active, self._active = self._active, {}
         mixed, self._mixed = self._mixed, deque()
@@ -434,18 +431,15 @@ class DataOutbox:
             yield waiting.item
 
     def bar(self) -> None:
-        """See `Outbox`."""
         self._is_barred = True
         self.takes_short = False
         self._wake_waiters()
 
     def unbar(self) -> None:
-        """See `Outbox`."""
         self._is_barred = False
         self._update_takes_short()
 
     def close(self) -> None:
-        """See `Outbox`."""
         self.is_ended = True
         self.takes_short = False
         self._wake_waiters()
@@ -466,7 +460,9 @@ class DataOutbox:
         cost = self._size + ITEM_BYTES * len(self._items)
         self._frames.append((self._payloads, self._items, cost))
         self._sealed_cost += cost
-        self._payloads, self._items, self._size = [], [], 0
+        self._payloads = []
+        self._items = []
+        self._size = 0
         self.urgent_count = 0
 
     def _next_mixed(self) -> Frame | None:

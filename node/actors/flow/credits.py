@@ -66,7 +66,6 @@ class SharedCredit(Credit):
             self._credit.lose(self._why)
 
     def lose(self, why: str) -> None:
-        """See `Credit`."""
         self._why = why
         self.release()
 

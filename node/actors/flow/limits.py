@@ -180,7 +180,8 @@ class MailboxLimits:
     def watch(self) -> None:
         """Have the queues swept until they are short and no ask waits in them."""
         if not self.is_watched:
-            self.is_watched, self.cell.long_from = True, self.cell.bounds.mailbox_max
+            self.is_watched = True
+            self.cell.long_from = self.cell.bounds.mailbox_max
             self.cell.runtime.sweeper.watch(self)
 
     def skips(self, late: Delivery) -> bool:
@@ -192,7 +193,8 @@ class MailboxLimits:
             self.cell.refuse(late, Why.EXPIRED)
             return True
         if self._began_at is not None:
-            self._steps_s, self._began_at = (self._steps_s[1], now - self._began_at), None
+            self._steps_s = (self._steps_s[1], now - self._began_at)
+            self._began_at = None
         needed_s = 0.0
         if now < self._overloaded_until and self.cell.waiting_count:
             needed_s = REPLY_PART * asker.life_s + 2 * min(self._steps_s)
@@ -204,7 +206,6 @@ class MailboxLimits:
         return True
 
     def sweep(self, now: float) -> int:
-        """See `node.actors.flow.sweeps.Queue`."""
         self._drop_expired(now)
         cell, count = self.cell, self.cell.waiting_count
         if count >= self._warn_from:
@@ -215,8 +216,11 @@ class MailboxLimits:
         is_strained = count >= WATCHED_FROM or now < self._overloaded_until or self.blocked
         if is_strained or any(map(can_expire, chain(self.stashed, cell.mailbox or ()))):
             return count + 1
-        self.is_watched, cell.long_from = False, cell.bounds.long_from
-        self._warn_from, self._began_at, self._steps_s = WARNED_FROM, None, (0.0, 0.0)
+        self.is_watched = False
+        cell.long_from = cell.bounds.long_from
+        self._warn_from = WARNED_FROM
+        self._began_at = None
+        self._steps_s = (0.0, 0.0)
         self._leave_if_unused()
         return 0
 

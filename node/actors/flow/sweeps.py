@@ -44,7 +44,8 @@ class Sweeper:
 
     def __init__(self, loop: asyncio.AbstractEventLoop, clock: Callable[[], float]) -> None:
         self.late_part = 0.5
-        self._loop, self._clock = loop, clock
+        self._loop = loop
+        self._clock = clock
         self._context = contextvars.Context()
         self._due: dict[Queue, float] = {}
         self._timer: asyncio.TimerHandle | None = None

@@ -52,13 +52,11 @@ class OwnCredit(Credit):
         self.number = 0
 
     def release(self, mailbox_max: int = 0) -> None:
-        """See `Credit`."""
         window, self.window = self.window, None
         if window is not None:
             self._windows.give_back(window, self._cost, mailbox_max)
 
     def lose(self, why: str) -> None:
-        """See `Credit`."""
         if self.window is not None:
             self._windows.note_loss(self.window, why)
             self.release()
@@ -245,7 +243,9 @@ class Windows:
         return credit.share()
 
     def _release_dequeued(self) -> None:
-        dequeued, self._dequeued, self._last_dequeued = self._dequeued, [], None
+        dequeued = self._dequeued
+        self._dequeued = []
+        self._last_dequeued = None
         for credit, mailbox_max in dequeued:
             credit.release(mailbox_max)
 

@@ -30,7 +30,8 @@ class Holder:
     ) -> None:
         self.manager = manager
         self.timeout_s = 0.0  # for leaving; the scope sets it when the instance ends
-        self._scope, self._fail = scope, fail
+        self._scope = scope
+        self._fail = fail
         loop = scope.runtime.loop
         self._entered: asyncio.Future[Any] = loop.create_future()
         self._released: asyncio.Future[None] = loop.create_future()

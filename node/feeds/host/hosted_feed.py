@@ -66,7 +66,9 @@ class HostedFeed:
     )
 
     def __init__(self, owner: FeedOwner, path: str, name: str, position: Position) -> None:
-        self.path, self.name, self.position = path, name, position
+        self.path = path
+        self.name = name
+        self.position = position
         self.stored: Storage | None = None
         self.subscriptions: list[HostedSubscription] = []
         self.presence = Presence()

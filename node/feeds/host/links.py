@@ -123,7 +123,8 @@ class SubscriberLink:
         """Forget a subscription's unsent items."""
         self._unsent_bytes -= subscription.size
         self._budget.unsent_bytes -= subscription.size
-        subscription.records, subscription.size = None, 0
+        subscription.records = None
+        subscription.size = 0
 
     def notify(self, subscription: HostedSubscription) -> None:
         """Have the next reply include a subscription."""
@@ -175,7 +176,8 @@ class SubscriberLink:
         if poll.turn < self._turn:
             asker.answer(None)  # its sender has given it up
             return
-        self.silent_sweeps, self._turn = 0, poll.turn
+        self.silent_sweeps = 0
+        self._turn = poll.turn
         former, self._poll = self._poll, asker
         if former is not None:
             former.answer(None)

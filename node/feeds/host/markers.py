@@ -34,7 +34,8 @@ class Markers:
     """The markers of one member. `found(path, feed)` is called for each of a local shard."""
 
     def __init__(self, runtime: Runtime, found: Callable[[str, str], None]) -> None:
-        self._runtime, self._found = runtime, found
+        self._runtime = runtime
+        self._found = found
         self._held: dict[str, Head] = {}  # by the entity's path
         self._opened: dict[str, asyncio.Event] = {}  # by type, if it is being scanned
 

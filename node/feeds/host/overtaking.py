@@ -24,7 +24,8 @@ class Overtaking:
     """`serve(call)` handles one request outside its actor's turn."""
 
     def __init__(self, runtime: Runtime, serve: Callable[[Call], None]) -> None:
-        self._runtime, self._serve = runtime, serve
+        self._runtime = runtime
+        self._serve = serve
         self._context = runtime.context.copy()
         self._waiting: dict[Cell, dict[Delivery, float]] = {}  # with the time of its arrival
         self._is_armed = False

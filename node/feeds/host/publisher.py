@@ -38,7 +38,8 @@ class Publisher(Generic[T]):
     __slots__ = ("_batch", "_cell", "_confirmed", "_feed", "_host", "_position", "_storage")
 
     def __init__(self, feed: Declaration[T], cell: Cell) -> None:
-        self._feed, self._cell = feed, cell
+        self._feed = feed
+        self._cell = cell
         self._host = host_of(cast(Runtime, cell.runtime), cell.path)
         self._position = self._confirmed = Position()  # with and without the pending commits
         self._storage: Storage | None = None  # set by the recovery
@@ -135,7 +136,8 @@ class Publisher(Generic[T]):
             self._confirm(storage.kept(Position(old.first, old.last + len(batch[1]), stamp)), batch)
 
         def undo() -> None:
-            self._position, self._batch = old, None
+            self._position = old
+            self._batch = None
             self._check_claim()
 
         transaction.emit(release, undo)

@@ -107,8 +107,11 @@ class _Report(StoredMessage):
         self, host: FeedHost, cell: Cell, hosted: HostedFeed, name: str, has_joined: bool
     ) -> None:
         assert hosted.reports is not None
-        self._host, self._cell, self._hosted = host, cell, hosted
-        self._name, self._has_joined = name, has_joined
+        self._host = host
+        self._cell = cell
+        self._hosted = hosted
+        self._name = name
+        self._has_joined = has_joined
         self.message = (Joined if has_joined else Left)(hosted.name, name)
         self._reports = hosted.reports
         self._reports.pending.add(self)

@@ -32,7 +32,9 @@ class RosterExchange:
         page_bytes: int,
         wake: Callable[[str, str], None],
     ) -> None:
-        self._runtime, self._view, self._page_bytes = runtime, view, page_bytes
+        self._runtime = runtime
+        self._view = view
+        self._page_bytes = page_bytes
         self._wake = wake
         self._rosters: dict[tuple[str, str], list[str]] = {}
         self._context = runtime.context.copy()

@@ -53,7 +53,8 @@ class FeedHost(PathRouter):
         self.budget = LinkBudget(page_bytes(frame_bytes_max), runtime.ready, runtime.count)
         self.kept = KeptBudget()
         self.markers = Markers(runtime, self._marker_found)
-        self._view, self._wall_clock = view, wall_clock
+        self._view = view
+        self._wall_clock = wall_clock
         self._members: tuple[MembershipView | None, dict[str, NodeId]] = (None, {})
         self._links: dict[int, SubscriberLink] = {}  # by process
         self._places: dict[object, dict[HostedFeed, None]] = {}  # by shard or singleton

@@ -36,7 +36,9 @@ class SplitWatch:
         view: Callable[[], MembershipView | None],
         feeds: Mapping[Any, HostedFeed],
     ) -> None:
-        self._runtime, self._view, self._feeds = runtime, view, feeds
+        self._runtime = runtime
+        self._view = view
+        self._feeds = feeds
         self._until = self._read_at = -math.inf
         self._ticked_at = math.inf
         self._task: asyncio.Task[None] | None = None
@@ -54,7 +56,8 @@ class SplitWatch:
         self._ticked_at = math.inf if is_last else now
         is_due = self._read_at + EVERY_S <= now < self._until and runtime.gate.until == math.inf
         if is_due and (self._task is None or self._task.done()):
-            self._read_at, self._task = now, runtime.loop.create_task(self._read())
+            self._read_at = now
+            self._task = runtime.loop.create_task(self._read())
 
     async def _read(self) -> None:
         subscribed = [each for each in self._feeds.values() if each.subscriptions]

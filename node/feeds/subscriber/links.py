@@ -32,7 +32,8 @@ class HostLink:
     """The link `token` on the member `host`. It ends with its last subscription, or a failure."""
 
     def __init__(self, owner: LinkOwner, host: int, token: int) -> None:
-        self.host, self.token = host, token
+        self.host = host
+        self.token = token
         self.ref = owner.requests.runtime.ref_at(None, host_path(host))
         self.subscriptions: dict[Linked, None] = {}
         self._owner = owner
@@ -62,7 +63,8 @@ class HostLink:
         if not (self.subscriptions or self._dropped):
             owner.link_ended(self)
             return
-        dropped, self._dropped = list(self._dropped.items()), {}
+        dropped = list(self._dropped.items())
+        self._dropped = {}
         self._turn = owner.next_number()
         poll = Poll(owner.process, self.token, self._turn, self._received, dropped)
         owner.requests.ask(self.ref, poll, self._replied, self._failed)

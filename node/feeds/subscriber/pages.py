@@ -42,10 +42,13 @@ class DecodedPage:
     )
 
     def __init__(self, after: int, records: list[bytes], decode: Decode) -> None:
-        self.after, self.end, self.size = after, after + len(records), size_of(records)
+        self.after = after
+        self.end = after + len(records)
+        self.size = size_of(records)
         self.items: list[tuple[int, Any]] = []
         self.stamps: list[int] = [STAMPS.unpack_from(records[0])[1]] if records else []
-        self.has_errors, self.failure = False, ""
+        self.has_errors = False
+        self.failure = ""
         self.holders: dict[Holder, None] | None = None
         self._decode = decode
         self._records: list[bytes] | None = None  # kept if an item depends on `decode`
@@ -57,7 +60,8 @@ class DecodedPage:
             try:
                 item = decode(record[STAMPS.size :])
             except MessageError as error:
-                item, self.has_errors = error.with_traceback(None), True
+                item = error.with_traceback(None)
+                self.has_errors = True
             self.items.append((offset, item))
 
     def read_by(self, decode: Decode) -> DecodedPage:

@@ -68,8 +68,11 @@ class Reader(Generic[T]):
         name: str | None,
         timeout_s: float,
     ) -> None:
-        self.name, self._decode = name, decode
-        self._runtime, self._after, self._timeout_s = runtime, after, timeout_s
+        self.name = name
+        self._decode = decode
+        self._runtime = runtime
+        self._after = after
+        self._timeout_s = timeout_s
         self._join: Callable[[Reader[Any]], SharedSubscription] | None = join
         self._shared: SharedSubscription | None = None
         self._authority: Authority | None = None
@@ -86,7 +89,6 @@ class Reader(Generic[T]):
 
     @property
     def offset(self) -> int:
-        """See `Subscription`."""
         return self._offset - self._left
 
     @property
@@ -139,7 +141,8 @@ class Reader(Generic[T]):
 
     def _put_down(self) -> None:
         """Let go of the page in hand, and stay at the last item that was returned."""
-        page, self._stamp = self._page, self.stamp
+        page = self._page
+        self._stamp = self.stamp
         self._offset -= self._left
         self._left = 0
         self._items = _NO_ITEMS
@@ -271,11 +274,15 @@ class Reader(Generic[T]):
         if not shared.is_durable and self._stamp != stamp:
             page = shared.shelf.get(self._offset)
             if page is None or not self._enter(shared, page):
-                self._offset, self._stamp, self._floats_until = first - 1, stamp, last
-                self._items, self._left = [(first - 1, Reset())], 1
+                self._offset = first - 1
+                self._stamp = stamp
+                self._floats_until = last
+                self._items = [(first - 1, Reset())]
+                self._left = 1
             return True
         if self._offset < first - 1 <= self._floats_until:
-            self._offset, self._stamp = first - 1, None if shared.is_durable else stamp
+            self._offset = first - 1
+            self._stamp = None if shared.is_durable else stamp
         if self._offset == last and self._stamp in (stamp, None):
             return False
         if self._offset >= last:
@@ -316,6 +323,7 @@ class Reader(Generic[T]):
             f"{shared} cannot continue after offset {self._offset}: {why}. It keeps {kept}; "
             f"subscribe again with after=None or after='end'"
         )
-        error.first, error.last = first, last
+        error.first = first
+        error.last = last
         self._runtime.count("feeds: gaps")
         return error

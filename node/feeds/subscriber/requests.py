@@ -46,9 +46,12 @@ class Requests:
         ask = _CallbackAsk(
             self.runtime.loop.create_future(), ANSWERS[type(message)], ref, TIMEOUT_S
         )
-        ask.owner, ask.replied, ask.failed = self, replied, failed
+        ask.owner = self
+        ask.replied = replied
+        ask.failed = failed
         now = self.timers.add(ask, TIMEOUT_S)
-        ask.life_s, ask.late_at = TIMEOUT_S, now + TIMEOUT_S * self.runtime.sweeper.late_part
+        ask.life_s = TIMEOUT_S
+        ask.late_at = now + TIMEOUT_S * self.runtime.sweeper.late_part
         try:
             ref.dispatch(message, ask)
         except TenureError as error:
@@ -122,7 +125,8 @@ class Lane:
             self._is_due = True
             self._requests.later(0.0, self._start)
         elif not self._free and not self._is_watched:
-            self._is_watched, self._has_progressed = True, False
+            self._is_watched = True
+            self._has_progressed = False
             self._requests.later(STALLED_S, self._forget_stalled)
 
     def _forget_stalled(self) -> None:

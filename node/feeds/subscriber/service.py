@@ -46,7 +46,6 @@ class Subscriber:
     def subscribe(
         self, path: str, feed: Readable[Any] | str, after: After, name: str | None, timeout_s: float
     ) -> Reader[Any]:
-        """See `ActorRef.subscribe`."""
         check_arguments(feed, after, name, timeout_s)
         named, decode = (feed, decode_any) if isinstance(feed, str) else (feed.name, feed.decode)
         join = functools.partial(self._join, path, named, decode)

@@ -68,7 +68,10 @@ class SharedSubscription:
         feed: str,
         decode: Callable[[bytes], Any],
     ) -> None:
-        self.number, self.path, self.feed, self.decode = number, path, feed, decode
+        self.number = number
+        self.path = path
+        self.feed = feed
+        self.decode = decode
         self.readers: dict[Reading, None] = {}
         self.shelf = Shelf()
         self.position = Position()
@@ -208,7 +211,8 @@ class SharedSubscription:
         """Look for the feed again. If the link `is_expired`, its names have been reported gone."""
         assert self.link is not None
         del self.link.subscriptions[self]
-        self.link, self.trouble = None, why
+        self.link = None
+        self.trouble = why
         self._names.start_over()
         if is_expired:
             self._names.roster.clear()
@@ -240,7 +244,8 @@ class SharedSubscription:
             stamp = page.stamps[0] if page else position.stamp
             if self.is_durable and stamp != former.stamp:
                 cache.clear(shelf)  # another writer's history may differ
-            self._serial, self.position = update.serial, position
+            self._serial = update.serial
+            self.position = position
         self._names.updated(update)
         while shelf and self._is_trimmed(oldest := next(iter(shelf.values()))):
             cache.remove(oldest)

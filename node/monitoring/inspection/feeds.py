@@ -41,7 +41,9 @@ async def stored_feeds(
     found, declared = {}, _declared(actor)
     for row in await inspection.stored_feeds(journal, head, FEEDS_MAX):
         del row["names"]  # they may have left since
-        found[row["name"]], feed, last = row, declared.get(row["name"]), row["last"]
+        found[row["name"]] = row
+        feed = declared.get(row["name"])
+        last = row["last"]
         if is_private and feed is not None and row["first"] <= last:
             page = await stored_feed(feed.name).read(
                 journal.values, head, last - 1, last, DECODED_BYTES_MAX

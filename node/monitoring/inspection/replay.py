@@ -29,7 +29,9 @@ class _Detached:
     """The copy's context, cell, executor and output gate. It knows only the actor's identity."""
 
     def __init__(self, target: Target) -> None:
-        self.path, self.entity_id, self.sequence_number = target.path, target.entity_id, 0
+        self.path = target.path
+        self.entity_id = target.entity_id
+        self.sequence_number = 0
 
     @property
     def _cell(self) -> _Detached:

@@ -26,5 +26,6 @@ class BatchLimit:
 
     def succeeded(self) -> None:
         """Record that a batch succeeded."""
-        size, self._is_failing = self.size, False
+        size = self.size
+        self._is_failing = False
         self.size = min(self._most, max(min(2 * size, self._safe), size + size // 8 + 1))

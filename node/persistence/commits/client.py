@@ -69,7 +69,9 @@ class JournalClient:
         self.receipts = _Batcher(self, "receipts", journal.receipts)
         self.key_loads = asyncio.Lock()  # one stream at a time loads its keys
         self.runtime = runtime
-        self._unusable, self._wrote, self._losses = unusable, wrote, losses
+        self._unusable = unusable
+        self._wrote = wrote
+        self._losses = losses
         self._last_write: tuple[Name, int, int] | None = None  # with its version and seq
         self._is_in_doubt = False  # a request has failed since that write was last seen
         self._batch_bytes = BatchLimit(BATCH_BYTES_MAX)
@@ -313,7 +315,8 @@ class JournalClient:
 
     async def close(self) -> None:
         """Cancel all requests and wait for them to end."""
-        self._is_closed, tasks = True, list(self._tasks)
+        self._is_closed = True
+        tasks = list(self._tasks)
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)

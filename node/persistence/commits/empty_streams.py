@@ -49,4 +49,5 @@ class EmptyStreams:
                 failures = 0
         assert self._done is not None
         self._done.set()
-        self._heads, self._done = [], None
+        self._heads = []
+        self._done = None

@@ -187,7 +187,9 @@ class CommitQueue(Generic[C, Writer]):
             return self.drop(stream)
         done: list[C] = []
         if outcome is Outcome.DONE:
-            done, stream.sent, stream.commit = stream.sent, [], None
+            done = stream.sent
+            stream.sent = []
+            stream.commit = None
             if commit.version is not None:
                 stream.version += 1
                 stream.seq += len(commit.events)
@@ -203,7 +205,10 @@ class CommitQueue(Generic[C, Writer]):
         dropped = stream.sent + stream.waiting
         self._ready.pop(stream, None)
         self.size -= stream.size
-        stream.sent, stream.waiting, stream.commit, stream.size = [], [], None, 0
+        stream.sent = []
+        stream.waiting = []
+        stream.commit = None
+        stream.size = 0
         stream.is_fenced = True
         return dropped
 
@@ -225,7 +230,8 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
     commit = Commit(head.id, head.epoch, confirmed=stream.version)
     if not writes:
         return commit
-    commit.version, commit.seq = stream.version, stream.seq
+    commit.version = stream.version
+    commit.seq = stream.seq
     events: list[Event] = []
     receipts: dict[bytes, Receipt] = {}
     unused: list[bytes] = []
@@ -247,9 +253,13 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
             extras = extras or Extras()
             extras.add(change.extras)
     if extras:
-        commit.values, commit.cleared = extras.values or None, extras.cleared
+        commit.values = extras.values or None
+        commit.cleared = extras.cleared
         commit.holds = extras.holds or None
-        commit.superseded, commit.released = extras.superseded, extras.released
+        commit.superseded = extras.superseded
+        commit.released = extras.released
     commit.unused_keys = unused
-    commit.events, commit.receipts, commit.reminders = events, receipts or None, reminders or None
+    commit.events = events
+    commit.receipts = receipts or None
+    commit.reminders = reminders or None
     return commit

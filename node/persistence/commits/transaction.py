@@ -150,7 +150,6 @@ class Transaction(Call):
                 self.runtime.isolate(action)
 
     def outgoing(self, delivery: Delivery, ref: ActorRef[Any], *, is_new: bool) -> None:
-        """See `Call`."""
         if is_new:
             delivery.message = frozen(delivery.message)
         self.check_sendable(ref, delivery.message, delivery.sender)
@@ -158,7 +157,8 @@ class Transaction(Call):
     def answer(self, value: object) -> None:
         """Hold the reply."""
         if self.owes_reply:
-            self.owes_reply, self.has_reply = False, True
+            self.owes_reply = False
+            self.has_reply = True
             self.value = value if type(value) in _IMMUTABLE else frozen(value)
             if self.key is None and self.asker is not None and self.asker.request is not None:
                 held = self.value
@@ -169,7 +169,9 @@ class Transaction(Call):
     def fail(self, error: TenureError) -> None:
         """Hold a failure, which may reveal state just as a reply does."""
         if self.owes_reply:
-            self.owes_reply, self.has_reply, self.failure = False, True, error
+            self.owes_reply = False
+            self.has_reply = True
+            self.failure = error
             if self.key is None:
                 self.keep_failure(error)
 
@@ -259,7 +261,8 @@ class Transaction(Call):
     def roll_back(self) -> None:
         """Discard the changes and the held messages."""
         actions, self.actions = self.actions, None
-        self.events, self.size = [], 0
+        self.events = []
+        self.size = 0
         self.receipts = self.work_rows = self.work_changes = self.snapshot = self.extras = None
         for _, undo, _ in actions or ():
             if undo is not None:

@@ -151,7 +151,8 @@ class StreamWriter:
     def when_settled(self, callback: Callable[[], None]) -> None:
         """Call back once no commit is unconfirmed. This cancels a pause and any earlier
         callback."""
-        self._is_paused, self._on_settled = False, callback
+        self._is_paused = False
+        self._on_settled = callback
         if self.is_settled:
             self._advance()
 

@@ -167,7 +167,8 @@ class Receipts:
             why = "this message took effect before, but this actor did not reply to it"
             answer = records.encode_failure(IdempotencyKeyError.__name__, why, fingerprint)
         transaction.reserve(len(key) + max(0, len(answer) - len(fingerprint or b"")))
-        transaction.receipts, transaction.unused_key = {key: Receipt(digest, answer)}, key
+        transaction.receipts = {key: Receipt(digest, answer)}
+        transaction.unused_key = key
         self._known.add(key)
         if key in self._found:
             self._found.update(transaction.receipts)

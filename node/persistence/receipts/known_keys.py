@@ -70,7 +70,8 @@ class KnownKeys:
         self._head = head
         self.filter = None if head.version else KeyFilter()
         self._loading: KeyFilter | None = None  # gets the new keys while the old ones are read
-        self._lookups, self._load_at = 0, LOAD_AFTER
+        self._lookups = 0
+        self._load_at = LOAD_AFTER
         self._made_at = client.runtime.looked_at
 
     def add(self, key: bytes) -> None:
@@ -86,7 +87,8 @@ class KnownKeys:
     def drop(self) -> None:
         """Free the filter."""
         self.filter = self._loading = None
-        self._lookups, self._load_at = 0, LOAD_AFTER
+        self._lookups = 0
+        self._load_at = LOAD_AFTER
 
     def looked_up(self, count: int, unconfirmed: Iterable[bytes]) -> None:
         """Count lookups, and load the keys in the background once that is worth it."""
@@ -115,4 +117,5 @@ class KnownKeys:
                 if not count % _ADDED_TOGETHER:
                     await asyncio.sleep(0)
         if keys is self._loading:
-            self.filter, self._loading = None if found is None else keys, None
+            self.filter = None if found is None else keys
+            self._loading = None

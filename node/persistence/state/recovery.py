@@ -149,7 +149,8 @@ async def _replay(
         snapshot_seq = page.snapshot.seq
     elif page.snapshot is not None and not isinstance(snapshots, str):
         try:
-            actor.state, snapshot_seq = snapshots.restore(page.snapshot), page.snapshot.seq
+            actor.state = snapshots.restore(page.snapshot)
+            snapshot_seq = page.snapshot.seq
         except MessageError as error:
             unusable = error
             page = _checked(name, await client.loads.submit(Span(head, reminders=False)))

@@ -118,7 +118,8 @@ class Handle(Generic[T]):
         self._build = build
 
     def __set_name__(self, owner: type, name: str) -> None:
-        self._owner, self._name = owner, name
+        self._owner = owner
+        self._name = name
 
     def __get__(self, actor: Any, cls: type[Any]) -> T:
         inherited = super(self._owner, cls if actor is None else actor)

@@ -58,7 +58,8 @@ class Inbox:
         if len(self.marks) >= 2 * MARKS_MAX:
             if not self._writer.is_settled:
                 return False
-            self.marks, self._is_complete = {}, False
+            self.marks = {}
+            self._is_complete = False
         if self._is_complete:
             return True
         queues: list[bytes] = []
@@ -176,11 +177,9 @@ class Arrival(StoredMessage):
         self.message = message
 
     def open(self) -> object:
-        """See `StoredMessage`."""
         return self.message
 
     def begin(self, transaction: Transaction) -> None:
-        """See `StoredMessage`."""
         transaction.asker = _Acknowledging(self._asker)
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:

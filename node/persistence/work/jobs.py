@@ -75,7 +75,6 @@ class JobEntry(WorkItem):
 
     @property
     def label(self) -> str:
-        """See `WorkItem`."""
         return self.name.decode(errors="replace")
 
     @property
@@ -377,11 +376,9 @@ class EndedEntry(MessageEntry):
 
     @property
     def label(self) -> str:
-        """See `WorkItem`."""
         return self.name.decode(errors="replace")
 
     def content(self) -> JobEnded:
-        """See `MessageEntry`."""
         _, outcome, answer, payload = payloads.split(self.data, bytes, str, bytes, bytes)
         if outcome not in get_args(JobOutcome):
             raise MessageError(f"unknown outcome {outcome!r}")

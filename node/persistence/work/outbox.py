@@ -83,7 +83,6 @@ class OutboxEntry(WorkItem):
 
     @property
     def label(self) -> str:
-        """See `WorkItem`."""
         return self.path
 
     @property
@@ -137,11 +136,9 @@ class RefusedEntry(MessageEntry):
 
     @property
     def label(self) -> str:
-        """See `WorkItem`."""
         return self.path
 
     def content(self) -> Undeliverable:
-        """See `MessageEntry`."""
         _, answer, payload = payloads.split(self.data, str, bytes, bytes)
         recipient = self.work.cell.runtime.ref_at(None, self.path)  # type: ignore[attr-defined]
         error = payloads.decode_outcome(answer)[1] or DomainError()
@@ -260,7 +257,8 @@ class OutboxQueue:
     def _finish(self, replies: list[object]) -> None:
         """Delete the rows up to the first that was not handled, and go on."""
         work = self._queues.work
-        runtime, self._window = work.cell.runtime, ROUND_MESSAGES if replies[0] is True else 1
+        runtime = work.cell.runtime
+        self._window = ROUND_MESSAGES if replies[0] is True else 1
         for index, reply in enumerate(replies):
             entry = self.entries[0]
             if isinstance(reply, DomainError):

@@ -336,7 +336,8 @@ class PendingWork:
         for key, entry in (transaction.work_changes or {}).items():
             prefix = prefix_of(key)
             rows = self._rows.setdefault(prefix, {})
-            old, stored[key] = rows.pop(key, None), None
+            old = rows.pop(key, None)
+            stored[key] = None
             if old is not None and old is not entry:
                 self.failing.pop(key, None)
                 _disarm(old)
@@ -604,7 +605,6 @@ class MessageEntry(WorkItem):
         self.work.stage(transaction, self.key, self.following())
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `StoredMessage`."""
         if transaction is not None and transaction.work_changes is not None:
             transaction.work_changes.pop(self.key, None)
         self.work.failed(self, why)

@@ -121,7 +121,8 @@ class DuePoller:
     def _report_busy(self) -> None:
         if (now := self._client.runtime.clock()) < self._report_at:
             return
-        self._report_at, busy = now + POLL_S / 2, dict[str, dict[str, float]]()
+        self._report_at = now + POLL_S / 2
+        busy = dict[str, dict[str, float]]()
         for work in self._working:
             if any(job.has_record for job in work.rows(JOB_PREFIX).values()):
                 drains_s = busy.setdefault(work.name.type_name, {})
@@ -158,7 +159,9 @@ class DuePoller:
             return False
         is_due = source.must_scan or self._client.runtime.clock() >= source.scan_at
         if is_due and source.scanned is None:
-            source.cursor, source.scanned, source.must_scan = None, 0, False
+            source.cursor = None
+            source.scanned = 0
+            source.must_scan = False
             source.is_taking_over = source.has_new_shard
             source.has_new_shard = False
         request = functools.partial(
@@ -186,14 +189,17 @@ class DuePoller:
                 count, allowed_at = count + 1, now + delay_s
             if count:
                 source.still_due[due] = count, allowed_at
-        source.cursor, has_more = page[-1] if page else source.cursor, len(page) == limit
+        source.cursor = page[-1] if page else source.cursor
+        has_more = len(page) == limit
         if source.scanned is not None:
             source.scanned += len(page)
             if not has_more:
                 source.is_taking_over = False
                 source.scan_at = now + min(source.scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S)
                 has_more = source.must_scan and source.scanned >= limit
-                source.starts, source.still_due, source.scanned = source.still_due, {}, None
+                source.starts = source.still_due
+                source.still_due = {}
+                source.scanned = None
         source.has_more = has_more
         if backlog is None:
             return False

@@ -53,7 +53,6 @@ class ReminderEntry(MessageEntry):
 
     @property
     def label(self) -> str:
-        """See `WorkItem`."""
         return self.key.decode(errors="replace")
 
     @property
@@ -78,7 +77,6 @@ class ReminderEntry(MessageEntry):
         return self.work.cell.handler_for(type(self.content())) is not None
 
     def content(self) -> object:
-        """See `MessageEntry`."""
         return records.decode_reminder(self.kind, self.data)[0]
 
     def has(self, message: object) -> bool:
@@ -109,7 +107,6 @@ class ReminderEntry(MessageEntry):
             self.work.record(transaction, self)
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `StoredMessage`."""
         if transaction is None:
             text = "a reminder has no handler and stays due; add one, or cancel the reminder"
             self.work.cell.runtime.log(text, self.work.cell.path, key=self.label)

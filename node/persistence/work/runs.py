@@ -251,7 +251,6 @@ class Progress(StoredMessage):
         return self.message
 
     def begin(self, transaction: Transaction) -> None:
-        """See `StoredMessage`."""
         transaction.asker = self.asker
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:

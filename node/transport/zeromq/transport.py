@@ -450,7 +450,6 @@ class ZmqTransport:
             self._data.close(peer)
 
     async def dial(self, host: str, port: int, timeout_s: float) -> DialOutcome:
-        """See `probe`."""
         return await probe(host, port, timeout_s)
 
     # Shutdown
