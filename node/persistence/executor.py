@@ -47,6 +47,7 @@ from node.persistence.commits.transaction import (
 )
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.memory_reads import NO_WORK, MemoryReads, has_memory_reads
 from node.persistence.queries import ASYNC_QUERY, QueryLane
 from node.persistence.receipts.keys import Receipts
 from node.persistence.records import encode_event
@@ -105,6 +106,7 @@ class PersistentExecutor:
     _work: PendingWork | None = None
     _receipts: Receipts | None = None  # of this instance, from its first keyed message
     _queries: QueryLane | None = None
+    _reads: MemoryReads | None = None  # of this instance, if its class has reads from memory
     _savepoints: Savepoints | None = None
     _guard: StartGuard | None = None  # until an instance has started
 
@@ -123,6 +125,22 @@ class PersistentExecutor:
     def is_reliable(self) -> bool:
         """Whether the instance's state is that of its submitted commits."""
         return not self._is_unreliable
+
+    @property
+    def reads_from_memory(self) -> bool:
+        """Whether a query with `from_memory` needs no journal now."""
+        return self._reads is not None and self._reads.is_ready
+
+    def wake_queries(self) -> None:
+        """Let the queries in the mailbox overtake, if they may."""
+        if self._queries is not None:
+            self._queries.wake()
+
+    def swap_policy(self, policy: StatePolicy) -> StatePolicy:
+        """Check `self.state` with another policy, and return the previous one."""
+        previous = self._state
+        self._state = policy
+        return previous
 
     @property
     def journal(self) -> Journal:
@@ -224,6 +242,8 @@ class PersistentExecutor:
     @property
     def work(self) -> PendingWork:
         """The actor's reminders, jobs and outbox."""
+        if self.transaction is not None and self.transaction.is_from_memory:
+            raise PersistError(f"{self.cell.path}: {NO_WORK}")
         if self._work is None:
             self._work = PendingWork(self._persistence, self.name, self.writer)
         return self._work
@@ -296,6 +316,8 @@ class PersistentExecutor:
         self._is_unreliable = False
         self._state = found.state
         self.sequence_number = found.head.seq
+        if has_memory_reads(self.cell.cls):
+            self._reads = MemoryReads(self, found.state)
         self.cell.runtime.count("journal: recoveries")
         commands = self._persistence.commands.get(self.name)
         for command in commands or ():
@@ -386,6 +408,8 @@ class PersistentExecutor:
             else:
                 lifecycle.replace("it was fenced", writer.reclaim_delay_s())
             return False
+        if self._reads is not None and self._reads.serves(item):
+            return True
         message = item.message if kind is Delivery or kind is TimerTick else item
         is_waiting = bool(claim.waiting or claim.sent) and (
             claim.is_full
@@ -406,6 +430,7 @@ class PersistentExecutor:
             is_waiting = not receipts.prepare(item, mailbox, writer.resume)
         if is_waiting:
             writer.pause()
+            self.wake_queries()
         return not is_waiting
 
     def _may_await(self, kind: type) -> bool:
@@ -421,11 +446,10 @@ class PersistentExecutor:
         self.writer.resume()
 
     def ask_waits(self, delivery: Delivery) -> None:
-        """Let a query overtake a suspended handler."""
+        """Let a query overtake a message that waits."""
         if type(delivery.message) in READ_ONLY:
             queries = self._queries = self._queries or QueryLane(self.cell, self)
-            queries.count += 1
-            queries.wake()
+            queries.add(type(delivery.message))
 
     def rest(self) -> None:
         """Free the receipts that were looked up."""
@@ -433,7 +457,11 @@ class PersistentExecutor:
         if self._receipts is not None:
             self._receipts.trim()
 
-    def run(self, item: object) -> Driven | None:
+    def run(self, item: object, *, is_from_memory: bool = False) -> Driven | None:
+        """See `Executor`. `MemoryReads` passes `is_from_memory` once it has prepared the state."""
+        if self._reads is not None and not is_from_memory and self._reads.serves(item):
+            self._reads.answer(item)
+            return None
         cell, stored = self.cell, None
         if type(item) is not Delivery:
             stored = item if isinstance(item, StoredMessage) else None
@@ -456,6 +484,7 @@ class PersistentExecutor:
         asker = item.asker if type(item) is Delivery else None
         transaction = Transaction(cell, item, asker, owes_reply=True)
         transaction.is_query = is_query
+        transaction.is_from_memory = is_from_memory
         if self._savepoints is not None and not is_query:
             self._save(self._savepoints, transaction, type(message))
         cell.current = item
@@ -535,8 +564,7 @@ class PersistentExecutor:
                 return
             if transaction.actions:
                 transaction.run_now(CHILDREN)  # the handler may be waiting for one
-            if self._queries is not None:
-                self._queries.wake()
+            self.wake_queries()
 
         result = await drive(owner, coroutine, begin_step, end_step)
         if transaction.error is not None:
@@ -576,6 +604,8 @@ class PersistentExecutor:
         if transaction.work_changes is not None:
             self.work.commit(transaction)
         self.sequence_number = state.committed(actor, transaction, self.sequence_number)
+        if self._reads is not None and transaction.size:
+            self._reads.follow(transaction, is_start=self.cell.state is State.STARTING)
         self.cell.reply_to = self.transaction = None
         if transaction.size or transaction.has_reply or transaction.actions:
             self.writer.submit(transaction)
@@ -665,6 +695,7 @@ class PersistentExecutor:
 
         if self.transaction is not None:
             self._roll_back(self.transaction)
+        self._reads = None
         if self._work is not None:
             self._work.clear()
         if self._guard is not None:
@@ -682,6 +713,7 @@ class PersistentExecutor:
         self._state = UNRECOVERED
         self._work = self._savepoints = self._guard = None
         self._queries = None
+        self._reads = None
         self._persistence.unregister(self.name)
 
 

@@ -2,6 +2,7 @@
 
 That is safe because such a handler has changed nothing yet. A query runs as a transaction of its
 own, so its reply waits for the earlier commits and for the check of the claim like any other.
+A read from memory waits for neither, so it also overtakes a message that waits for the journal.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError
 from node.persistence.state.policies import CHANGED_ELSEWHERE
-from node.serialization.messages import READ_ONLY
+from node.serialization.messages import FROM_MEMORY, READ_ONLY
 
 FULL_S = 0.01  # the pause while too many commits are unconfirmed
 ASYNC_QUERY = (
@@ -32,6 +33,8 @@ class Runner(Protocol):
 
     @property
     def is_reliable(self) -> bool: ...
+    @property
+    def reads_from_memory(self) -> bool: ...
     def may_be_overtaken(self, transaction: Transaction) -> bool: ...
     def run(self, item: object) -> object: ...
 
@@ -43,74 +46,105 @@ class QueryLane:
     _cell: Cell
     _runner: Runner
     path: str = field(init=False)  # the pump logs it if a turn raises
-    count: int = 0  # at least the number of queries in the mailbox
-    is_overtaking: bool = False
+    is_overtaking: bool = False  # a query runs while a handler is suspended
+    _count: int = 0  # at least the number of queries in the mailbox
+    _memory_count: int = 0  # the same for the reads from memory among them
     _is_scheduled: bool = False
+    _is_retrying: bool = False
 
     def __post_init__(self) -> None:
         self.path = self._cell.path
 
+    def add(self, kind: type) -> None:
+        """Note a query that enters the mailbox."""
+        self._count += 1
+        if kind in FROM_MEMORY:
+            self._memory_count += 1
+        self.wake()
+
     def wake(self) -> None:
-        """Answer the waiting queries soon, if a handler is suspended."""
-        if self.count and not self._is_scheduled and self._runner.transaction is not None:
+        """Answer the waiting queries soon, if the mailbox is held up."""
+        if not self._is_scheduled and self._is_held_up():
             self._is_scheduled = True
             self._cell.runtime.ready(self._turn)
 
+    def _is_held_up(self) -> bool:
+        if self._runner.transaction is not None:
+            return self._count > 0
+        return self._memory_count > 0 and self._runner.writer.is_paused
+
     def _turn(self) -> None:
         cell, runner = self._cell, self._runner
+        outer, claim = runner.transaction, runner.writer.claim
         self._is_scheduled = False
-        outer = runner.transaction
-        claim = runner.writer.claim
-        if outer is None or cell.state is not State.RUNNING or claim is None or claim.is_fenced:
+        if cell.state is not State.RUNNING or claim is None or claim.is_fenced:
             return
-        if not outer.coroutine.cr_suspended:
-            return  # it waits for all commits to finish, which more queries would put off
-        if outer.error is not None or not runner.may_be_overtaken(outer):
+        if not self._is_held_up():
+            return
+        if outer is not None and (outer.error is not None or not runner.may_be_overtaken(outer)):
             return
         if cell.gate is not None and not cell.gate.authority.is_open:
             self._is_scheduled = True
             cell.gate.authority.hold(self._turn)
-        elif claim.is_full:
-            self._is_scheduled = True
-            cell.runtime.loop.call_later(FULL_S, cell.runtime.ready, self._turn)
+            return
+        # A handler that has not begun waits for all commits, which more queries would put off.
+        is_suspended = outer is not None and outer.coroutine.cr_suspended
+        if is_suspended and not claim.is_full:
+            queries, self._count = self._take(READ_ONLY, self._count)
+        elif self._memory_count and runner.reads_from_memory:
+            queries, self._memory_count = self._take(FROM_MEMORY, self._memory_count)
         else:
-            cell.variables.copy().run(self._overtake, outer)
-            if cell.limits is not None and cell.limits.blocked:
-                cell.limits.admit()
-            self.wake()
+            if is_suspended and not self._is_retrying:
+                self._is_retrying = True
+                cell.runtime.loop.call_later(FULL_S, self._retry)
+            return
+        cell.variables.copy().run(self._overtake, outer, queries)
+        if cell.limits is not None and cell.limits.blocked:
+            cell.limits.admit()
+        self.wake()
 
-    def _overtake(self, outer: Transaction) -> None:
-        cell, runner, queries = self._cell, self._runner, self._take()
+    def _retry(self) -> None:
+        self._is_retrying = False
+        self.wake()
+
+    def _overtake(self, outer: Transaction | None, queries: list[Delivery]) -> None:
+        cell, runner = self._cell, self._runner
         current, reply_to, state = cell.current, cell.reply_to, getattr(cell.actor, "state", None)
-        self.is_overtaking = True
+        self.is_overtaking = outer is not None
         runner.transaction = None
         try:
-            while queries:
+            while queries and cell.state is State.RUNNING:
                 runner.run(queries.pop())
-                if getattr(cell.actor, "state", None) is not state or not runner.is_reliable:
+                is_same = getattr(cell.actor, "state", None) is state and runner.is_reliable
+                if outer is not None and not is_same:
                     outer.error = PersistError(CHANGED_ELSEWHERE)  # it may hold the old object
                     break
                 if cell.look():
                     break
         finally:
             self.is_overtaking = False
-            runner.transaction = outer
-            cell.current = current
-            cell.reply_to = reply_to
-            self.count += len(queries)
+            # Without `outer`, a read may have begun a restart, whose hook now owns these.
+            if outer is not None or cell.state is State.RUNNING:
+                runner.transaction = outer
+                cell.current = current
+                cell.reply_to = reply_to
             cell.ensure_mailbox().extendleft(queries)
+            for each in queries:
+                self.add(type(each.message))
 
-    def _take(self) -> list[Delivery]:
-        """Remove the oldest queries, and return them newest first. They are near the end."""
+    def _take(self, kinds: set[type], count: int) -> tuple[list[Delivery], int]:
+        """Remove the oldest of at most `count` queries, which are near the end of the mailbox.
+
+        Return them newest first, and the number of those that remain.
+        """
         mailbox = self._cell.ensure_mailbox()
         found: list[tuple[int, Delivery]] = []
         for behind, item in enumerate(reversed(mailbox), 1):
-            if len(found) == self.count:
+            if len(found) == count:
                 break
-            if type(item) is Delivery and item.asker and type(item.message) in READ_ONLY:
+            if type(item) is Delivery and item.asker and type(item.message) in kinds:
                 found.append((len(mailbox) - behind, item))
         taken = found[-BATCH:]
-        self.count = len(found) - len(taken)
         for at, _ in taken:
             del mailbox[at]
-        return [item for _, item in taken]
+        return [item for _, item in taken], len(found) - len(taken)

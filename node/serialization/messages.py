@@ -68,8 +68,10 @@ KEYED: dict[type, str] = {}
 """The message classes that have an idempotency key, and the name of that field."""
 READ_ONLY: set[type] = set()
 """The classes of queries."""
+FROM_MEMORY: set[type] = set()
+"""The queries that a persistent actor answers without its journal."""
 REPEATED: dict[type, str | None] = {}
-"""The classes in either of these. `ask` repeats a query, and a message whose key is not None."""
+"""The keyed classes and queries. `ask` repeats a query, and a message whose key is not None."""
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(dataclasses.field,))
@@ -79,6 +81,7 @@ def message(
     entity_id: str | None = None,
     idempotency_key: str | None = None,
     read_only: bool = False,
+    from_memory: bool = False,
 ) -> Callable[[type[T]], type[T]]:
     """Register a class under a wire name, and make it a frozen dataclass with slots.
 
@@ -94,7 +97,8 @@ def message(
 
     `read_only` makes it a query, whose handler changes nothing. `ask` resends it after a failover,
     and withdraws it if the caller is cancelled. A persistent actor answers it even while an async
-    handler is suspended.
+    handler is suspended. With `from_memory` too, it answers from its last confirmed commit without
+    waiting for the journal. docs/reads.md says when that can be stale.
 
     Raises `MessageError` if the name is invalid or belongs to another class. If the same class
     is defined again, received messages have the new one.
@@ -106,6 +110,11 @@ def message(
         raise MessageError(
             f"{name}: invalid read_only={read_only!r}: expected False, or True without an "
             f"idempotency_key, because a query stores no receipt"
+        )
+    if type(from_memory) is not bool or (from_memory and not read_only):
+        raise MessageError(
+            f"{name}: invalid from_memory={from_memory!r}: expected False, or True together with "
+            f"read_only=True, because only a query can do without the journal"
         )
     scope = sys._getframe(1).f_locals
 
@@ -130,6 +139,8 @@ def message(
         elif read_only:
             READ_ONLY.add(result)
             REPEATED[result] = None
+        if from_memory:
+            FROM_MEMORY.add(result)
         _unchecked.append(result)
         report_unsupported(result)
         return cast(type[T], result)

@@ -84,12 +84,18 @@ class Publisher(Generic[T]):
                 f"the feed {self._feed.name} is not durable, so it has no stored offset: "
                 f'subscribe with after="end", and then ask for the state'
             )
-        return self._position.last
+        return self._visible.last
 
     @property
     def cursor(self) -> str:
         """Like `offset`, but a subscription after it also notices a restore of the journal."""
-        return cursors.encode(self.offset, self._position.stamp)
+        return cursors.encode(self.offset, self._visible.stamp)
+
+    @property
+    def _visible(self) -> Position:
+        """A read from memory gets the position that belongs to the state that it sees."""
+        transaction = cast("Transaction | None", self._cell.runtime.output)
+        return self._confirmed if transaction and transaction.is_from_memory else self._position
 
     def subscribers(self) -> list[str]:
         """Return the sorted names of the live subscriptions. Those without a name are left out."""

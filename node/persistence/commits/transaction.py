@@ -87,6 +87,7 @@ class Transaction(Call):
     is_applying: bool = False
     is_ending: bool = False  # of `pre_restart` or `post_stop`, which can only send
     is_query: bool = False  # of a read-only message, which can only send and reply
+    is_from_memory: bool = False  # a query that sees only what is confirmed, so nothing is held
     end_span: EndSpan | None = None  # of its commit, if the ask is traced
     coroutine: Any = None  # of an async handler
     key: tuple[bytes, bytes, bytes | None] | None = None  # with digest and fingerprint

@@ -53,6 +53,11 @@ class StreamWriter:
         return self._is_paused or not self.is_settled
 
     @property
+    def is_paused(self) -> bool:
+        """Whether the next message is waiting for the journal."""
+        return self._is_paused
+
+    @property
     def was_fenced(self) -> bool:
         """Whether an earlier instance was replaced because it had lost its claim."""
         return self._fences[0] > 0
@@ -64,6 +69,9 @@ class StreamWriter:
 
     def submit(self, transaction: Transaction) -> None:
         """Queue a transaction, or abandon it if the claim is known to be lost."""
+        if transaction.is_from_memory:
+            self._release((transaction,))
+            return
         claim, tracer, asker = self.claim, transaction.runtime.tracer, transaction.asker
         if tracer is not None and asker is not None and asker.trace is not None:
             transaction.end_span = tracer.commit(asker, len(transaction.events))
@@ -85,15 +93,18 @@ class StreamWriter:
     def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
         """Release the output of confirmed transactions, or discard that of fenced ones."""
         if is_durable:
-            for transaction in changes:
-                try:
-                    transaction.release()
-                except MessageError as error:
-                    diagnostics = self._client.runtime.diagnostics
-                    diagnostics.actor_failed(self.cell.path, error, "answer", "resume")
+            self._release(changes)
         else:
             self._discard(changes, _FENCED)
         self._advance()
+
+    def _release(self, changes: Sequence[Transaction]) -> None:
+        for transaction in changes:
+            try:
+                transaction.release()
+            except MessageError as error:
+                diagnostics = self._client.runtime.diagnostics
+                diagnostics.actor_failed(self.cell.path, error, "answer", "resume")
 
     def went_back(self, changes: Sequence[Transaction] = ()) -> None:
         """Give up the claim, discard `changes` and any other unconfirmed ones, and recover."""

@@ -7,7 +7,7 @@ it, because that costs time in proportion to the state.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from node.errors import MessageError
@@ -123,6 +123,13 @@ class DurableState(StatePolicy):
             form.check(actor.state, data)  # raises the reason
         policy = cls(form, data, survey(actor.state)[0])
         policy._note(actor)
+        return policy
+
+    def earlier(self, holder: Any, data: bytes) -> DurableState:
+        """Give `holder` a state that this instance had before, and return a policy for that."""
+        state = holder.state = self.form.load((self.form.kind, data))
+        policy = replace(self, data=self.form.dump(state), outline=survey(state)[0], _queries=None)
+        policy._note(holder)
         return policy
 
     def is_changed(self, actor: Any) -> bool:
@@ -255,7 +262,8 @@ class EventState(StatePolicy):
 
     def committed(self, actor: Any, transaction: Transaction, seq: int) -> int:
         """Add a snapshot if one is due."""
-        if (every := actor.snapshot_every) and seq - self.snapshot_seq >= every:
+        every = actor.snapshot_every
+        if every and seq - self.snapshot_seq >= every and not transaction.is_from_memory:
             self.snapshot_seq = seq
             self.is_retained = add_snapshot(transaction, actor, seq, is_retained=self.is_retained)
         return seq
