@@ -116,6 +116,14 @@ class Dialled:
 
 
 @dataclass(frozen=True, slots=True)
+class Inquire:
+    """Find out whether `peer` is silent, and which of `also_ask` are not; see `gossip.inquiry`."""
+
+    peer: NodeId
+    also_ask: frozenset[NodeId] = frozenset()
+
+
+@dataclass(frozen=True, slots=True)
 class ProcessEnded:
     """The local kernel reports that the process of `peer` has exited, which proves a crash."""
 
@@ -331,6 +339,15 @@ class PortRefused:
     """A member's link ended and its port refused a dial, as after a crash or behind a firewall."""
 
     peer: NodeId
+
+
+@dataclass(frozen=True, slots=True)
+class Inquired:
+    """The result of `Inquire`. `witnesses` is empty unless they find `peer` silent."""
+
+    peer: NodeId
+    witnesses: frozenset[NodeId] = frozenset()
+    has_answered: bool = False
 
 
 @dataclass(frozen=True, slots=True)

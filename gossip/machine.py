@@ -23,6 +23,7 @@ from gossip.corroboration import VOICES, Corroborator
 from gossip.data_ports import DataLinks, PortChecks
 from gossip.effects import Paused, Send
 from gossip.evidence import LinkEvidence
+from gossip.inquiry import Inquiries
 from gossip.joining import Joiner
 from gossip.leader_steps import JoinTimers
 from gossip.leadership import LEADS, Leadership  # noqa: F401
@@ -69,6 +70,7 @@ class GossipMachine:
         self._admission = Admission(state, shared, self._port_checks, self._admit)
         self._prober = Prober(state)
         self._evidence = LinkEvidence(state, self._prober)
+        self._inquiries = Inquiries(state)
         self._validator = Validator(state)
         self._corroborator = Corroborator(state)
         self._dissolvers: set[NodeId] = set()
@@ -102,6 +104,7 @@ class GossipMachine:
             events.PeerFrame: self._peer_frame,
             events.LinkLost: lambda event, now: self._evidence.link_lost(event.peer, now),
             events.Dialled: self._dialled,
+            events.Inquire: self._inquiries.begin,
             events.ProcessEnded: self._roster.process_ended,
             events.WatchRefused: lambda event, now: self._evidence.watch_refused(event.peer),
             Paused: self._paused,
@@ -123,7 +126,7 @@ class GossipMachine:
             messages.Ping: lambda sender, message, now: self._prober.pinged(sender, message),
             messages.Ack: self._acked,
             messages.PingRequest: self._prober.ping_requested,
-            messages.Nack: self._prober.nacked,
+            messages.Nack: self._nacked,
             messages.Gossip: self._merger.merge,
             messages.Notice: self._merger.noticed,
             messages.ViewSeen: lambda sender, message, now: None,
@@ -179,6 +182,7 @@ class GossipMachine:
         return min(
             self._prober.deadline,
             self._evidence.deadline,
+            self._inquiries.deadline,
             self._data_links.deadline,
             self._admission.deadline,
             self._corroborator.deadline,
@@ -365,7 +369,7 @@ class GossipMachine:
             self._leaving.you_are_gone(sender, message, now)
 
     def _dialled(self, event: events.Dialled, now: float) -> None:
-        if self._port_checks.dialled(event, now):
+        if self._port_checks.dialled(event, now) or self._inquiries.dialled(event):
             return
         confirmed = self._corroborator.dialled(event)
         if confirmed is not None:
@@ -382,13 +386,20 @@ class GossipMachine:
         self._joiner.void(now)
         self._prober.paused(event.gap_s, now)
         self._corroborator.paused(now)
+        self._inquiries.paused()
 
     # messages
 
     def _acked(self, sender: NodeId, message: messages.Ack, now: float) -> None:
         seq = message.seq
+        if self._inquiries.acked(sender, seq):
+            return
         if not self._admission.acked(sender, seq) and not self._corroborator.acked(sender, seq):
             self._prober.acked(sender, message, now)
+
+    def _nacked(self, sender: NodeId, message: messages.Nack, now: float) -> None:
+        if not self._inquiries.nacked(sender, message.seq):
+            self._prober.nacked(sender, message, now)
 
     def _admit(self, member: Member, now: float) -> None:
         self._roster.take_member(member, now, spread=False)
@@ -424,6 +435,7 @@ class GossipMachine:
     def _member_tick(self, now: float) -> None:
         self._prober.tick(now)
         self._evidence.tick(now)
+        self._inquiries.tick(now)
         self._data_links.tick(now)
         self._roster.apply_claims(self._corroborator.tick(now), now)
         for occupant in self._admission.tick(now):

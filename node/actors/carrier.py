@@ -105,6 +105,16 @@ class Locating(Protocol):
     def explain(self, path: str, ask: LocalAsk | None) -> tuple[str, str] | None: ...
 
 
+class Diverting(Protocol):
+    """Sends asks to stand-ins; `node.routing.stand_ins.diversion` implements and documents it."""
+
+    prefixes: tuple[str, ...]  # only the paths that start with one of these need `cover`
+    covered: dict[LocalAsk, Any]  # a copy that has ended may be removed, to free it sooner
+
+    def cover(self, ask: LocalAsk, path: str, message: object, original: Any = None) -> bool: ...
+    def presence(self, path: str, node: NodeId) -> Presence: ...
+
+
 class Capacity(Protocol[R_contra]):
     """Backpressure; `node.actors.flow.windows` implements and documents it."""
 
@@ -126,6 +136,7 @@ class Carrier(Scheduler, Protocol[R_contra]):
     tracer: Tracer | None
     ask_timers: TimerWheel
     feeds: Subscribing | None
+    diversion: Diverting | None
 
     @property
     def here(self) -> NodeId: ...

@@ -27,6 +27,9 @@ class Publishing(Protocol[C_contra]):
     def ask_waits(self, cell: C_contra, delivery: Delivery) -> None:
         """Note that an ask for one of `handlers` is being queued behind other work."""
 
+    def non_durable_feeds(self, actor: type) -> list[str]:
+        """Return the names of a class's feeds whose items are not stored."""
+
 
 class NoFeeds:
     """Stands in for it in a runtime whose actors cannot have feeds."""
@@ -36,6 +39,10 @@ class NoFeeds:
 
     async def recover(self, cell: object, head: Head) -> None:
         """Do nothing."""
+
+    def non_durable_feeds(self, actor: type) -> list[str]:
+        """Return none."""
+        return []
 
     def ask_waits(self, cell: object, delivery: Delivery) -> None:
         """Do nothing."""

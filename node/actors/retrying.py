@@ -58,11 +58,12 @@ def is_from_job(asker: Asker | None) -> bool:
 class _Copy(LocalAsk):
     """One transmission of a request, which it informs before any other callback can run."""
 
-    __slots__ = ("link", "of")
+    __slots__ = ("is_diverted", "link", "of")
 
     def __init__(self, of: _Request, now: float) -> None:
         super().__init__(of.runtime.loop.create_future(), of.schema, of.ref, of.timeout_s)
         self.of = of
+        self.is_diverted = False  # to a stand-in
         self.link: object = None  # the connection that carried it, once that is known
         self.request = request_id(of) + of.runtime.rng.randbytes(COPY_BYTES)
         self.trace = of.trace
@@ -123,7 +124,11 @@ class _Request(LocalAsk):
         copy = self.latest = _Copy(self, now)
         self.pending.append(copy)
         self.send_at = now + self.silence_s
-        self.ref.dispatch(self.message, copy)
+        diversion, ref = self.runtime.diversion, self.ref
+        if diversion is not None and ref.path.startswith(diversion.prefixes) and not ref.uid:
+            copy.is_diverted = diversion.cover(copy, ref.path, self.message)
+        if not copy.is_diverted:
+            ref.dispatch(self.message, copy)
         if copy is self.latest and not self.future.done():
             self._wait(min(CHECK_S, self.deadline - now))
 
@@ -159,7 +164,7 @@ class _Request(LocalAsk):
             return None  # it is in a local mailbox or buffer
         if copy.link is not None and copy.link is not runtime.remote.link_to(copy.node):
             return copy.node
-        router = runtime.router(ref.path, ref.uid)
+        router = None if copy.is_diverted else runtime.router(ref.path, ref.uid)
         is_moved = router is not None and router.host_of(ref.path) not in (None, copy.node)
         return copy.node if is_moved else None
 
@@ -188,7 +193,7 @@ class _Request(LocalAsk):
         """Fail the ask if it was in flight on too many members that are known to be lost."""
         if len(self.lost) < HOSTS_LOST_MAX:
             return False
-        presence = self.runtime.remote.presence
+        presence = self._presence
         gone = {
             each.member: None
             for each in self.lost
@@ -210,11 +215,17 @@ class _Request(LocalAsk):
         """Return whether the ask would give up if its silent members turned out to be lost."""
         if len(self.lost) + len(self.pending) < HOSTS_LOST_MAX:
             return False
-        presence = self.runtime.remote.presence
+        presence = self._presence
         members = [each.member for each in self.lost] + [each.node for each in self.pending]
         suspects = {each for each in members if each and presence(each) is not Presence.LIVE}
         suspects.update(each.member for each in self.lost if each.member and each.is_confirmed)
         return len(suspects) >= HOSTS_LOST_MAX
+
+    def _presence(self, node: NodeId) -> Presence:
+        diversion = self.runtime.diversion
+        if diversion is None:
+            return self.runtime.remote.presence(node)
+        return diversion.presence(self.ref.path, node)
 
     # Outcomes of copies
 
@@ -246,6 +257,8 @@ class _Request(LocalAsk):
 
     def _remove(self, copy: _Copy) -> None:
         self.pending.remove(copy)
+        if (diversion := self.runtime.diversion) is not None and diversion.covered:
+            diversion.covered.pop(copy, None)
         self.node = copy.node or self.node
         if copy.corr:
             self.runtime.remote.forget(copy)

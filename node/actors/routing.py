@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 
 from gossip.membership import NodeId
@@ -13,7 +13,7 @@ from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Delivery
 from node.actors.parts import Executor
 from node.actors.ref import ActorRef
-from node.actors.supervision import StopReason
+from node.actors.supervision import StopReason, Supervision
 
 
 class PathRouter:
@@ -56,6 +56,10 @@ class PathRouter:
         """Return the member that runs the actor at `path`, if it is known."""
         return None
 
+    def last_host_of(self, path: str) -> NodeId | None:
+        """Like `host_of` for an entity, but a lost host counts until it has a successor."""
+        return None
+
     def stream_at(self, path: str) -> tuple[str, str] | None:
         """Return the type and id that name the stream of a persistent actor at `path`."""
         return None
@@ -88,6 +92,7 @@ class Persisting(Protocol):
     def host(
         self, key: str, name: str, actor: type, start: Callable[[], None], stop: Callable[[], None]
     ) -> None: ...
+    def check_claims(self, paths: Sequence[str] | None) -> None: ...
     def withdraw(self, key: str) -> None: ...
     def poll_shards(
         self,
@@ -97,6 +102,29 @@ class Persisting(Protocol):
         start: Starter,
         report_busy: Callable[[dict[str, float]], None],
     ) -> Callable[[], None]: ...
+
+
+class Recipe(Protocol):
+    """How a member builds the instances of a singleton or sharded type."""
+
+    @property
+    def actor(self) -> type[Any]: ...
+    @property
+    def args(self) -> tuple[object, ...]: ...
+    @property
+    def supervision(self) -> Supervision | None: ...
+    @property
+    def mailbox_max(self) -> int | None: ...
+
+
+class StandingIn(Protocol):
+    """A member's stand-ins; `node.routing.stand_ins.service` implements and documents it."""
+
+    def offer(self, kind: str, recipe: Recipe) -> None: ...
+    def runs(self, path: str) -> bool: ...
+    def running(self) -> dict[str, NodeId]: ...
+    def silent(self) -> list[NodeId]: ...
+    def evict(self, path: str) -> None: ...
 
 
 class RemoteWatching(Protocol):

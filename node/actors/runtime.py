@@ -27,7 +27,7 @@ from node.actors.actor import Actor, Terminated
 from node.actors.ask import Asker, LocalAsk
 from node.actors.authority import Authority, Gate
 from node.actors.call import Call
-from node.actors.carrier import OutputGate
+from node.actors.carrier import Diverting, OutputGate
 from node.actors.cell import Cell
 from node.actors.diagnostics import Diagnostics
 from node.actors.events import Why
@@ -42,7 +42,7 @@ from node.actors.meters import Meters
 from node.actors.outcomes import Outcomes, Repeat
 from node.actors.publishing import NoFeeds, Publishing
 from node.actors.ref import ActorRef
-from node.actors.routing import PathRouter, Persisting, Remoting
+from node.actors.routing import PathRouter, Persisting, Remoting, StandingIn
 from node.actors.spawning import Constructors, check_supervision, is_persistent
 from node.actors.subscribing import Subscribing
 from node.actors.supervision import (
@@ -109,6 +109,7 @@ class Runtime:
         "count",
         "counters",
         "diagnostics",
+        "diversion",
         "events",
         "feeds",
         "gate",
@@ -127,6 +128,7 @@ class Runtime:
         "remote",
         "rng",
         "self_id",
+        "stand_ins",
         "stop_timeout_s",
         "sweeper",
         "tracer",
@@ -175,6 +177,8 @@ class Runtime:
         self.tracer: Tracer | None = None
         self.checks: Checks | None = None  # set in tests and under `tenure dev`
         self.feeds: Subscribing | None = None  # set in members and clients
+        self.stand_ins: StandingIn | None = None  # set in members, like `diversion`
+        self.diversion: Diverting | None = None
         self.publishing: Publishing[Cell] = NoFeeds()
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
@@ -318,6 +322,8 @@ class Runtime:
         """
         self.check_thread()
         bounds = bounds_of(mailbox_max, when_full, stash_max)
+        if path in self._cells and self.stand_ins is not None:
+            self.stand_ins.evict(path)
         lifecycle = self._register(path, cls, args, None, supervision, bounds, None)
         cell = lifecycle.cell
         lifecycle.on_started = on_started

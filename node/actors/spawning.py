@@ -38,6 +38,11 @@ class Constructors:
             check(*args)
 
 
+def has_stand_ins(cls: type[Actor]) -> bool:
+    """Return whether a class has opted in to stand-ins."""
+    return getattr(cls, "stand_in", False) is True
+
+
 def is_persistent(cls: type[Actor]) -> bool:
     """Return whether `cls` is a `PersistentActor`, without importing that class."""
     return hasattr(cls, "_tenure_is_persistent")

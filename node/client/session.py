@@ -309,11 +309,18 @@ class Session:
     def _deliver(self, delivery: Delivery, ask: ClientAsk | None) -> None:
         delivery.asker = ask
         try:
-            self._runtime.deliver(delivery, None)
+            if ask is None or not self._divert(delivery, ask):
+                self._runtime.deliver(delivery, None)
         except MessageError as error:
             if ask is not None:
                 ask.fail(error)
             self._runtime.dead_letter(delivery, delivery.path, Why.NOT_SENT)
+
+    def _divert(self, delivery: Delivery, ask: ClientAsk) -> bool:
+        diversion = self._runtime.diversion
+        if diversion is None or ask.request is None or not ask.path.startswith(diversion.prefixes):
+            return False
+        return diversion.cover(ask, ask.path, delivery.message, delivery.original)
 
     async def _relay_send(self, delivery: Delivery, ask: ClientAsk, timeout_s: float) -> None:
         ref = self._runtime.ref_at(None, delivery.path)
@@ -408,6 +415,8 @@ class Session:
         self._finish(ask)
 
     def _finish(self, ask: ClientAsk) -> None:
+        if self._runtime.diversion is not None:
+            self._runtime.diversion.covered.pop(ask, None)
         if not ask.future.done():
             ask.future.set_result(None)
         del self._asks[ask]

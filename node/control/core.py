@@ -36,6 +36,7 @@ from gossip.events import (
     ClusterReplaced,
     Dialled,
     Exit,
+    Inquire,
     LeaveRequested,
     LinkChanged,
     LinkLost,
@@ -116,6 +117,8 @@ RELAYABLE = (*DOWNING_RELAYABLE, HandOverAsk, HandOverAnswer)
 
 COORDINATOR_PREFIX = "sharding."
 """Prefix of the singleton that coordinates a sharded type."""
+STAND_IN_LABEL = "stand-in:"
+"""Prefix of the label of a type for which a member runs stand-ins, and so needs contact."""
 
 GOSSIP, DOWNING, SINGLETON, EVERY_SINGLETON = "gossip", "downing", "singleton", "every singleton"
 REGION, COORDINATOR, EVERY_REGION = "region", "coordinator", "every region and coordinator"
@@ -128,6 +131,7 @@ READERS: dict[type, tuple[str, ...]] = {
     PeerFrame: (GOSSIP,),
     LinkLost: (GOSSIP,),
     Dialled: (GOSSIP,),
+    Inquire: (GOSSIP,),
     ProcessEnded: (GOSSIP,),
     WatchRefused: (GOSSIP,),
     LeaveRequested: (GOSSIP,),
@@ -189,7 +193,7 @@ class LabelChanged:
     """Event: show `label` among the types of the member record, replacing that of `key`."""
 
     key: str  # contains a space, so that it is not a singleton's name
-    label: str
+    label: str  # empty for none
 
 
 @dataclass(frozen=True, slots=True)
@@ -247,6 +251,7 @@ class NodeCore:
         self._leaves = False
         self._has_exited = False
         self._contact_wanted = False
+        self._may_stand_in = False
         self._inbox: deque[object] = deque()
         self._out: list[object] = []
 
@@ -338,6 +343,7 @@ class NodeCore:
                 return
             case LabelChanged():
                 self._types[event.key] = event.label
+                self._may_stand_in |= event.label.startswith(STAND_IN_LABEL)
                 self._host_types()
                 return
             case StartRequested():
@@ -379,6 +385,7 @@ class NodeCore:
         wanted = any(machine.needs_contact for machine in self.singletons.values()) or any(
             region.needs_contact for region in self.regions.values()
         )
+        wanted |= self._may_stand_in and not self._leaves
         if wanted is not self._contact_wanted:
             self._contact_wanted = wanted
             self._inbox.append(ContactWanted(wanted))
@@ -547,7 +554,7 @@ class NodeCore:
             self._collect(machine.handle(LeaveStarted(), now))
 
     def _host_types(self) -> None:
-        self._inbox.append(TypesHosted(tuple(sorted(self._types.values()))))
+        self._inbox.append(TypesHosted(tuple(sorted(filter(None, self._types.values())))))
 
     def _collect(self, effects: Iterable[object]) -> None:
         for effect in effects:

@@ -30,6 +30,7 @@ from node.entities.region import Region
 from node.entities.router import Regions
 from node.environment.interface import Environment
 from node.errors import MessageError, SettingsError
+from node.routing.stand_ins.refusals import check_stand_ins
 from node.serialization.messages import AskOf, entity_field
 from node.singletons.api import (
     Singletons,
@@ -472,6 +473,7 @@ class Sharding:
             )
         self._check_count(type_name, settings)
         self._check_store(type_name, kind)
+        check_stand_ins(self._runtime, kind.actor, remembers=kind.store is not None)
         names, given = self._singletons.store_names, settings
         settings = replace(given, agreement=names.shared(given.agreement))
         start_coordinator = self._singletons.coordinator(
@@ -487,6 +489,8 @@ class Sharding:
             type_name, given, kind, lease
         )
         region = self._regions.add(type_name, settings, kind)
+        if settings.hosts and self._runtime.stand_ins is not None:
+            self._runtime.stand_ins.offer(region.prefix[:-1], kind)
 
         def start() -> None:
             self._feed(RegionRequested(type_name, settings))

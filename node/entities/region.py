@@ -85,6 +85,7 @@ class Region:
         self.here = self.lifecycle.here
         self.homes = self.routes.homes
         self.waking = Waking(runtime, self.prefix[:-1], self.lifecycle, self._wake)
+        self.last_hosts: list[NodeId | None] = [None] * self.count  # outlasts a loss or a move
         self.on_opened: Callable[[], None] | None = None  # called when a shard opens here
         self._runtime = runtime
         self._feed = feed
@@ -265,6 +266,7 @@ class Region:
         for number in shards:
             self.routes.set_host(number, home)
             if home is not None:
+                self.last_hosts[number] = home
                 self._requested.discard(number)
                 self._flush(number)
             elif number in self.buffer.lines:
@@ -274,6 +276,7 @@ class Region:
         """Start hosting these shards."""
         for number in shards:
             self.routes.set_host(number, None)
+            self.last_hosts[number] = self._runtime.here
             if self._awaited(number) is None:
                 self.lifecycle.open_shard(number)
             else:

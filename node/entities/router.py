@@ -129,6 +129,11 @@ class Regions(PathRouter):
         region, found = self.parse(path)[0], self.entity_of(path)
         return None if region is None or found is None else region.host_of(found[1])
 
+    def last_host_of(self, path: str) -> NodeId | None:
+        """See `PathRouter`."""
+        (region, rest), found = self.parse(path), self.entity_of(path)
+        return region.last_hosts[found[1]] if region and found and "/" not in rest else None
+
     def stream_at(self, path: str) -> tuple[str, str] | None:
         """Name an entity's stream by its type and id. Its children have none."""
         region, rest = self.parse(path)

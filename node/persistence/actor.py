@@ -37,6 +37,9 @@ class StoredActor(Actor, Generic[S]):
     """This actor's jobs."""
     outbox = Handle(Outbox)
     """This actor's outbox."""
+    stand_in: ClassVar[bool] = False
+    """Let another member answer keyed asks and queries as soon as the host is silent. Two instances
+    may then run at once, but only one can commit or reply. docs/stand-ins.md has the limits."""
     _tenure_is_persistent = True
     _tenure_jobs: ClassVar[dict[type, Declared]] = {}
 

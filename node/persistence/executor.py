@@ -39,6 +39,7 @@ from node.errors import TenureError
 from node.journal.store import Journal, Name
 from node.persistence import erasure
 from node.persistence.commits.empty_streams import EmptyStreams
+from node.persistence.commits.repeats import keep_message
 from node.persistence.commits.transaction import (
     AWAIT_AFTER_PERSIST,
     IN_A_QUERY,
@@ -75,6 +76,7 @@ from node.serialization.schema import ANSWERS
 
 _URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
 _RUNNING = State.RUNNING
+_FENCED_STAND_IN = StopReason(StopCause.HANDED_OVER, "it was a stand-in, and was fenced")
 
 
 class ExecutorHost(WorkHost, Protocol):
@@ -264,6 +266,11 @@ class PersistentExecutor:
 
         self._guard = StartGuard(self._persistence, self.name, self.writer, is_wanted)
 
+    def become_stand_in(self) -> None:
+        """Must precede the start. Only a caller repeats a stand-in's start, so it has no guard."""
+        self.writer.is_stand_in = True
+        self._guard = None
+
     def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
         return self._guard if self._guard is not None and self._guard.holds(start) else None
 
@@ -310,6 +317,8 @@ class PersistentExecutor:
                 is_simulated=self._persistence.is_simulated,
                 claimed=None if self._guard is None else self._guard.head,
             )
+        if self.writer.repeats is not None:
+            await self.writer.repeats.resolve(self.cell, self._persistence.client, found.head)
         self.writer.open(found.head)
         if found.reminders:
             load_work(self.work, found.reminders, found.loaded_at)
@@ -377,9 +386,13 @@ class PersistentExecutor:
                     transaction.emit(_nothing)  # so that a fenced start is repeated
                 error = self._commit(transaction, None, None)
             if error is None:
-                self._end_guard(functools.partial(then, None))
+                self._end_guard(running)
             else:
                 then(error)
+
+        def running() -> None:
+            then(None)
+            self.writer.check_if_doubted()
 
         def ended(error: BaseException | None) -> None:
             cell.reply_to = self.transaction = None
@@ -405,6 +418,8 @@ class PersistentExecutor:
         if claim.is_fenced:
             if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
                 lifecycle.begin_stop(lifecycle.stop_reason)  # its successor handles the rest
+            elif writer.is_stand_in:
+                lifecycle.begin_stop(_FENCED_STAND_IN)
             else:
                 lifecycle.replace("it was fenced", writer.reclaim_delay_s())
             return False
@@ -485,6 +500,8 @@ class PersistentExecutor:
         transaction = Transaction(cell, item, asker, owes_reply=True)
         transaction.is_query = is_query
         transaction.is_from_memory = is_from_memory
+        if self.writer.has_stand_ins and stored is None:
+            keep_message(transaction, message)
         if self._savepoints is not None and not is_query:
             self._save(self._savepoints, transaction, type(message))
         cell.current = item
@@ -609,6 +626,8 @@ class PersistentExecutor:
         self.cell.reply_to = self.transaction = None
         if transaction.size or transaction.has_reply or transaction.actions:
             self.writer.submit(transaction)
+        elif transaction.to_repeat is not None:
+            self.writer.submit(transaction)  # a stale state may be why it has changed nothing
         return None
 
     def fail(self, error: BaseException, message: object, during: str) -> bool:
@@ -636,6 +655,8 @@ class PersistentExecutor:
             if stored is not None:
                 stored.end(transaction, has_returned=False)
             self.writer.submit(transaction)
+        elif transaction.to_repeat is not None:
+            self.writer.submit(transaction)  # a stale state may be why it has failed
         if transaction.asker is not None and isinstance(error, DomainError):
             self.cell.runtime.count("domain errors")
         elif transaction.is_query or (spares_jobs and not isinstance(error, DomainError)):
@@ -691,6 +712,8 @@ class PersistentExecutor:
             self._is_unreliable |= claim is not None and claim.is_fenced
             if claim is not None and not claim.version and self.cell.closed:
                 self._persistence.empty_streams.add(claim.head)
+            if self.writer.repeats is not None:
+                self.writer.repeats.instance_ended(self.cell)
             then()
 
         if self.transaction is not None:

@@ -10,7 +10,7 @@ import contextlib
 import functools
 import itertools
 import logging
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
@@ -18,6 +18,7 @@ from gossip.membership import MembershipView, Status
 from node.actors.lifecycle import Lifecycle
 from node.actors.routing import Starter
 from node.actors.runtime import Runtime
+from node.actors.spawning import has_stand_ins
 from node.errors import SettingsError
 from node.journal.errors import JournalError, JournalReplacedError
 from node.journal.store import NAME_BYTES_MAX, Commit, Journal, Name
@@ -225,6 +226,7 @@ class Persistence:
                 f"writer; use another persistence_id, or stop that actor first"
             )
         executor = self.executors[name] = PersistentExecutor(lifecycle, self, name)
+        executor.writer.has_stand_ins = persistence_id is None and has_stand_ins(cell.cls)
         if cell.cls in DURABLE_CLASSES:
             self._actors[type_name] = cell.cls
         source = self.poller.sources.setdefault(type_name, PolledType())
@@ -250,6 +252,18 @@ class Persistence:
     def rewind(self, type_name: str) -> None:
         """Have the next poll read all due work of a type, because an actor has left some."""
         self.poller.rewind(type_name)
+
+    def check_claims(self, paths: Sequence[str] | None) -> None:
+        """Replace the instances that a stand-in has fenced: at `paths`, or else all with work."""
+        if paths is None:
+            writers = [work.writer for work in self.working]
+        else:
+            cells = filter(None, (self._runtime.cell_at(path, 0) for path in paths))
+            executors = (cell.executor for cell in cells)
+            writers = [each.writer for each in executors if isinstance(each, PersistentExecutor)]
+        for writer in writers:
+            if writer.has_stand_ins:
+                writer.doubt_claim()
 
     def mark_failing(self, name: Name) -> None:
         """Let operators find an actor that has stored a backoff or postponement."""

@@ -29,10 +29,11 @@ from node.actors.supervision import Escalate, Restart, Resume, Stop, Supervision
 from node.control.core import NodeCore, ProxyRequested
 from node.errors import SettingsError
 from node.leases.store_names import StoreNames
+from node.routing.stand_ins.refusals import check_stand_ins
 from node.serialization.definitions import note_started
 from node.singletons.declaration import SingletonType, resolve_singleton
 from node.singletons.host import SingletonHost, SingletonKind
-from node.singletons.proxy import SingletonProxies
+from node.singletons.proxy import PREFIX, SingletonProxies
 from singleton.events import (
     MoveRequested,
     SingletonStateChanged,
@@ -161,6 +162,7 @@ class Singletons:
         self._runtime.check_thread()
         type_name, role = resolve_singleton(declared, type_name, role)
         _check_actor(type_name, actor, args, supervision, mailbox_max)
+        check_stand_ins(self._runtime, actor)
         chosen_lease = self._chosen_lease(lease)
         kind = SingletonKind(actor, tuple(args), role, chosen_lease, supervision, mailbox_max)
         self._check_unchanged(type_name, kind)
@@ -186,6 +188,8 @@ class Singletons:
             settings = self._under_lease(type_name, kind, settings, role)
         self._host.kinds[type_name] = kind
         proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
+        if role in (None, *self._settings.roles) and self._runtime.stand_ins is not None:
+            self._runtime.stand_ins.offer(PREFIX + type_name, kind)
         self._offer(type_name, kind, settings)
         return proxy.ref
 

@@ -22,6 +22,7 @@ from downing.machine import DowningMachine
 from downing.strategies import LeaseMajority
 from gossip.events import (
     Exit,
+    Inquired,
     MemberChanged,
     MemberRemoved,
     ReachabilityChanged,
@@ -50,6 +51,7 @@ from node.leases.store_names import same_store
 from node.projections.api import Projections
 from node.remote.codec import HEADS_BYTES_MAX
 from node.remote.endpoint import Remote
+from node.routing.stand_ins.service import StandIns
 from node.settings.model import Settings
 from node.singletons.api import Singletons
 from node.singletons.host import SingletonHost
@@ -67,6 +69,7 @@ from singleton.effects import (
     WantLease,
     WatchLease,
 )
+from singleton.events import SingletonStateChanged
 
 if TYPE_CHECKING:
     from node.discovery.driver import StoreDiscovery
@@ -195,6 +198,8 @@ class ClusterNode:
         self.feeds = FeedHost(runtime, self.view, environment.wall_clock, settings.frame_bytes_max)
         regions.shard_opened = self.feeds.markers.shard_opened
         self.subscriber = runtime.feeds = Subscriber(runtime)
+        self.stand_ins = runtime.stand_ins = StandIns(runtime, self.feed, self.feeds.refresh)
+        runtime.diversion = self.stand_ins.diversion
         self.daemon = Daemon(
             environment=environment,
             transport=transport,
@@ -398,7 +403,13 @@ class ClusterNode:
     def _publish(self, event: object) -> None:
         """Apply an event of the state machines, log it, and pass it to the subscribers."""
         match event:
+            case Inquired():
+                self.stand_ins.diversion.inquired(event)
+                return
+            case SingletonStateChanged():
+                self.stand_ins.singleton_changed(event)
             case MembershipView():
+                self.stand_ins.view_changed(event)
                 self._member_at = {m.id[:2]: m.id for m in event.members if m.status < Status.DOWN}
                 self.proxies.set_member_count(len(self._member_at))
                 self.cluster.view_changed(event)

@@ -49,6 +49,10 @@ class FeedHook:
         if host and has_names and host.markers.lacks(cell.path):
             await host.markers.claim(cell.path, executor_of(cell).name)
 
+    def non_durable_feeds(self, actor: type) -> list[str]:
+        """See `Publishing`."""
+        return [name for name, feed in feeds_of(actor).items() if not feed.durable]
+
     def ask_waits(self, cell: Cell, delivery: Delivery) -> None:
         """Let an `Attach` overtake a suspended handler."""
         if type(delivery.message) is Attach:

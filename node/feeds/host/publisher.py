@@ -16,7 +16,7 @@ from node.feeds.host import reporting
 from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.host.links import HostedSubscription
 from node.feeds.host.presence import Presence, size_of_names
-from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of
+from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of, item_bytes_max
 from node.feeds.host.stored import Storage, stored_feed
 from node.feeds.protocol import Attach, Attached, Position
 from node.persistence.executor import PersistentExecutor
@@ -35,7 +35,16 @@ ADOPT_S = 10.0  # for this long, a new non-durable feed takes the roster that a 
 class Publisher(Generic[T]):
     """A feed, as its own actor sees it."""
 
-    __slots__ = ("_batch", "_cell", "_confirmed", "_feed", "_host", "_position", "_storage")
+    __slots__ = (
+        "_batch",
+        "_cell",
+        "_confirmed",
+        "_feed",
+        "_host",
+        "_position",
+        "_roster",
+        "_storage",
+    )
 
     def __init__(self, feed: Declaration[T], cell: Cell) -> None:
         self._feed = feed
@@ -43,6 +52,7 @@ class Publisher(Generic[T]):
         self._host = host_of(cast(Runtime, cell.runtime), cell.path)
         self._position = self._confirmed = Position()  # with and without the pending commits
         self._storage: Storage | None = None  # set by the recovery
+        self._roster: tuple[str, ...] = ()  # as stored, if it has no subscribers of its own
         self._batch: tuple[Transaction, list[bytes]] | None = None  # of the latest message
 
     def publish(self, item: T) -> None:
@@ -61,7 +71,10 @@ class Publisher(Generic[T]):
     def publish_encoded(self, body: bytes) -> None:
         """Append the body of an item. For internal use."""
         runtime = self._cell.runtime
-        limit = items.PAGE_BYTES if self._host is None else self._host.budget.page_bytes
+        if self._host is None:
+            limit = item_bytes_max(cast(Runtime, runtime), self._cell.path)
+        else:
+            limit = self._host.budget.page_bytes
         if len(body) > limit:
             raise MessageError(
                 f"an item of the feed {self._feed.name} has {len(body)} bytes, and the limit is "
@@ -103,7 +116,7 @@ class Publisher(Generic[T]):
         if hosted is None and host is not None and not self._feed.durable:
             is_running = self._cell.actor is not None
             hosted = self._open(host) if is_running else None  # it may inherit a roster
-        return [] if hosted is None else hosted.presence.names()
+        return list(self._roster) if hosted is None else hosted.presence.names()
 
     @property
     def _hosted(self) -> HostedFeed | None:
@@ -173,12 +186,14 @@ class Publisher(Generic[T]):
         self._position = found.position
         self._confirmed = storage.kept(found.position)
         host, hosted = self._host, self._hosted
-        if host is not None and hosted is not None:
+        if host is None:
+            self._roster = tuple(sorted(found.roster))
+        elif hosted is not None:
             reporting.reload(self._open(host), found.roster)
             if hosted.position != self._confirmed and hosted.position.stamp < head.epoch:
                 hosted.advance(self._confirmed, [])
             host.recount(hosted)
-        elif host is not None and found.roster:
+        elif found.roster:
             self._open(host).expect(found.roster)
 
     def _open(self, host: FeedHost) -> HostedFeed:

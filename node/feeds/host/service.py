@@ -25,7 +25,7 @@ from node.feeds.host.links import HostedSubscription, LinkBudget, SubscriberLink
 from node.feeds.host.markers import Markers
 from node.feeds.host.rosters import RosterExchange
 from node.feeds.host.split_watch import SplitWatch
-from node.feeds.items import page_bytes
+from node.feeds.items import PAGE_BYTES, page_bytes
 from node.feeds.protocol import Attach, Drop, Poll, Position, Read, Recount, Rosters
 
 SWEEP_S = 1.0
@@ -278,6 +278,10 @@ class FeedHost(PathRouter):
         places = (self._places.get((type_name, shard), ()) for shard in shards)
         self._hand_over([hosted for place in places for hosted in place])
 
+    def refresh(self) -> None:
+        """Look for the items that a stand-in has stored, at the next sweep."""
+        self._split_watch.read_soon()
+
     def _sweep_later(self) -> None:
         self._sweeper = self.runtime.loop.call_later(SWEEP_S, self._sweep, context=self._context)
 
@@ -317,4 +321,13 @@ def host_of(runtime: Runtime, path: str) -> FeedHost | None:
     """Return what serves the feeds of a singleton or entity. Other actors have no subscribers."""
     router, host = runtime.router(path, 0), runtime.router(protocol.PREFIX, 0)
     is_routed = router is not None and router.stream_at(path) is not None
+    if runtime.stand_ins is not None and runtime.stand_ins.runs(path):
+        return None  # the subscribers stay with the host
     return host if is_routed and isinstance(host, FeedHost) else None
+
+
+def item_bytes_max(runtime: Runtime, path: str) -> int:
+    """Return the limit for an actor without `host_of`. A stand-in's items must suit its host."""
+    host = runtime.router(protocol.PREFIX, 0)
+    is_stand_in = runtime.stand_ins is not None and runtime.stand_ins.runs(path)
+    return host.budget.page_bytes if is_stand_in and isinstance(host, FeedHost) else PAGE_BYTES

@@ -1,4 +1,4 @@
-"""Without downing, find the items that another instance has stored during a split brain.
+"""Find the items that another instance has stored: in a split brain, or as a stand-in.
 
 An idle host never learns that it was fenced, so its subscribers would wait for its next message.
 While a split is possible, it therefore reads the last offset of each durable feed from the journal.
@@ -41,11 +41,16 @@ class SplitWatch:
         self._feeds = feeds
         self._until = self._read_at = -math.inf
         self._ticked_at = math.inf
+        self._is_requested = False
         self._task: asyncio.Task[None] | None = None
         runtime.events.subscribe(ReachabilityChanged, self._suspect)
 
     def _suspect(self, _event: object = None) -> None:
         self._until = self._runtime.clock() + AFTER_SPLIT_S
+
+    def read_soon(self) -> None:
+        """Read once more, with or without a split."""
+        self._is_requested = True
 
     def tick(self, *, is_last: bool) -> None:
         """Read if that is due. Called every second while the member has subscribers."""
@@ -55,7 +60,8 @@ class SplitWatch:
             self._suspect()
         self._ticked_at = math.inf if is_last else now
         is_due = self._read_at + EVERY_S <= now < self._until and runtime.gate.until == math.inf
-        if is_due and (self._task is None or self._task.done()):
+        if (is_due or self._is_requested) and (self._task is None or self._task.done()):
+            self._is_requested = False
             self._read_at = now
             self._task = runtime.loop.create_task(self._read())
 

@@ -69,6 +69,7 @@ class Stream(Generic[C, Writer]):
 
     __slots__ = (
         "commit",
+        "doubts",
         "head",
         "is_fenced",
         "owner",
@@ -88,6 +89,7 @@ class Stream(Generic[C, Writer]):
         self.commit: Commit | None = None  # of the changes in `sent`
         self.size = 0  # of all unconfirmed changes
         self.is_fenced = False
+        self.doubts = 0  # the number of changes that an attempt without an outcome may have stored
 
     @property
     def is_settled(self) -> bool:
@@ -172,6 +174,7 @@ class CommitQueue(Generic[C, Writer]):
         if stream.commit is None or (head.id, head.version, head.seq, head.erased) != expected:
             return False
         stream.head = stream.head._replace(epoch=head.epoch)
+        stream.doubts = 0
         stream.sent, stream.waiting, stream.commit = [], stream.sent + stream.waiting, None
         return True
 
@@ -186,7 +189,10 @@ class CommitQueue(Generic[C, Writer]):
         if outcome is Outcome.FENCED or outcome is Outcome.WENT_BACK:
             return self.drop(stream)
         done: list[C] = []
-        if outcome is Outcome.DONE:
+        if outcome is None and commit.version is not None:
+            stream.doubts = len(stream.sent)
+        elif outcome is Outcome.DONE:
+            stream.doubts = 0
             done = stream.sent
             stream.sent = []
             stream.commit = None

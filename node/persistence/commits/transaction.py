@@ -88,6 +88,7 @@ class Transaction(Call):
     is_ending: bool = False  # of `pre_restart` or `post_stop`, which can only send
     is_query: bool = False  # of a read-only message, which can only send and reply
     is_from_memory: bool = False  # a query that sees only what is confirmed, so nothing is held
+    to_repeat: object = None  # its message, if that is handled again after a fence
     end_span: EndSpan | None = None  # of its commit, if the ask is traced
     coroutine: Any = None  # of an async handler
     key: tuple[bytes, bytes, bytes | None] | None = None  # with digest and fingerprint
@@ -188,6 +189,7 @@ class Transaction(Call):
 
     def stash(self) -> None:
         """Stash the message without using up its key. Stored work backs off instead."""
+        self.to_repeat = None
         self.asker = self.key = None
         if self.stored is None:
             Call.stash(self)

@@ -10,13 +10,16 @@ from dataclasses import dataclass
 from lease.backoff import doubled_s
 from node.actors.cell import Cell
 from node.actors.mailbox import Signal
+from node.actors.parts import State
 from node.errors import AuthorityLostError, MessageError
 from node.journal.store import Head
 from node.persistence.commits.client import Claim, JournalClient
 from node.persistence.commits.queue import Stream
+from node.persistence.commits.repeats import Repeats, mark_first_commit
 from node.persistence.commits.transaction import Transaction
 
 RECLAIM_S, RECLAIM_MAX_S = 0.05, 2.0  # the backoff between claims of a contested stream
+RECLAIM_STAND_IN_MAX_S = 0.5  # callers wait this long if the other writer has just yielded
 CONTESTED_S = 10.0  # fencing events closer than this count as one contest
 _WAKE = Signal()  # makes a fenced actor claim its stream again without a message
 _FENCED = "another writer has claimed or erased its stream"
@@ -32,6 +35,10 @@ class StreamWriter:
     cell: Cell  # a weak proxy once it has stopped
     claim: Claim | None = None  # from a recovery until that instance's commits have settled
     holds_messages: bool = False  # an unconfirmed commit has effects
+    has_stand_ins: bool = False  # its type has them, so a fence must lose no message
+    is_stand_in: bool = False  # it stores work but starts none, and stops when it is fenced
+    repeats: Repeats | None = None  # from the first fence, with `has_stand_ins`
+    _is_doubted: bool = False
     _is_paused: bool = False  # the next message waits, and the cell is owed a turn
     _on_settled: Callable[[], None] | None = None
     _progress_at: float = 0.0  # the start of the current wait for the journal
@@ -76,8 +83,11 @@ class StreamWriter:
         if tracer is not None and asker is not None and asker.trace is not None:
             transaction.end_span = tracer.commit(asker, len(transaction.events))
         if claim is None or claim.is_fenced:
-            self._abandon(transaction, _FENCED)
+            if self._keep_repeats([transaction], is_sent=False):
+                self._abandon(transaction, _FENCED)
             return
+        if self.is_stand_in:
+            mark_first_commit(claim, transaction)
         if transaction.actions:
             self.holds_messages = True
         if not (claim.waiting or claim.sent):
@@ -90,10 +100,25 @@ class StreamWriter:
         check.emit(then)
         self.submit(check)
 
+    def doubt_claim(self) -> None:
+        """Replace the instance if it is fenced. One that is recovering may be so already."""
+        self._is_doubted = True
+        if self.claim is not None and self.cell.state is State.RUNNING:
+            self.check_if_doubted()
+
+    def check_if_doubted(self) -> None:
+        """Make the check that `doubt_claim` has asked for."""
+        if self._is_doubted:
+            self._is_doubted = False
+            self.check_claim(lambda: None)
+
     def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
         """Release the output of confirmed transactions, or discard that of fenced ones."""
         if is_durable:
             self._release(changes)
+        elif self.has_stand_ins:  # that is routine, and the others come again or get an error
+            for transaction in self._keep_repeats(changes, is_sent=True):
+                self._abandon(transaction, _FENCED)
         else:
             self._discard(changes, _FENCED)
         self._advance()
@@ -105,6 +130,17 @@ class StreamWriter:
             except MessageError as error:
                 diagnostics = self._client.runtime.diagnostics
                 diagnostics.actor_failed(self.cell.path, error, "answer", "resume")
+    def _keep_repeats(
+        self, fenced: Sequence[Transaction], *, is_sent: bool
+    ) -> Sequence[Transaction]:
+        """Keep the messages that the next instance handles again, and return the others."""
+        if not self.has_stand_ins or self.claim is None:
+            return fenced
+        self.repeats = self.repeats or Repeats()
+        others = self.repeats.take(self.claim, fenced, self.claim.doubts if is_sent else 0)
+        if self.is_stand_in or len(others) < len(fenced):
+            self.cell.push(_WAKE)
+        return others
 
     def went_back(self, changes: Sequence[Transaction] = ()) -> None:
         """Give up the claim, discard `changes` and any other unconfirmed ones, and recover."""
@@ -172,7 +208,8 @@ class StreamWriter:
         runtime, (count, last_at) = self._client.runtime, self._fences
         count = count if runtime.clock() - last_at < CONTESTED_S else 0
         self._fences = count + 1, runtime.clock()
-        delay_s = doubled_s(RECLAIM_S, count - 1, RECLAIM_MAX_S) if count else 0.0
+        longest_s = RECLAIM_STAND_IN_MAX_S if self.has_stand_ins else RECLAIM_MAX_S
+        delay_s = doubled_s(RECLAIM_S, count - 1, longest_s) if count else 0.0
         return delay_s * runtime.rng.uniform(0.5, 1.0)
 
     def limit_waits(self, timed_out: Callable[[], None]) -> None:

@@ -128,6 +128,8 @@ class JobEntry(WorkItem):
     def may_begin(self) -> bool:
         """Take a slot, or wait for one. That precedes the record, so a crash uses no attempt."""
         declared, work = self.declared, self.work
+        if work.writer.is_stand_in:
+            return False
         if declared is None or declared.running_max is None:
             return True
         if self.slot is None:

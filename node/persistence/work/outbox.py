@@ -203,7 +203,7 @@ class OutboxQueue:
         """Begin a round if there is something to send."""
         work, entries = self._queues.work, self.entries
         self.is_busy = work.queues is self._queues and bool(entries) and entries[0].is_durable
-        if not self.is_busy:
+        if not self.is_busy or work.writer.is_stand_in:
             return
         if entries[0].status.phase is Phase.PARKED:
             work.arm(entries[0])

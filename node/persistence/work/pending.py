@@ -219,6 +219,8 @@ class PendingWork:
     @property
     def is_starting(self) -> bool:
         """Whether a due row is about to begin an attempt, which a passivation would put off."""
+        if self.writer.is_stand_in:
+            return False
         now = self.now()
         return any(
             entry.next_at <= now and entry.is_starting
@@ -270,6 +272,8 @@ class PendingWork:
 
     def _list(self) -> None:
         """Be listed for metrics and for a leave, except with nothing but healthy reminders."""
+        if self.writer.is_stand_in:
+            return
         if len(self._rows) > (b"" in self._rows) or (self._rows and self.failing):
             self.persistence.working[self] = None
         else:
@@ -366,6 +370,8 @@ class PendingWork:
     def arm(self, entry: WorkItem) -> None:
         """Make an attempt when the row is due and its backoff is over."""
         _disarm(entry)
+        if self.writer.is_stand_in:
+            return
         loop = self.cell.runtime.loop
         delay_s = max(0.0, entry.next_at - loop.time())
         if delay_s > _TIMER_MAX_S:
@@ -415,6 +421,8 @@ class PendingWork:
         if status.phase is Phase.RUNNING:
             status = status.interrupted()
         self._set(entry, status)
+        if self.writer.is_stand_in:
+            return  # the host may be alive, so only its successor counts it as lost
         if record.uid and is_lost(record.uid):
             self.lost(entry, record.uid)
         elif entry.next_at > self.now():

@@ -1,0 +1,40 @@
+"""What the parts of a member's stand-ins share: its knowledge of hosts, and their timers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from gossip.membership import NodeId
+from node.actors.runtime import Runtime
+from node.routing.stand_ins.offers import SINGLETON, Offers
+
+PREFIX = "/stand-in/"  # followed by the silent host's uid, and the recipient's path
+CHECK_S = 0.1
+
+
+def last_host(runtime: Runtime, offers: Offers, path: str) -> NodeId | None:
+    """Return the host of a singleton or entity. A lost one counts until it has a successor."""
+    if path.startswith(SINGLETON):
+        return offers.singleton_host(path)
+    router = runtime.router(path, 0)
+    return None if router is None else router.last_host_of(path)
+
+
+class Ticker:
+    """Calls `check` every `CHECK_S` while it returns True, so an idle member has no timer."""
+
+    def __init__(self, runtime: Runtime, check: Callable[[], bool]) -> None:
+        self.is_running = False
+        self._runtime = runtime
+        self._check = check
+
+    def start(self) -> None:
+        """Make sure that a check follows."""
+        if not self.is_running and not self._runtime.is_closing:
+            self.is_running = True
+            self._runtime.loop.call_later(CHECK_S, self._tick, context=self._runtime.context.copy())
+
+    def _tick(self) -> None:
+        self.is_running = False
+        if not self._runtime.is_closing and self._check():
+            self.start()

@@ -1,0 +1,143 @@
+"""The stand-ins that run on this member.
+
+One starts with its first ask. It yields when it is fenced, when it is no longer asked, or when its
+actor has a new host.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable
+from dataclasses import dataclass
+from itertools import islice
+from typing import TYPE_CHECKING, cast
+
+from gossip.membership import NodeId
+from node.actors.cell import Cell
+from node.actors.hand_over import HandOver
+from node.actors.mailbox import Delivery
+from node.actors.routing import Recipe
+from node.actors.runtime import Runtime
+from node.actors.supervision import StopCause, StopMode, StopReason
+from node.errors import AuthorityLostError
+from node.routing.stand_ins.context import PREFIX, Ticker, last_host
+from node.routing.stand_ins.events import StandInStarted, StandInStopped
+from node.routing.stand_ins.offers import Offers, key_of, kind_of
+
+if TYPE_CHECKING:
+    from node.persistence.executor import PersistentExecutor
+
+IDLE_S = 2.0  # a stand-in stops after this long without an ask
+BUSY_S = 30.0  # after this long even a busy one does
+RUNNING_MAX = 20_000
+CHECKED_MAX = 500  # stand-ins per check; more take turns
+_YIELDED = StopReason(StopCause.HANDED_OVER, "it was a stand-in")
+
+
+@dataclass(slots=True)
+class _StandIn:
+    cell: Cell
+    host: NodeId
+    asked_at: float = 0.0
+
+
+class Instances:
+    """`recipes` are by kind, and `running` is by path. `ended` gets the path of each that stops."""
+
+    def __init__(self, runtime: Runtime, offers: Offers, ended: Callable[[str], None]) -> None:
+        self.recipes: dict[str, Recipe] = {}
+        self.running: dict[str, _StandIn] = {}
+        self._runtime = runtime
+        self._offers = offers
+        self._ended = ended
+        self._hand_over = HandOver(self.hand_back, is_shared=True)
+        self._ticker = Ticker(runtime, self._check)
+
+    def serve(self, delivery: Delivery, node: NodeId | None = None) -> None:
+        """Pass a diverted copy to its stand-in, unless this member knows of another host."""
+        runtime = self._runtime
+        uid, slash, rest = delivery.path.removeprefix(PREFIX).partition("/")
+        path = delivery.path = slash + rest
+        host, found = self._offers.node_of(uid), self.running.get(path)
+        is_hosted_here = found is None and runtime.cell_at(path, 0) is not None
+        if host is None or is_hosted_here or self._has_moved(path, host):
+            runtime.deliver(delivery, node)
+            return
+        if found is None and self._may_start(path, host):
+            found = self._start(path, host)
+        if found is None or found.cell.closed:
+            self.hand_back([delivery])
+            return
+        found.asked_at = runtime.clock()
+        found.cell.put(delivery)
+
+    def _has_moved(self, path: str, host: NodeId) -> bool:
+        return last_host(self._runtime, self._offers, path) not in (None, host)
+
+    def _may_run(self, kind: str, host: NodeId) -> bool:
+        is_offered = kind in self.recipes and self._offers.allows(kind, host)
+        return is_offered and self._runtime.persistence().is_hosting(key_of(kind))
+
+    def _may_start(self, path: str, host: NodeId) -> bool:
+        runtime = self._runtime
+        if len(self.running) >= RUNNING_MAX:
+            text = "this member has too many stand-ins, so further asks wait"
+            runtime.log(text, kind_of(path), limit=RUNNING_MAX)
+            return False
+        router = runtime.router(path, 0)
+        is_valid = router is not None and router.ref_at(path) is not None
+        return is_valid and not runtime.is_closing and self._may_run(kind_of(path), host)
+
+    def _start(self, path: str, host: NodeId) -> _StandIn:
+        runtime, recipe = self._runtime, self.recipes[kind_of(path)]
+        entity = runtime.entity_of(path)
+        runtime.spawn_at(
+            path,
+            recipe.actor,
+            recipe.args if entity is None else (entity[0], *recipe.args),
+            gated=True,
+            hand_over=self._hand_over,
+            supervision=recipe.supervision,
+            mailbox_max=recipe.mailbox_max,
+            on_started=functools.partial(runtime.events.publish, StandInStarted(path, host)),
+            on_stopped=functools.partial(self._stopped, path),
+        )
+        cell = runtime.cell_at(path, 0)
+        assert cell is not None
+        cast("PersistentExecutor", cell.executor).become_stand_in()
+        runtime.count("stand-ins: started")
+        self.running[path] = _StandIn(cell, host)
+        self._ticker.start()
+        return self.running[path]
+
+    def _check(self) -> bool:
+        now = self._runtime.clock()
+        for path in list(islice(self.running, CHECKED_MAX)):
+            each = self.running[path] = self.running.pop(path)
+            if not each.cell.closed and not self._is_needed(path, each, now):
+                each.cell.stop(_YIELDED, StopMode.FINISH)
+        return bool(self.running)
+
+    def _is_needed(self, path: str, each: _StandIn, now: float) -> bool:
+        if now - each.asked_at >= (IDLE_S if each.cell.is_idle else BUSY_S):
+            return False
+        return not self._has_moved(path, each.host) and self._may_run(kind_of(path), each.host)
+
+    def evict(self, path: str) -> None:
+        """End the stand-in at `path`, if there is one, within this call."""
+        if found := self.running.get(path):
+            found.cell.stop(_YIELDED, StopMode.ABANDON)
+
+    def _stopped(self, path: str, _reason: StopReason) -> None:
+        host = self.running.pop(path).host
+        self._ended(path)
+        self._runtime.events.publish(StandInStopped(path, host))
+
+    def hand_back(self, deliveries: list[Delivery]) -> None:
+        """Fail the copies of asks, whose callers send others. Route the rest to the host."""
+        runtime = self._runtime
+        for each in deliveries:
+            if each.asker is not None and each.asker.request is not None:
+                each.asker.fail(AuthorityLostError(f"{each.path}: its stand-in is not running"))
+            else:  # it came from the stand-in itself, or from one of its children
+                runtime.loop.call_soon(runtime.deliver, each, runtime.here)
