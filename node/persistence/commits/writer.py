@@ -130,6 +130,7 @@ class StreamWriter:
             except MessageError as error:
                 diagnostics = self._client.runtime.diagnostics
                 diagnostics.actor_failed(self.cell.path, error, "answer", "resume")
+
     def _keep_repeats(
         self, fenced: Sequence[Transaction], *, is_sent: bool
     ) -> Sequence[Transaction]:
