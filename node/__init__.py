@@ -92,6 +92,8 @@ if TYPE_CHECKING:
     from node.persistence.errors import IdempotencyKeyError as IdempotencyKeyError
     from node.persistence.errors import PersistError as PersistError
     from node.persistence.errors import RecoveryError as RecoveryError
+    from node.persistence.state.maps.declaration import DurableMap as DurableMap
+    from node.persistence.state.maps.entries import MapEntries as MapEntries
     from node.persistence.state_forms import Changed as Changed
     from node.persistence.work.handles import Jobs as Jobs
     from node.persistence.work.handles import Outbox as Outbox
@@ -157,6 +159,8 @@ _HOMES = {
     "node.management.registry": ("register_metrics",),
     "node.management.tracing": ("enable_tracing",),
     "node.persistence.actor": ("DurableActor", "PersistentActor", "Reminders"),
+    "node.persistence.state.maps.declaration": ("DurableMap",),
+    "node.persistence.state.maps.entries": ("MapEntries",),
     "node.persistence.state_forms": ("Changed",),
     "node.persistence.work.runs": ("JobEnded", "Run", "job"),
     "node.persistence.work.outbox": ("Undeliverable",),

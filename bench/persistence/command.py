@@ -1,4 +1,4 @@
-"""`python -m bench persistence faults|speed|applications|size`: check or measure persistent actors.
+"""`python -m bench persistence PART`: check or measure persistent actors.
 
 `faults` exits with 1 for an anomaly or an incomplete run, and with `--sabotage` if it finds none.
 """
@@ -14,7 +14,7 @@ from typing import Any
 
 from bench.harness import flags
 from bench.harness.environments import CACHE
-from bench.persistence import applications, failovers, faults, size, speed
+from bench.persistence import applications, failovers, faults, size, speed, state
 from bench.persistence.stores import KINDS, open_store
 from bench.reporting import report
 from bench.reporting.pages import Page
@@ -49,6 +49,11 @@ SIZES: dict[str, flags.Sizes] = {
         "transfers": (1000, 50, "transfers of each kind among 8 accounts"),
         "commits": (40, 5, "commits that are timed until a projection has them"),
     },
+    "state": {
+        "rounds": (5, 1, "interleaved rounds"),
+        "asks": (1000, 50, "asks per round and size"),
+        "entries": (100_000, 2000, "entries of the map that is recovered"),
+    },
     "size": {"events": (1_000_000, 50_000, "writes of each kind of actor, in steps of 1,000")},
 }
 
@@ -64,6 +69,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help=f"also measure these libraries: {', '.join(speed.PEERS)}, or all")  # fmt: skip
     add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
     parts.add_parser("applications", help="the outbox, sagas, resumption, projections")
+    parts.add_parser("state", help="the cost of queries and entries as the data grows")
     parts.add_parser("size", help="the journal's growth under retention")
     for name, part in parts.choices.items():
         add = part.add_argument
@@ -78,6 +84,8 @@ def _plan_of(arguments: argparse.Namespace) -> tuple[Any, str]:
     """Return the plan, and the flags that reproduce it."""
     sizes = flags.chosen_sizes(arguments, table := SIZES[arguments.part])
     words = flags.spelled(arguments, "quick", *table, "peers", "seed", "sabotage")
+    if arguments.part == "state":
+        return state.Plan(**sizes), words
     if arguments.part == "size":
         return size.Plan(**sizes), words
     if arguments.part == "applications":
@@ -106,7 +114,9 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def _rows_of(
-    kind: str, directory: Path, plan: faults.Plan | speed.Plan | applications.Plan | size.Plan
+    kind: str,
+    directory: Path,
+    plan: faults.Plan | speed.Plan | applications.Plan | size.Plan | state.Plan,
 ) -> list[Row]:
     if isinstance(plan, faults.Plan) and kind in failovers.KINDS:
         outcome = faults.run_failovers(kind, directory, plan)
@@ -114,6 +124,8 @@ def _rows_of(
     with open_store(kind, directory) as store:
         if isinstance(plan, speed.Plan):
             return speed.run(store, plan)
+        if isinstance(plan, state.Plan):
+            return state.run(store, plan)
         if isinstance(plan, size.Plan):
             return size.run(store, plan)
         if isinstance(plan, applications.Plan):

@@ -145,6 +145,10 @@ def _work(row: Json) -> str:
     return f"{line}, last: {row['error']}" if "error" in row else line
 
 
+def _entry(row: Json) -> str:
+    return ": ".join(json.dumps(row[part], ensure_ascii=False) for part in ("key", "data"))
+
+
 def _feed(row: Json) -> str:
     parts = [f"items {row['first']} to {row['last']}" if row["first"] <= row["last"] else "empty"]
     parts += [] if row.get("durable", True) else ["not durable"]
@@ -161,6 +165,7 @@ def times(count: int) -> str:
 
 
 _SECTIONS: dict[str, Callable[[Json], str]] = {
+    "map": _entry,
     "reminders": _work,
     "jobs": _work,
     "outbox": _work,

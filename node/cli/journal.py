@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import argparse
 import asyncio
+import base64
 import functools
 import heapq
 import json
@@ -35,6 +36,7 @@ from node.persistence import admission, catalog, records
 from node.persistence.agreement import ID_MAX
 from node.persistence.reader import erase_stream
 from node.persistence.service import split_id
+from node.persistence.state.maps.stored import Scan
 from node.persistence.work import wait_markers
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
@@ -116,6 +118,8 @@ def _parser() -> argparse.ArgumentParser:
     command = add("events", _events, "print the events of one stream")
     command.add_argument("stream", metavar="STREAM", help=stream)
     command.add_argument("--after", metavar="SEQ", type=_number, help="start after it")
+    command = add("entries", _entries, "print the durable map of one stream")
+    command.add_argument("stream", metavar="STREAM", help=stream)
     command = add("read", _read, "print the events of all streams of a type")
     command.add_argument("type", metavar="TYPE", help="the singleton or sharded type")
     command.add_argument(
@@ -276,6 +280,25 @@ async def _events(journal: Journal, settings: Settings, arguments: argparse.Name
             _print(**_event(head.name, seq, kind, data))
 
 
+async def _entries(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
+    scan = Scan(await _head(journal, settings, arguments.stream))
+    try:
+        async for page in scan.pages(journal.values):
+            for key, record in page:
+                stored = scan.format_of(record)
+                _print(key=_json_key(stored.key_of(key)), value=stored.json_of(record))
+    except MessageError as error:
+        raise JournalDamagedError(f"cannot read an entry of {scan.head.name}: {error}") from None
+
+
+def _json_key(key: object) -> object:
+    if isinstance(key, tuple):
+        return [_json_key(part) for part in key]
+    if isinstance(key, bytes):
+        return base64.b64encode(key).decode()
+    return key if isinstance(key, int) else str(key)
+
+
 async def _read(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
     cluster, type_name, after = settings.cluster_name, arguments.type, arguments.after
     await _check_type(journal, cluster, type_name)
@@ -337,7 +360,7 @@ async def _erase(journal: Journal, settings: Settings, arguments: argparse.Names
     if not arguments.yes:
         raise SettingsError(
             f"erasing {head.name} deletes its {head.seq - head.erased} events, and its snapshot, "
-            f"receipts, reminders, jobs and feeds, permanently: pass --yes to confirm"
+            f"map, receipts, reminders, jobs and feeds, permanently: pass --yes to confirm"
         )
     writable = journal_from_url(settings.journal)
     try:

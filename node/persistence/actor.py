@@ -10,6 +10,7 @@ from node.actors.actor import Actor
 from node.actors.delays import seconds
 from node.persistence.executor import PersistentExecutor
 from node.persistence.queries import ASYNC_QUERY
+from node.persistence.state.maps.declaration import collect_map
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.work import schedules
 from node.persistence.work.handles import Handle, Jobs, Outbox
@@ -87,6 +88,8 @@ class DurableActor(StoredActor[S]):
     is `S()`, unless the constructor sets `self.state`. docs/state.md has the guarantees and limits.
     """
 
+    _tenure_map: ClassVar[object] = None
+
     def __init__(self, entity_id: str = "") -> None:
         """Accept the id that an entity is given, so that a subclass needs no constructor."""
 
@@ -96,6 +99,7 @@ class DurableActor(StoredActor[S]):
             raise TypeError(
                 f"{cls.__qualname__} is both a DurableActor and a PersistentActor: choose one"
             )
+        cls._tenure_map = collect_map(cls, is_durable=True)
         DURABLE_CLASSES[cls] = None
 
 
@@ -123,6 +127,7 @@ class PersistentActor(StoredActor[S]):
 
     def __init_subclass__(cls, **kwargs: Any) -> None:
         super().__init_subclass__(**kwargs)
+        collect_map(cls, is_durable=False)
         name, every = cls.__qualname__, cls.snapshot_every
         if inspect.iscoroutinefunction(cls.apply):
             raise TypeError(f"{name}.apply must not be async: it only updates self.state")

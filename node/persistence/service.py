@@ -33,6 +33,7 @@ from node.persistence.commits.old_snapshots import SnapshotWatch
 from node.persistence.event_samples import Samples, Source
 from node.persistence.executor import PersistentExecutor
 from node.persistence.losses import Losses
+from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.work.commands import Command
@@ -362,9 +363,10 @@ class Persistence:
         """Check a type's stored events until they can be read, as they can after an erase."""
         name, is_sharded = offered.name, key != offered.name
         journal, actor = self.client.journal, offered.actor
+        sources: list[Source] = [StoredEvents(journal, actor), *stored_entries(journal, actor)]
         samples = self._samples[name, is_sharded] = [
             Samples(self.client, self._catalog, source, name, is_sharded=is_sharded)
-            for source in (StoredEvents(journal, actor), *self._stored_items(journal, actor))
+            for source in (*sources, *self._stored_items(journal, actor))
         ]
         while self._types.get(key) is offered and offered.unreadable != "":
             found = [await self.client.insist(f"check {key}", each.check) for each in samples]
@@ -375,7 +377,7 @@ class Persistence:
                 why = ""
             unreadable = why and (
                 f"this member does not host {name!r}, because its code cannot read the stored "
-                f"events or feed items: {why}. Deploy code that reads them, or pass "
+                f"events, entries or feed items: {why}. Deploy code that reads them, or pass "
                 f"--allow-unreadable-events to let only the streams and feeds with such data fail"
             )
             if unreadable and unreadable != offered.unreadable:

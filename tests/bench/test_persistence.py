@@ -52,6 +52,12 @@ def test_applications_reports_every_figure(tmp_path):
     assert all(figure >= 0 for figure in figures.values())
 
 
+def test_state_reports_the_ratios_and_the_recovery(tmp_path):
+    figures = medians(tmp_path, "state")
+    assert {"query_ratio", "entry_ratio", "map_recovery"} <= figures.keys()
+    assert all(figure > 0 for figure in figures.values())
+
+
 def test_size_reports_both_kinds_of_actor(tmp_path):
     figures = medians(tmp_path, "size", "--events=2000")
     assert len(figures) == 4

@@ -75,6 +75,7 @@ function progress(row) {
 
 const work = (heading, key) => [[heading, "wrap", (row) => key(row.key)], ["Status", "wrap", progress], ["Message", "wrap", message]];
 const LISTS = {
+  map: ["Map", [["Key", "wrap", (row) => code(JSON.stringify(row.key))], ["Value", "wrap", (row) => code(JSON.stringify(row.data))]]],
   jobs: ["Jobs", work("Key", code)],
   outbox: ["Outbox", work("Recipient", (path) => actor(path))],
   reminders: ["Reminders", work("Key", code)],

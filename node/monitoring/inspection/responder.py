@@ -19,6 +19,7 @@ from node.monitoring.inspection import replay
 from node.monitoring.inspection.census import Census
 from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
+from node.monitoring.inspection.maps import stored_map
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.monitoring.inspection.target import Target, parse_target
@@ -289,6 +290,7 @@ class Responder:
                 await asyncio.sleep(0 if found is not None else STALE_PAUSE_S)
             assert head is not None
             found["feeds"] = await stored_feeds(journal, head, actor, is_private=is_private)
+            found |= await stored_map(journal, head, actor, self._rows_max, is_private=is_private)
             if not has_work:
                 found |= await stored_work(journal, head, self._rows_max, is_private=is_private)
         if is_private and replays and "state" not in found:

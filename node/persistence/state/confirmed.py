@@ -17,6 +17,7 @@ from node.journal.store import Event
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
+from node.persistence.state.maps.policy import MappedState
 from node.persistence.state.policies import CHANGED_ELSEWHERE, DurableState, EventState, StatePolicy
 from node.persistence.state.recovery import Cursor
 from node.serialization.instances import attributes, set_field
@@ -54,7 +55,6 @@ class ConfirmedValue:
         self.holder.state = None
 
     def policy(self) -> StatePolicy:
-        """See `Confirmed`."""
         if self._policy is None:
             self._policy = self._live.earlier(self.holder, self._data)
         return self._policy
@@ -93,12 +93,13 @@ class ConfirmedEvents:
         self._policy.applied(self.holder)
 
     def policy(self) -> StatePolicy:
-        """See `Confirmed`."""
         return self._policy
 
 
 def confirmed_copy(cell: Cell, live: StatePolicy, cursor: Cursor) -> Confirmed:
     """Copy the present state of a recovered instance."""
+    if isinstance(live, MappedState):
+        live.contents.keep_confirmed()
     if isinstance(live, DurableState):
         return ConfirmedValue(cell, live)
     assert isinstance(live, EventState)

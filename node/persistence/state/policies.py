@@ -23,8 +23,8 @@ from node.serialization.restorable import DefaultDictError, check_restorable, su
 LARGE_BYTES = COMMIT_BYTES_MAX * 3 // 4
 WATCHED_BYTES_MAX = 64 << 10
 AWAIT_AFTER_CHANGE = (
-    "a handler awaited after it had changed self.state, so nothing of this message was written; "
-    "await first and change the state last"
+    "a handler awaited after it had changed self.state or its map, so nothing of this message was "
+    "written; await first and change the state last"
 )
 CHANGED_ELSEWHERE = (
     "self.state was changed outside a handler, by a task, job, query or hook, and has returned to "

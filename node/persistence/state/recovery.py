@@ -18,6 +18,8 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.state import retention
 from node.persistence.state.event_sourced import EventSourced
+from node.persistence.state.maps.declaration import map_form
+from node.persistence.state.maps.loading import MapLoad
 from node.persistence.state.policies import DurableState, EventState, StatePolicy, WatchedState
 from node.persistence.state.snapshots import snapshots_of
 from node.persistence.state_forms import CHANGED, DURABLE_CLASSES
@@ -25,7 +27,7 @@ from node.serialization.definitions import nearest_base
 
 
 class StreamErasedError(Exception):
-    """The stream was erased during the replay, which has to start again with a new instance."""
+    """The stream was erased or rewritten during the replay, which a new instance has to repeat."""
 
 
 class Cursor(Protocol):
@@ -114,6 +116,12 @@ async def recover(
         return await _replay(client, head, actor, cursor, policy)
     _require(client, "a DurableActor")
     head = await _claim(client, name, actor, claimed)
+    form = map_form(type(actor))
+    entries = None if form is None else MapLoad(form, head)
+    if entries is not None:
+        await entries.read(client.values.submit_all)
+        if entries.is_outdated:
+            raise StreamErasedError
     page = Loaded(None, [], head.seq, {})
     if head.version:
         last = await client.loads.submit(Span(head, max(head.seq - 1, head.erased)))
@@ -127,6 +135,8 @@ async def recover(
         state = DurableState.of(actor, stored)
     except MessageError as error:
         raise RecoveryError(name, head.seq, str(error)) from None
+    if entries is not None:
+        state = entries.attach(actor, state)
     return Recovered(head, page.reminders, client.runtime.loop.time(), state)
 
 

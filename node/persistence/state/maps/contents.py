@@ -1,0 +1,172 @@
+"""One instance's map in memory, and what the running handler has done to it.
+
+A handler changes the table in place, and `undo` reverses that. There is one such handler at most,
+because a handler must not suspend after a change.
+"""
+
+from __future__ import annotations
+
+import functools
+from dataclasses import dataclass, field
+from typing import Any
+
+import msgpack
+
+from node.errors import MessageError
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import PersistError
+from node.persistence.state.maps import stored
+from node.persistence.state.maps.form import MapForm, ReadRecord
+from node.persistence.state.maps.table import Table, size_of
+
+ENTRIES_MAX = 250_000
+BYTES_MAX = 128 << 20
+ROW_BYTES = 64  # what a commit is charged for an entry besides its key and record
+
+_SCALARS = frozenset({type(None), bool, int, float, str, bytes})
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Contents:
+    """Keys are in their stored form. A method's `transaction` is its caller's, if that has one."""
+
+    form: MapForm
+    claimed: int  # the stream's version at the recovery
+    table: Table = field(default_factory=Table)
+    readers: dict[bytes, ReadRecord] = field(default_factory=dict)  # by tag
+    has_format: bool = False  # the stream has this code's
+    _confirmed: Table | None = None  # only for reads from memory
+    # The running handler's: the records that it has replaced, and the table that it has cleared.
+    _replaced: dict[bytes, bytes | None] = field(default_factory=dict)
+    _cleared: Table | None = None
+    # The objects that each open transaction has read or assigned, and how they serialized then.
+    _lent: dict[Transaction, dict[bytes, tuple[Any, bytes]]] = field(default_factory=dict)
+
+    def keep_confirmed(self) -> None:
+        """Follow the confirmed commits in a second table. None may be unconfirmed yet."""
+        self._confirmed = self.table.copy()
+
+    def seen_by(self, transaction: Transaction | None) -> Table:
+        """Return the table that a caller reads."""
+        if transaction is None or not transaction.is_from_memory:
+            return self.table
+        assert self._confirmed is not None
+        return self._confirmed
+
+    def value(self, transaction: Transaction | None, key: bytes, record: bytes) -> Any:
+        """Decode an entry. As with a dict, a handler gets the same object each time."""
+        if transaction is not None and key in self._lent.get(transaction, ()):
+            return self._lent[transaction][key][0]
+        try:
+            value = self.readers[record[: stored.TAG_BYTES]](record)
+        except MessageError as error:
+            raise PersistError(f"{self.form.describe(key)} cannot be read: {error}") from None
+        if transaction is not None:
+            self._lend(transaction, key, value)
+        return value
+
+    def _lend(self, transaction: Transaction, key: bytes, value: object) -> None:
+        if type(value) not in _SCALARS:
+            self._lent.setdefault(transaction, {})[key] = value, self.form.values.dump(value)
+
+    # Changes
+
+    @property
+    def is_changed(self) -> bool:
+        """Whether the running handler has changed the map."""
+        return bool(self._replaced) or self._cleared is not None
+
+    def assign(self, transaction: Transaction, key: bytes, value: object) -> None:
+        """Set an entry. Raises `PersistError`, and then changes nothing."""
+        try:
+            record = self.form.record(value)
+        except MessageError as error:
+            raise PersistError(f"{self.form.describe(key)} cannot be stored: {error}") from None
+        old = self.table.records.get(key)
+        count = len(self.table.records) + (old is None)
+        size = self.table.size + size_of(key, record) - size_of(key, old)
+        if count > ENTRIES_MAX or size > BYTES_MAX:
+            raise PersistError(
+                f"self.{self.form.name} would have {count} entries and {size} bytes, and the "
+                f"limits are {ENTRIES_MAX} and {BYTES_MAX}; delete entries, or spread them over "
+                f"more entities"
+            )
+        self.put(transaction, key, record)
+        self._lend(transaction, key, value)
+
+    def put(self, transaction: Transaction, key: bytes, record: bytes | None) -> None:
+        """Set a record, or with None delete it."""
+        self._lent.get(transaction, {}).pop(key, None)
+        if (old := self.table.records.get(key)) != record:
+            self._replaced.setdefault(key, old)
+            self.table.put(key, record)
+
+    def clear(self, transaction: Transaction) -> None:
+        """Delete all entries, in one range of the commit."""
+        self.forget(transaction)
+        self.undo()
+        if self.table.records:
+            self._cleared = self.table
+            self.table = Table()
+
+    def undo(self) -> None:
+        """Return to the last submitted commit."""
+        if self._cleared is not None:
+            self.table = self._cleared
+        else:
+            for key, record in self._replaced.items():
+                self.table.put(key, record)
+        self._replaced.clear()
+        self._cleared = None
+
+    # The end of a transaction
+
+    def forget(self, transaction: Transaction) -> None:
+        """Stop watching the objects that a transaction holds."""
+        self._lent.pop(transaction, None)
+
+    def check_written_back(self, transaction: Transaction) -> None:
+        """Raise `PersistError` if a handler has changed a value without assigning it."""
+        for key, (value, data) in self._lent.pop(transaction, {}).items():
+            if self.form.values.dump(value) != data:
+                entry = self.form.describe(key)
+                fix = "" if transaction.is_query else f"assign it afterwards ({entry} = value), or "
+                raise PersistError(
+                    f"the value of {entry} was changed in place, which stores nothing, so this "
+                    f"message was undone; {fix}change a copy"
+                )
+
+    def write(self, transaction: Transaction) -> None:
+        """Add the changes to a transaction. Raises `PersistError` if they do not fit."""
+        table, is_cleared = self.table, self._cleared is not None
+        changes = {key: table.records.get(key) for key in self._replaced}
+        summary = stored.Summary(self.claimed, len(table.records), table.size)
+        rows = changes | {stored.SUMMARY: msgpack.packb(summary)}
+        if not self.has_format:
+            rows[stored.FORMATS + self.form.tag] = self.form.format.encode()
+        size = sum(ROW_BYTES + len(key) + len(data or b"") for key, data in rows.items())
+        if transaction.size + size > transaction.limit:
+            raise PersistError(
+                f"this message would write {transaction.size + size} bytes with its "
+                f"{len(changes)} changes of self.{self.form.name}, and the limit is "
+                f"{transaction.limit}; use smaller values, or make the changes in several messages"
+            )
+        extras = transaction.extend(size)
+        if is_cleared:
+            extras.clear(stored.ENTRIES, stored.ENTRIES_END)
+        extras.values |= rows
+        if self._confirmed is not None:
+            transaction.emit(functools.partial(self._confirm, changes, is_cleared=is_cleared))
+
+    def submitted(self) -> None:
+        """Keep the changes that `write` has added."""
+        self.has_format = True
+        self._replaced.clear()
+        self._cleared = None
+
+    def _confirm(self, changes: dict[bytes, bytes | None], *, is_cleared: bool) -> None:
+        if is_cleared:
+            self._confirmed = Table()
+        assert self._confirmed is not None
+        for key, record in changes.items():
+            self._confirmed.put(key, record)

@@ -1,0 +1,65 @@
+"""Commit and undo a map together with its actor's state."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, fields
+from typing import Any
+
+from node.persistence.commits.transaction import Transaction
+from node.persistence.state.maps.contents import Contents
+from node.persistence.state.policies import DurableState
+
+
+@dataclass(slots=True, eq=False, repr=False, kw_only=True)
+class MappedState(DurableState):
+    """`StatePolicy` documents the methods. `super()` does not work in a dataclass with slots."""
+
+    contents: Contents
+    is_stored: bool  # the stream has a state
+
+    @classmethod
+    def around(cls, state: DurableState, contents: Contents, *, is_stored: bool) -> MappedState:
+        """Extend the policy of a state that has just been recovered."""
+        own = {each.name: getattr(state, each.name) for each in fields(state) if each.init}
+        return cls(**own, contents=contents, is_stored=is_stored)
+
+    def is_changed(self, actor: Any) -> bool:
+        """Count a change of the map too."""
+        return self.contents.is_changed or DurableState.is_changed(self, actor)
+
+    def seems_changed(self, actor: Any) -> bool:
+        """Count a change of the map too."""
+        return self.contents.is_changed or DurableState.seems_changed(self, actor)
+
+    def change(self, actor: Any, transaction: Transaction, seq: int) -> None:
+        """Add the changed entries.
+
+        The first ones also store the state, because an event is what makes `ids()` list a stream,
+        and what lets an erasure leave its mark.
+        """
+        self.contents.check_written_back(transaction)
+        DurableState.change(self, actor, transaction, seq)
+        if self.contents.is_changed:
+            if not (self.is_stored or transaction.events):
+                transaction.reserve(len(self.data))
+                transaction.events.append((self.form.kind, self.data))
+                self._next_outline = self.outline
+            self.contents.write(transaction)
+
+    def committed(self, actor: Any, transaction: Transaction, seq: int) -> int:
+        """Keep the changed entries."""
+        self.is_stored |= bool(transaction.events)
+        if self.contents.is_changed:
+            self.contents.submitted()
+        return DurableState.committed(self, actor, transaction, seq)
+
+    def restore(self, actor: Any) -> bool:
+        """Undo the changed entries too."""
+        was_changed = self.contents.is_changed
+        self.contents.undo()
+        return DurableState.restore(self, actor) or was_changed
+
+    def roll_back(self, actor: Any, transaction: Transaction) -> bool:
+        """Also release the values that the transaction has read."""
+        self.contents.forget(transaction)
+        return DurableState.roll_back(self, actor, transaction)
