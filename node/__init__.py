@@ -86,6 +86,15 @@ if TYPE_CHECKING:
     from node.journal.store import Journal as Journal
     from node.management.registry import register_metrics as register_metrics
     from node.management.tracing import enable_tracing as enable_tracing
+    from node.methods.actors import Entity as Entity
+    from node.methods.actors import PersistentEntity as PersistentEntity
+    from node.methods.actors import PersistentSingleton as PersistentSingleton
+    from node.methods.actors import Singleton as Singleton
+    from node.methods.decorators import command as command
+    from node.methods.decorators import job as job
+    from node.methods.decorators import query as query
+    from node.methods.proxies import Proxies as Proxies
+    from node.methods.proxies import ref_of as ref_of
     from node.persistence.actor import DurableActor as DurableActor
     from node.persistence.actor import PersistentActor as PersistentActor
     from node.persistence.actor import Reminders as Reminders
@@ -100,7 +109,6 @@ if TYPE_CHECKING:
     from node.persistence.work.outbox import Undeliverable as Undeliverable
     from node.persistence.work.runs import JobEnded as JobEnded
     from node.persistence.work.runs import Run as Run
-    from node.persistence.work.runs import job as job
     from node.projections.errors import ProjectionError as ProjectionError
     from node.projections.handle import Projection as Projection
     from node.projections.messages import Entry as Entry
@@ -158,11 +166,14 @@ _HOMES = {
     "node.journal.store": ("Journal",),
     "node.management.registry": ("register_metrics",),
     "node.management.tracing": ("enable_tracing",),
+    "node.methods.actors": ("Entity", "PersistentEntity", "PersistentSingleton", "Singleton"),
+    "node.methods.decorators": ("command", "job", "query"),
+    "node.methods.proxies": ("Proxies", "ref_of"),
     "node.persistence.actor": ("DurableActor", "PersistentActor", "Reminders"),
     "node.persistence.state.maps.declaration": ("DurableMap",),
     "node.persistence.state.maps.entries": ("MapEntries",),
     "node.persistence.state_forms": ("Changed",),
-    "node.persistence.work.runs": ("JobEnded", "Run", "job"),
+    "node.persistence.work.runs": ("JobEnded", "Run"),
     "node.persistence.work.outbox": ("Undeliverable",),
     "node.persistence.work.handles": ("Jobs", "Outbox"),
     "node.persistence.errors": ("IdempotencyKeyError", "PersistError", "RecoveryError"),

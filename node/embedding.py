@@ -13,7 +13,7 @@ from node.management.server import HttpServer
 from node.settings.loader import settings_from_environment
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
-from node.system.setup import Lifespan
+from node.system.setup import Application, Lifespan
 
 logger = logging.getLogger(__name__)
 
@@ -22,7 +22,7 @@ logger = logging.getLogger(__name__)
 async def embed(
     settings: Settings | None = None,
     *,
-    setup: Callable[[ActorSystem], object] | None = None,
+    setup: Application | None = None,
     on_end: Callable[[Terminated], object] | None = None,
 ) -> AsyncIterator[ActorSystem]:
     """Run a member for the duration of an `async with` block, and then leave gracefully.

@@ -37,13 +37,17 @@ class ApplicationError(TenureError):
 
 
 def load_application(spec: str) -> Callable[[ActorSystem], object]:
-    """Import `module:function`, searching the working directory first.
+    """Import `module:function` or `module`, searching the working directory first.
 
     Raises `SettingsError` if `spec` is malformed and `ApplicationError` if loading fails.
     """
+    from node.methods.hosting import setup_of
+
     module_name, colon, function_name = spec.partition(":")
-    if not (module_name and colon and function_name):
-        raise SettingsError(f"invalid app={spec!r}: expected MODULE:FUNCTION, e.g. jobs.app:setup")
+    if not module_name or (not function_name if colon else "/" in spec or spec.endswith(".py")):
+        raise SettingsError(
+            f"invalid app={spec!r}: expected MODULE:FUNCTION or MODULE, e.g. jobs.app:setup"
+        )
     if "" not in sys.path and os.getcwd() not in sys.path:
         sys.path.insert(0, os.getcwd())
     try:
@@ -60,9 +64,11 @@ def load_application(spec: str) -> Callable[[ActorSystem], object]:
     except BaseException as error:
         raise _application_error(spec, "cannot be imported", error) from error
     function = getattr(module, function_name, None)
-    if callable(function):
-        found: Callable[[ActorSystem], object] = function
-        return found
+    if callable(function) or not colon:
+        try:
+            return setup_of(function if colon else module)
+        except (SettingsError, TypeError) as error:
+            raise ApplicationError(f"app={spec!r}: {error}") from None
     guess = nearest(function_name, _functions_of(module))
     raise ApplicationError(
         f"app={spec!r}: {module_name} has no function {function_name!r}: "

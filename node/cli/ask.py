@@ -7,6 +7,7 @@ import asyncio
 import json
 import os
 import sys
+import uuid
 from collections.abc import Mapping, Sequence
 
 from node import exit_codes
@@ -14,13 +15,15 @@ from node.cli.dev_files import dev_settings
 from node.cli.parser import ASK, ASK_TEXT
 from node.cli.usage import Parser, fail, printable
 from node.client.api import Client
-from node.client.protocol import JsonAsk
+from node.client.protocol import JsonAsk, JsonCall
 from node.client.settings import configured
-from node.errors import ConnectError, TenureError, UnknownTypeError
+from node.errors import ConnectError, TenureError, UnhandledMessageError, UnknownTypeError
+from node.methods import calls
 from node.serialization.domain_errors import DomainError
 from node.settings.model import is_unicode
 from node.settings.spellings import duration_s
 
+TIMEOUT_S = 5.0
 EXIT_CODES = (
     "exit codes: 0 success, 1 the ask failed, 2 invalid usage, 66 no such singleton or sharded "
     "type, 69 no member reachable"
@@ -48,7 +51,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         settings = configured(arguments.config, flags, environ)
         if not (settings.get("seeds") or settings.get("store")):
             settings = dev_settings("cluster_name") | settings | dev_settings("seeds")
-        client = Client(**settings, connect_timeout_s=arguments.timeout_s)
+        client = Client(**settings, connect_timeout_s=arguments.timeout_s or TIMEOUT_S)
         message = JsonAsk(arguments.message, fields)
         print(
             asyncio.run(_ask(client, _as_typed(arguments.recipient), message, arguments.timeout_s))
@@ -65,11 +68,30 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     return exit_codes.OK
 
 
-async def _ask(client: Client, recipient: str, message: JsonAsk, timeout_s: float) -> str:
+async def _ask(client: Client, recipient: str, message: JsonAsk, timeout_s: float | None) -> str:
     type_name, slash, entity_id = recipient.partition("/")
     async with client:
         ref = client.entities(type_name)[entity_id] if slash else client.singleton(type_name)
-        return await ref.ask(message, timeout_s)
+        unknown = None
+        if message.name.isidentifier():  # a method, or a message whose wire name looks like one
+            call = JsonCall(message.name, message.fields, uuid.uuid4().hex)
+            try:
+                return await ref.ask(call, timeout_s or calls.TIMEOUT_S)
+            except UnhandledMessageError as error:
+                if not _is_unknown(error):
+                    raise
+                unknown = error
+        try:
+            return await ref.ask(message, timeout_s or TIMEOUT_S)
+        except UnhandledMessageError as error:
+            if unknown is not None and _is_unknown(error) and message.name in str(unknown):
+                raise unknown from None  # it lists the methods
+            raise
+
+
+def _is_unknown(error: UnhandledMessageError) -> bool:
+    """A member of a release without methods says this of `JsonCall` itself."""
+    return "unknown message type" in str(error)
 
 
 def _text_of(fields: str) -> str:
@@ -120,12 +142,12 @@ def _parser() -> Parser:
     )
     add = parser.add_argument
     add("recipient", metavar="RECIPIENT", help="TYPE of a singleton, or TYPE/ID of an entity")
-    add("message", metavar="MESSAGE", help="the wire name given to @message")
+    add("message", metavar="MESSAGE", help="a method, or the wire name given to @message")
     add("fields", metavar="FIELDS", nargs="?", default="{}", help="a JSON object; - reads stdin")
     add("--seed", dest="seeds", metavar="HOST:PORT", action="append", help="a member; repeatable")
     for flag, metavar, text in _SETTINGS:
         add(flag, metavar=metavar, help=text)
     add("--config", metavar="FILE", help="a member's TOML file with these settings")
-    text = "how long to wait for a member, and then for the reply (5)"
-    add("--timeout-s", metavar="S", type=_seconds, default=5.0, help=text)
+    text = "how long to wait for a member, and then for the reply (5; 60 for a method's reply)"
+    add("--timeout-s", metavar="S", type=_seconds, help=text)
     return parser

@@ -86,7 +86,7 @@ def _parser() -> argparse.ArgumentParser:
         allow_abbrev=False,
     )
     add = parser.add_argument
-    add("app", metavar="MODULE:FUNCTION", help="the application's setup function")
+    add("app", metavar="MODULE[:FUNCTION]", help="the application, or its setup function")
     text = f"the first of {MEMBERS} ports for the members ({DEFAULT_PORT})"
     add("--port", default=str(DEFAULT_PORT), help=text)
     text = f"the first of {MEMBERS} addresses for the dashboard ({DEFAULT_HTTP})"
@@ -97,10 +97,10 @@ def _parser() -> argparse.ArgumentParser:
 
 
 def _check_usage(options: argparse.Namespace) -> None:
-    module, _, function = options.app.partition(":")
-    if not (module and function) or "/" in module or module.endswith(".py"):
+    module, colon, function = options.app.partition(":")
+    if not module or (colon and not function) or "/" in module or module.endswith(".py"):
         raise SettingsError(
-            f"invalid app={options.app!r}: expected MODULE:FUNCTION, e.g. app:setup"
+            f"invalid app={options.app!r}: expected MODULE:FUNCTION or MODULE, e.g. app"
         )
     for path in options.watch:
         if not os.path.exists(path):

@@ -54,7 +54,7 @@ HELP: dict[str, tuple[str, str]] = {
     "cluster_key": ("FILE", "file with the secret that all members share; see `keygen`"),
     "keys": ("DIR", "key directory from `keygen`; only its trusted keys can connect"),
     "insecure": ("", "allow a non-loopback address without keys; any host can then join"),
-    "app": ("MODULE:FUNCTION", "setup(system), plain or async, called before joining; may yield"),
+    "app": ("MODULE[:FUNCTION]", "a module of actor types, or a setup(system) run before joining"),
     "http": ("HOST:PORT", "serve the HTTP API and metrics here (off)"),
     "http_token_file": (
         "FILE",

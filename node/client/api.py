@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 from types import TracebackType
-from typing import Any, Self, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, Self, TypeVar, cast, overload
 
 from node.actors.ref import ActorRef
 from node.actors.routing import Remoting
@@ -20,8 +20,14 @@ from node.environment.real import client_environment
 from node.feeds import topics
 from node.feeds.protocol import PREFIX as FEEDS
 from node.feeds.subscriber.service import Subscriber
+from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.singletons.declaration import SingletonType, singleton_name
 
+if TYPE_CHECKING:
+    from node.methods.actors import AnyEntity, AnySingleton
+
+E = TypeVar("E", bound="AnyEntity")
+S = TypeVar("S", bound="AnySingleton")
 M = TypeVar("M")
 
 FLUSH_TIMEOUT_S = 2.0
@@ -42,6 +48,7 @@ class Client:
         client_key: The file with a client key, for members that have a cluster key.
         cluster_key: The members' own key file. It is not read if there is a `client_key`.
         connect_timeout_s: How long `open` waits for a member.
+        ask_timeout_s: The timeout of every ask and method call that does not pass its own.
         pending_bytes_max: The limit for messages that wait for a connection.
 
     Raises:
@@ -143,16 +150,26 @@ class Client:
     def singleton(self, type_name: SingletonType[M]) -> ActorRef[M]: ...
     @overload
     def singleton(self, type_name: str) -> ActorRef[Any]: ...
-    def singleton(self, type_name: SingletonType[Any] | str) -> ActorRef[Any]:
+    @overload
+    def singleton(self, type_name: type[S]) -> S: ...
+    def singleton(self, type_name: SingletonType[Any] | str | type) -> Any:
         """Return the ref of a singleton. An ask raises `UnknownTypeError` if there is none."""
+        if isinstance(type_name, type):
+            ref = self.singleton(declaration_of(type_name, SINGLETON))
+            return Proxy(type_name, ref, self.settings.ask_timeout_s)
         return self._ref_at(SINGLETON + singleton_name(type_name))
 
     @overload
     def entities(self, type_name: EntityType[M]) -> ClientEntities[M]: ...
     @overload
     def entities(self, type_name: str) -> ClientEntities[Any]: ...
-    def entities(self, type_name: EntityType[Any] | str) -> ClientEntities[Any]:
+    @overload
+    def entities(self, type_name: type[E]) -> Proxies[E]: ...
+    def entities(self, type_name: EntityType[Any] | str | type) -> Any:
         """Return the handle of a sharded type. An ask raises `UnknownTypeError` if it has none."""
+        if isinstance(type_name, type):
+            refs = self.entities(declaration_of(type_name, SHARDED))
+            return Proxies(type_name, refs, self.settings.ask_timeout_s)
         return ClientEntities(entity_type_name(type_name), self._ref_at)
 
     def topic(self, name: str) -> topics.Topic[Any]:

@@ -8,7 +8,7 @@ import threading
 import weakref
 from collections.abc import Callable, Iterator
 from types import TracebackType
-from typing import Any, Generic, Self, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast, overload
 
 from node.actors.runtime import Runtime
 from node.actors.subscribing import TIMEOUT_S, After, Readable
@@ -16,7 +16,7 @@ from node.client.api import Client
 from node.client.blocking_feeds import BlockingSubscription, BlockingTopic
 from node.client.directory import SHARDED, SINGLETON
 from node.client.refs import ClientRef, entity_path
-from node.client.settings import client_settings, configured
+from node.client.settings import ASK_TIMEOUT_S, ask_timeout, client_settings, configured
 from node.client.threads import new_lock
 from node.client.worker import CLOSED, Worker
 from node.entities import listing
@@ -24,9 +24,15 @@ from node.entities.api import entity_id_of
 from node.entities.declaration import EntityType, entity_type_name
 from node.errors import ConnectError, DeadActorError, SendTimeoutError
 from node.feeds import topics
+from node.methods.proxies import BlockingProxies, Proxy, declaration_of
 from node.serialization.messages import AskOf
 from node.singletons.declaration import SingletonType, singleton_name
 
+if TYPE_CHECKING:
+    from node.methods.actors import AnyEntity, AnySingleton
+
+E = TypeVar("E", bound="AnyEntity")
+S = TypeVar("S", bound="AnySingleton")
 M = TypeVar("M")
 M_contra = TypeVar("M_contra", contravariant=True)
 T = TypeVar("T")
@@ -92,16 +98,26 @@ class BlockingClient:
     def singleton(self, type_name: SingletonType[M]) -> BlockingRef[M]: ...
     @overload
     def singleton(self, type_name: str) -> BlockingRef[Any]: ...
-    def singleton(self, type_name: SingletonType[Any] | str) -> BlockingRef[Any]:
+    @overload
+    def singleton(self, type_name: type[S]) -> type[S]: ...
+    def singleton(self, type_name: SingletonType[Any] | str | type) -> Any:
         """Return the ref of a singleton, without connecting."""
+        if isinstance(type_name, type):
+            ref = self.singleton(declaration_of(type_name, SINGLETON))
+            return Proxy(type_name, ref, self.settings.ask_timeout_s)
         return self.ref(SINGLETON + singleton_name(type_name))
 
     @overload
     def entities(self, type_name: EntityType[M]) -> BlockingEntities[M]: ...
     @overload
     def entities(self, type_name: str) -> BlockingEntities[Any]: ...
-    def entities(self, type_name: EntityType[Any] | str) -> BlockingEntities[Any]:
+    @overload
+    def entities(self, type_name: type[E]) -> BlockingProxies[type[E]]: ...
+    def entities(self, type_name: EntityType[Any] | str | type) -> Any:
         """Return the handle of a sharded type, without connecting."""
+        if isinstance(type_name, type):
+            refs = self.entities(declaration_of(type_name, SHARDED))
+            return BlockingProxies(type_name, refs, self.settings.ask_timeout_s)
         return BlockingEntities(entity_type_name(type_name), self.ref)
 
     def topic(self, name: str) -> BlockingTopic[Any]:
@@ -163,9 +179,11 @@ class BlockingRef(Generic[M_contra]):
             lambda it: self._ref(it).send(message, None, timeout_s), timeout_s, SendTimeoutError
         )
 
-    def ask(self, message: AskOf[M_contra, T], timeout_s: float = 5.0) -> T:
+    def ask(self, message: AskOf[M_contra, T], timeout_s: float = ASK_TIMEOUT_S) -> T:
         """Send a message and return the reply."""
-        return self._worker().call(lambda it: self._ref(it).ask(message, timeout_s), timeout_s)
+        worker = self._worker()
+        timeout_s = ask_timeout(timeout_s, worker.client.settings.ask_timeout_s)
+        return worker.call(lambda it: self._ref(it).ask(message, timeout_s), timeout_s)
 
     @overload
     def subscribe(
@@ -224,7 +242,7 @@ class BlockingEntities(Generic[M_contra]):
         """Send a message as `tell` does, with backpressure."""
         self[entity_id_of(message)].send(message, timeout_s)
 
-    def ask(self, message: AskOf[M_contra, T], timeout_s: float = 5.0) -> T:
+    def ask(self, message: AskOf[M_contra, T], timeout_s: float = ASK_TIMEOUT_S) -> T:
         """Ask the entity whose id the message contains."""
         return self[entity_id_of(message)].ask(message, timeout_s)
 

@@ -63,6 +63,7 @@ class Dispatcher:
         self._loop = runtime.loop
         self._clock = runtime.clock
         self._settings = settings
+        self.ask_timeout_s = settings.ask_timeout_s
         self._locator = locator
         self._sockets = sockets
         self._channels = Channels(runtime.rng)

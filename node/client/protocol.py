@@ -54,6 +54,15 @@ class JsonAsk(Ask[str]):
     fields: str
 
 
+@message("tenure.client.json-call", idempotency_key="key")
+class JsonCall(Ask[str]):
+    """Like `JsonAsk`, for a method of the recipient. Any method is safe to repeat, with `key`."""
+
+    method: str
+    arguments: str
+    key: str
+
+
 class RecordWriter:
     """Sends the first record of a loop iteration at once, and batches the others."""
 

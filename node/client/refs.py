@@ -18,6 +18,7 @@ from node.actors.routing import PathRouter
 from node.actors.runtime import Runtime
 from node.client.directory import SHARDED
 from node.client.dispatcher import Dispatcher
+from node.client.settings import ASK_TIMEOUT_S, ask_timeout
 from node.entities import listing
 from node.entities.api import entity_id_of
 from node.entities.entity import ID_MAX, escaped
@@ -52,6 +53,10 @@ class ClientRef(ActorRef[M_contra]):
         """Pass a message to the dispatcher. For internal use."""
         self._runtime.check_loop()
         self._dispatcher.submit(delivery, is_tell=delivery.asker is None)
+
+    async def ask(self, message: AskOf[M_contra, T], timeout_s: float = ASK_TIMEOUT_S) -> T:
+        """See `ActorRef.ask`. The client's `ask_timeout_s` replaces the default timeout."""
+        return await super().ask(message, ask_timeout(timeout_s, self._dispatcher.ask_timeout_s))
 
     async def hand_off(self, message: M_contra, timeout_s: float) -> None:
         """Tell, and wait until a member has the message; see `BlockingRef.tell`."""
@@ -107,7 +112,7 @@ class ClientEntities(Generic[M_contra]):
         """Send a message as `tell` does, with backpressure."""
         await self[entity_id_of(message)].send(message, None, timeout_s)
 
-    async def ask(self, message: AskOf[M_contra, T], timeout_s: float = 5.0) -> T:
+    async def ask(self, message: AskOf[M_contra, T], timeout_s: float = ASK_TIMEOUT_S) -> T:
         """Ask the entity whose id the message contains."""
         return await self[entity_id_of(message)].ask(message, timeout_s)
 

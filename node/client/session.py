@@ -29,6 +29,7 @@ from node.errors import (
 )
 from node.feeds import topics
 from node.feeds.protocol import PREFIX as FEEDS
+from node.methods.json_calls import call_from_json
 from node.remote.codec import REQUEST, TRACE, Codec, Envelope, Kind, envelope_of, printable
 from node.remote.inbound import original_of
 from node.remote.replies import packed_reply
@@ -251,6 +252,9 @@ class Session:
             message = read = message_from(envelope.tag, envelope.body, shape)
             if type(read) is protocol.JsonAsk:
                 message, shape = message_from_json(read.name, read.fields), None
+            elif type(read) is protocol.JsonCall:
+                message = call_from_json(envelope.path, read.method, read.arguments, read.key)
+                shape = None
             schema = ANSWERS[type(message)] if is_ask else _NO_REPLY
             forbidden = forbidden_in(message)
         except MessageError as error:

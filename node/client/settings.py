@@ -32,6 +32,7 @@ class ClientSettings:
     client_key: str | None = None
     cluster_key: str | None = None
     connect_timeout_s: float = 10.0
+    ask_timeout_s: float | None = None
     pending_bytes_max: int = 64 * 1024 * 1024
 
     def __post_init__(self) -> None:
@@ -47,9 +48,27 @@ class ClientSettings:
             object.__setattr__(self, name, getattr(checked, name))
         if self.client_key is not None:
             object.__setattr__(self, "client_key", _path("client_key", self.client_key))
-        check_type("connect_timeout_s", self.connect_timeout_s, float)
-        if not 0 < self.connect_timeout_s <= SECONDS_MAX:
-            raise invalid("connect_timeout_s", self.connect_timeout_s, "seconds above 0")
+        _check_timeout("connect_timeout_s", self.connect_timeout_s)
+        if self.ask_timeout_s is not None:
+            _check_timeout("ask_timeout_s", self.ask_timeout_s)
+
+
+class _Omitted(float):
+    """A default that can be told from the same number in a call."""
+
+
+ASK_TIMEOUT_S: float = _Omitted(5.0)
+
+
+def ask_timeout(given_s: float, configured_s: float | None) -> float:
+    """Return the timeout of an ask: its own, or else `ask_timeout_s`, or else the default."""
+    return (configured_s or float(given_s)) if given_s is ASK_TIMEOUT_S else given_s
+
+
+def _check_timeout(name: str, value_s: float) -> None:
+    check_type(name, value_s, float)
+    if not 0 < value_s <= SECONDS_MAX:
+        raise invalid(name, value_s, "seconds above 0")
 
 
 def _path(name: str, value: object) -> str:

@@ -23,13 +23,22 @@ from singleton.election import hosted_types
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
     from node.entities.api import Entities
+    from node.methods.actors import MethodActor
+    from node.methods.proxies import Proxies
     from node.persistence.service import Persistence
     from node.projections.handle import Projection
     from node.projections.handlers import Callback
     from node.projections.positions import Positions
     from node.projections.runner import Plan, Runner
 
-    Source = Entities[Any] | EntityType[Any] | SingletonType[Any] | str
+    Source = (
+        Entities[Any]
+        | EntityType[Any]
+        | SingletonType[Any]
+        | Proxies[Any]
+        | type[MethodActor]
+        | str
+    )
 
 PREFIX = "projection."  # of its singleton, and so of its stream
 PAGE_SIZE_MAX = 1000
@@ -91,6 +100,7 @@ class Projections:
         from node.projections.runner import Plan, Runner
 
         self._runtime.check_thread()
+        source = _declared(source)
         type_name = _type_name(name, source)
         plan = Plan(name, type_name, handler, reset, store, page_size, timeout_s, skip_deleted)
         self._check(plan)
@@ -131,7 +141,7 @@ class Projections:
         from node.projections.crashes import Crashes
         from node.projections.errors import ProjectionError
 
-        type_name, persistence = _type_name(name, source), self._persistence
+        type_name, persistence = _type_name(name, _declared(source)), self._persistence
         offers = [m.id.address for m in self._members() if PREFIX + name in hosted_types(m)]
         if offers or name in self._started or name in self._running:
             raise ProjectionError(
@@ -215,6 +225,11 @@ class Projections:
             if is_postgresql(plan.store) and not all(map(handlers.is_async, callbacks)):
                 raise TypeError(f"{what}: with PostgreSQL, handler and reset must be `async def`")
         self._persistence.client.journal.require("projections")
+
+
+def _declared(source: Source) -> Source:
+    """An `Entity` or `Singleton` class stands for its declaration."""
+    return getattr(source, "_tenure_type", None) or source
 
 
 def _type_name(name: str, source: object) -> str:

@@ -7,10 +7,10 @@ import logging
 import os
 import socket
 from collections import Counter
-from collections.abc import Awaitable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Self, TypeVar, TypeVarTuple, cast
+from typing import TYPE_CHECKING, Any, Self, TypeVar, TypeVarTuple, cast, overload
 
 from gossip.events import Exit
 from node.actors.actor import Actor, ActorClass
@@ -21,15 +21,18 @@ from node.actors.runtime import Runtime
 from node.actors.supervision import Supervision
 from node.cluster.api import Cluster
 from node.control.driver import Daemon
+from node.entities.declaration import EntityType
 from node.environment.interface import Environment
 from node.errors import MemberEndedError, SettingsError
 from node.leases.registry import Leases
 from node.logs import dropped_lines, prints_fields
+from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.monitoring.monitor import Monitor
 from node.monitoring.reporter import Reporter, Sources
 from node.serialization.messages import report_unsupported
 from node.settings.loader import ignored_variables
 from node.settings.model import Settings, settings_from
+from node.singletons.declaration import SingletonType
 from node.system import health
 from node.system.assembly import ClusterNode, build_environment, build_runtime
 from node.system.journal import LazyPersistence
@@ -41,12 +44,15 @@ if TYPE_CHECKING:
     from lease import Lease, LeaseStore
     from node.journal.store import Journal
     from node.leases.crash_guard import Report
+    from node.methods.actors import AnyEntity, AnySingleton
     from node.persistence.reader import JournalReader
 
 logger = logging.getLogger(__name__)
 
 Args = TypeVarTuple("Args")
 
+E = TypeVar("E", bound="AnyEntity")
+S = TypeVar("S", bound="AnySingleton")
 T = TypeVar("T")
 
 
@@ -311,6 +317,34 @@ class ActorSystem:
             stash_max=stash_max,
             persistence_id=persistence_id,
         )
+
+    @overload
+    def host(
+        self, cls: Callable[[str, *Args], E], /, *args: *Args, **options: Any
+    ) -> Proxies[E]: ...
+    @overload
+    def host(self, cls: Callable[[*Args], S], /, *args: *Args, **options: Any) -> S: ...
+    def host(self, cls: Any, /, *args: Any, **options: Any) -> Any:
+        """Offer to host an `Entity` or a `Singleton`, and return its `Proxies` or its proxy.
+
+        The constructor gets `args`, in an entity after its id. The options and errors are those of
+        `cluster.sharding.start` or `cluster.singleton.start`.
+        """
+        declared = declaration_of(cls)
+        if isinstance(declared, EntityType):
+            refs = self.cluster.sharding.start(declared, actor=cls, args=args, **options)
+            return Proxies(cls, refs)
+        return Proxy(cls, self.cluster.singleton.start(declared, actor=cls, args=args, **options))
+
+    def entities(self, cls: type[E], /) -> Proxies[E]:
+        """Return the proxies of an `Entity` class. This member need not host it."""
+        declared = declaration_of(cls, EntityType._tenure_prefix)
+        return Proxies(cls, self.cluster.sharding._reach(declared))
+
+    def singleton(self, cls: type[S], /) -> S:
+        """Return the proxy of a `Singleton` class. This member need not host it."""
+        declared = declaration_of(cls, SingletonType._tenure_prefix)
+        return cast(S, Proxy(cls, self.cluster.singleton._reach(declared.name, declared.role)))
 
     def lease(
         self,

@@ -6,10 +6,12 @@ import asyncio
 import contextlib
 import inspect
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from node.errors import TenureError
+from node.methods.hosting import setup_of
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
@@ -19,6 +21,8 @@ logger = logging.getLogger(__name__)
 CANCELLED_TIMEOUT_S = 1.0
 
 Setup = Callable[["ActorSystem"], object]
+Application = Setup | ModuleType | type | Sequence[type]
+"""A setup, or a module or actor classes that stand for one."""
 Section = Callable[[], contextlib.AbstractContextManager[object]]
 
 
@@ -33,7 +37,7 @@ class Lifespan:
     before `stop`, the actors have lost what it holds, so the member leaves.
     """
 
-    def __init__(self, setup: Setup | None, system: ActorSystem) -> None:
+    def __init__(self, setup: Application | None, system: ActorSystem) -> None:
         self.error: BaseException | None = None
         self._setup = setup
         self._system = system
@@ -51,7 +55,7 @@ class Lifespan:
         if self._setup is None:
             return
         with blocking():
-            result = self._setup(self._system)
+            result = setup_of(self._setup)(self._system)
         if inspect.isawaitable(result):
             result = await result
         manager = self._manager_of(result)

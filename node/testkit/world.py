@@ -27,7 +27,7 @@ from node.journal.memory import Faults, MemoryJournal
 from node.monitoring.mistakes import Mistakes
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem, Terminated
-from node.system.setup import Lifespan
+from node.system.setup import Application, Lifespan
 from node.system.setup import Setup as Setup
 from node.system.supervised import inform_supervisor
 from node.testkit.checkers import view_differences
@@ -65,7 +65,8 @@ class World(Stage):
     - seeds: the names of the seed nodes; by default the first three that are not absent.
     - seeds_by_name: use DNS names as seeds, which follow `change_address`.
     - setup: a plain or async function called with each system before it joins. If it yields, the
-      rest runs at the node's shutdown, and such nodes leave when the `with` block ends.
+      rest runs at the node's shutdown, and such nodes leave when the `with` block ends. A module,
+      an `Entity` or `Singleton` class, or a list of classes, is hosted as by `--app`.
     - supervised: a supervisor on each host reports a failed process, as under `--processes`. It
       neither restarts the process nor releases its leases.
     - wall_time: the date and time, with a time zone, at which the nodes' wall clocks start.
@@ -81,7 +82,7 @@ class World(Stage):
         settings: Settings | None = None,
         seeds: str | None = None,
         seeds_by_name: bool = False,
-        setup: Setup | None = None,
+        setup: Application | None = None,
         one_host: bool = False,
         into_cut: IntoCut = "held",
         start_spread_s: float = 0.02,

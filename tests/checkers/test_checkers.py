@@ -1,4 +1,4 @@
-"""mypy and pyright reject exactly the marked lines of `program.py`."""
+"""mypy and pyright reject exactly the marked lines of `program.py` and `methods.py`."""
 
 import json
 import re
@@ -11,9 +11,13 @@ import pytest
 from bench.harness import programs
 from tests.style.sources import ROOT
 
-PROGRAM = Path(__file__).with_name("program.py")
-LINES = PROGRAM.read_text().splitlines()
-EXPECTED = {number for number, line in enumerate(LINES, 1) if line.endswith("# error")}
+PROGRAMS = [Path(__file__).with_name(name) for name in ("program.py", "methods.py")]
+EXPECTED = {
+    f"{program.name}:{number}": line
+    for program in PROGRAMS
+    for number, line in enumerate(program.read_text().splitlines(), 1)
+    if line.endswith("# error")
+}
 
 pytestmark = pytest.mark.dev_extra
 
@@ -25,13 +29,13 @@ def output_of(*command):
 
 
 def check(rejected, output):
-    assert [f"{number}: {LINES[number - 1]}" for number in EXPECTED - rejected] == []
-    assert rejected == EXPECTED, output
+    assert [f"{place}: {EXPECTED[place]}" for place in EXPECTED.keys() - rejected] == []
+    assert rejected == EXPECTED.keys(), output
 
 
 def test_mypy():
-    output = output_of(sys.executable, "-m", "mypy", "--follow-imports=silent", PROGRAM)
-    check({int(number) for number in re.findall(r"program\.py:(\d+): error", output)}, output)
+    output = output_of(sys.executable, "-m", "mypy", "--follow-imports=silent", *PROGRAMS)
+    check(set(re.findall(r"(\w+\.py:\d+): error", output)), output)
 
 
 @pytest.mark.nodejs
@@ -41,8 +45,11 @@ def test_pyright():
     # The package's own command would look for newer versions on the network.
     checker = Path(pyright.__file__).with_name("dist") / "index.js"
     options = ("--outputjson", "--pythonpath", sys.executable)
-    output = output_of(programs.find("node"), checker, *options, PROGRAM)
+    output = output_of(programs.find("node"), checker, *options, *PROGRAMS)
     errors = [
         each for each in json.loads(output)["generalDiagnostics"] if each["severity"] == "error"
     ]
-    check({each["range"]["start"]["line"] + 1 for each in errors}, output)
+    check(
+        {f"{Path(each['file']).name}:{each['range']['start']['line'] + 1}" for each in errors},
+        output,
+    )

@@ -5,7 +5,7 @@ import logging
 import pytest
 
 from node.logs import TextFormatter
-from tests.docs.pages import check_warnings
+from tests.docs.pages import DISPLACED, check_warnings
 from tests.processes.conftest import members
 
 __all__ = ["members"]
@@ -19,3 +19,11 @@ def expect_warning(caplog):
     records = [each for each in caplog.get_records("call") if each.levelno >= logging.WARNING]
     for text in expected or [""]:
         check_warnings("\n".join(map(TextFormatter().format, records)), text)
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _return_wire_names():
+    yield
+    while DISPLACED:
+        table, name, cls = DISPLACED.pop()
+        table[name] = cls

@@ -7,11 +7,14 @@ import subprocess
 import sys
 import types
 from pathlib import Path
+from unittest import mock
 
+from node.serialization import definitions
 from tests.style.sources import ROOT
 
 # A busy machine causes these, and any other warning can follow from them.
 STALLS = ("the event loop", "this process was paused", "the disk is slow", "is still queued")
+DISPLACED = []  # the wire names that pages have taken, until their test module ends
 
 
 def page(path: str) -> str:
@@ -51,8 +54,16 @@ def load(path: str, *names: str) -> types.ModuleType:
     sys.modules[module.__name__] = module
     for source in [block(path, name) for name in names] or blocks(path, "python"):
         padding = "\n" * page(path).partition(source)[0].count("\n")
-        exec(compile(padding + source, path, "exec"), vars(module))
+        with mock.patch.object(definitions, "register", _take_over):
+            exec(compile(padding + source, path, "exec"), vars(module))
     return module
+
+
+def _take_over(table, name, cls, register=definitions.register):
+    """Pages and examples are separate programs, so several may have an `account.deposit`."""
+    if name in table and table[name].__module__ != cls.__module__:
+        DISPLACED.append((table, name, table.pop(name)))
+    register(table, name, cls)
 
 
 def output_of(program: str, directory: Path = ROOT, warns: str = "") -> str:

@@ -24,6 +24,13 @@ class WorkOwner(Protocol):
     def writable(self, what: str) -> Transaction: ...
 
 
+class HasRef(Protocol):
+    """The proxy of an `Entity` or a `Singleton`."""
+
+    @property
+    def _tenure_ref(self) -> ActorRef[Any]: ...
+
+
 class Jobs:
     """Stored work that runs beside the mailbox, and resumes on the actor's next host.
 
@@ -92,7 +99,7 @@ class Outbox:
     def __init__(self, executor: WorkOwner) -> None:
         self._executor = executor
 
-    def send(self, recipient: ActorRef[M], message: M) -> None:
+    def send(self, recipient: ActorRef[M] | HasRef, message: M) -> None:
         """Send a `@message` to an entity or singleton, once this commit is durable.
 
         If its handler raises a `DomainError`, this actor receives `Undeliverable`.
@@ -103,11 +110,15 @@ class Outbox:
                 the outbox is full.
         """
         transaction = self._executor.writable("send through the outbox")
-        outbox.send(self._executor.work, transaction, recipient, message)
+        outbox.send(self._executor.work, transaction, _ref(recipient), message)
 
-    def pending(self, recipient: ActorRef[Any] | None = None) -> int:
+    def pending(self, recipient: ActorRef[Any] | HasRef | None = None) -> int:
         """Return how many messages are not known to be handled, by `recipient` or by any."""
-        return outbox.pending(self._executor.work, recipient)
+        return outbox.pending(self._executor.work, _ref(recipient))
+
+
+def _ref(recipient: object) -> Any:
+    return getattr(recipient, "_tenure_ref", recipient)
 
 
 class Handle(Generic[T]):

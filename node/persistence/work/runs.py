@@ -68,18 +68,7 @@ def job(
 ) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]:
     """Register a method `(self, request, run)` as the job for a `@message` class.
 
-    `self.jobs.start(key, request)` starts it. An `async def` runs beside the mailbox. A plain `def`
-    runs in a thread, and must not touch the actor.
-
-    Args:
-        attempts: The job fails after this many exceptions and crashes of its host without
-            progress between them. None repeats it until it returns or raises a `DomainError`.
-        drain_s: How long a leaving member waits for the job before it moves it.
-        backoff_s: The delay after the first failure, which doubles up to 60 times its value, or a
-            list of delays whose last one repeats. Jitter shortens each by up to a quarter.
-        timeout_s: An attempt that takes longer is cancelled, and fails with `TimeoutError`.
-        running_max: How many attempts of this method run at once on a member. The others wait,
-            which uses neither attempts nor `timeout_s`.
+    `node.job` calls this, and documents the arguments.
     """
     if not isinstance(request, type):
         raise TypeError("@job takes the class of its request, as in @job(Generate)")

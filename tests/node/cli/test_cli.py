@@ -95,7 +95,7 @@ def test_a_member_without_a_lease_loads_no_store() -> None:
         (["--loop", "quick", *SEED], "loop='quick': expected one of auto, uvloop, asyncio"),
         (["--log", "xml", *SEED], "log='xml': expected one of text, json"),
         (["--http", "8550", *SEED], "http='8550' … HOST:PORT"),
-        (["--app", "jobs", *SEED], "app='jobs': expected MODULE:FUNCTION"),
+        (["--app", "jobs:", *SEED], "app='jobs:': expected MODULE:FUNCTION"),
         (["status"], "pass --http HOST:PORT"),
         (["leave", "--http", "localhost"], "--http='localhost' … HOST:PORT"),
         (["down", "a", "--http", "127.0.0.1:1"], "ADDRESS='a' … HOST:PORT"),

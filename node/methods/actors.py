@@ -1,0 +1,165 @@
+"""The base classes of actors that are called through methods."""
+
+from __future__ import annotations
+
+import inspect
+import sys
+from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar, cast
+
+from node.actors.actor import Actor
+from node.entities.declaration import EntityType
+from node.methods import json_calls
+from node.methods.decorators import Marked
+from node.methods.messages import Generated, Options, generate, handler_of
+from node.methods.proxies import Proxies, Proxy, declaration_of
+from node.persistence.actor import DurableActor, PersistentActor
+from node.singletons.declaration import SingletonType
+
+if TYPE_CHECKING:
+    from node.actors.ref import ActorRef
+    from node.methods.subscribing import Subscribe
+
+S = TypeVar("S")
+
+
+class MethodActor(Actor):
+    """An actor class that is also the declaration of its type."""
+
+    _tenure_type: ClassVar[Any] = None
+    _tenure_methods: ClassVar[dict[str, Generated]] = {}
+    _tenure_calls: ClassVar[dict[str, Generated]] = {}  # those that are not jobs
+
+    if TYPE_CHECKING:  # only a proxy has these
+        subscribe = Subscribe()
+
+        @property
+        def _tenure_ref(self) -> ActorRef[Any]: ...
+
+
+class AnyEntity(MethodActor):
+    """What `Entity` and `PersistentEntity` share."""
+
+    _tenure_prefix: ClassVar[str] = EntityType._tenure_prefix
+
+    def __init_subclass__(
+        cls,
+        *,
+        name: str | None = None,
+        shard_count: int | None = None,
+        role: str | None = None,
+        **kwargs: Any,
+    ) -> None:
+        _declare(cls, EntityType, name, shard_count=shard_count, role=role)
+        super().__init_subclass__(**kwargs)
+
+    @classmethod
+    def _tenure_handle(cls, router: Any, /) -> Proxies[Self]:
+        return Proxies(cls, declaration_of(cls)._tenure_handle(router))
+
+
+class AnySingleton(MethodActor):
+    """What `Singleton` and `PersistentSingleton` share."""
+
+    _tenure_prefix: ClassVar[str] = SingletonType._tenure_prefix
+
+    def __init_subclass__(
+        cls, *, name: str | None = None, role: str | None = None, **kwargs: Any
+    ) -> None:
+        _declare(cls, SingletonType, name, role=role)
+        super().__init_subclass__(**kwargs)
+
+    @classmethod
+    def _tenure_handle(cls, router: Any, /) -> Self:
+        return cast(Self, Proxy(cls, declaration_of(cls)._tenure_handle(router)))
+
+
+def _declare(cls: type[MethodActor], kind: type, name: str | None, **options: object) -> None:
+    """Give a class its messages and handlers. Without a name, it shares those of its base."""
+    given = {key: value for key, value in options.items() if value is not None}
+    if name is not None:
+        cls._tenure_type = kind(name, **given)
+        cls._tenure_methods = {}
+    elif given:
+        raise TypeError(f"{cls.__qualname__}: {' and '.join(given)} needs a type: also pass name=")
+    declared = cls._tenure_type
+    if declared is None:
+        return
+    methods, scope = dict(cls._tenure_methods), _scope_of(cls)
+    for attribute, marked in _marked_in(cls).items():
+        where = f"{cls.__qualname__}.{attribute}"
+        if attribute in methods:
+            _check_override(where, marked, methods[attribute])
+        else:
+            methods[attribute] = generate(
+                marked.function, marked.options, where, declared.name, scope
+            )
+        handler = handler_of(marked.function, methods[attribute])
+        setattr(cls, f"_tenure_on_{attribute}", marked.register(methods[attribute].cls)(handler))
+    cls._tenure_methods = methods
+    cls._tenure_calls = {key: each for key, each in methods.items() if each.options.kind != "job"}
+    json_calls.METHODS.setdefault(declared._tenure_prefix + declared.name, {}).update(
+        cls._tenure_calls
+    )
+
+
+def _marked_in(cls: type) -> dict[str, Marked]:
+    """Return the declared methods. Raises `TypeError` for one that would never be called."""
+    runtime_base = PersistentActor if issubclass(cls, PersistentActor) else DurableActor
+    reserved = {"state", "context", *dir(runtime_base)}
+    found: dict[str, Marked] = {}
+    for base in reversed(cls.__mro__):
+        for name, value in vars(base).items():
+            where = f"{base.__qualname__}.{name}"
+            if isinstance(value, Marked):
+                if name in reserved:
+                    raise TypeError(f"{where} hides an attribute of every actor: rename the method")
+                found[name] = value
+            elif name in found:
+                kind = found[name].options.kind
+                raise TypeError(f"{where} overrides a {kind}: decorate it with @{kind} too")
+            elif inspect.isfunction(value) and isinstance(inner := inspect.unwrap(value), Marked):
+                raise TypeError(f"{where}: move @{inner.options.kind} above its other decorators")
+    return found
+
+
+def _check_override(where: str, marked: Marked, inherited: Generated) -> None:
+    """Callers may know only the base class, so its declaration decides what is sent."""
+    own, theirs = (
+        [(each.name, each.kind, each.default) for each in method.parameters]
+        for method in (marked, inherited)
+    )
+    if own != theirs or marked.options not in (inherited.options, Options(inherited.options.kind)):
+        raise TypeError(
+            f"{where} differs from {inherited.cls.__name__}, which its callers use: give it the "
+            f"same decorator, parameters and defaults, and declare options in the base class"
+        )
+
+
+def _scope_of(cls: type) -> dict[str, Any]:
+    """Return the names that a quoted annotation in the class statement may use, except globals."""
+    frame = sys._getframe(2)
+    while frame.f_code.co_name in ("__init_subclass__", "__new__") and frame.f_back is not None:
+        frame = frame.f_back
+    local = {} if frame.f_locals is frame.f_globals else dict(frame.f_locals)
+    return local | {name: each for name, each in vars(cls).items() if isinstance(each, type)}
+
+
+class Entity(AnyEntity, DurableActor[S]):
+    """A `DurableActor` with one instance per id, whose `@command` and `@query` methods are called
+    through proxies: `class Account(Entity[int], name="account")`.
+
+    The class statement also takes the `shard_count` and `role` of `EntityType`. A subclass without
+    a `name` implements the type of its base. docs/methods.md has the guarantees and limits.
+    """
+
+
+class Singleton(AnySingleton, DurableActor[S]):
+    """Like `Entity`, with one instance in the cluster. It takes `name` and `role`."""
+
+
+class PersistentEntity(AnyEntity, PersistentActor[S]):
+    """Like `Entity`, for a `PersistentActor`, which stores events."""
+
+
+class PersistentSingleton(AnySingleton, PersistentActor[S]):
+    """Like `Singleton`, for a `PersistentActor`, which stores events."""

@@ -1,0 +1,136 @@
+"""What a declared method is on a proxy, on its actor and on its class."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from typing import Any, Generic, NoReturn, ParamSpec, Self, TypeVar
+
+from node.actors.ref import ActorRef
+from node.actors.retrying import JOB_REQUEST
+from node.methods.messages import KEY_FIELD, Generated, is_async
+from node.serialization.messages import Ask, wire_name
+
+P = ParamSpec("P")
+R_co = TypeVar("R_co", covariant=True)
+Result_co = TypeVar("Result_co", covariant=True)
+
+TIMEOUT_S = 60.0  # longer than a failover at any protection level, with the default settings
+KEY_BYTES = 16
+
+
+class BoundMethod(Generic[P, R_co, Result_co]):
+    """A command or query whose reply is an `R_co`. Only one that came from a proxy is callable."""
+
+    __slots__ = ("_body", "_generated", "_key", "_ref", "_timeout_s")
+
+    def __init__(
+        self,
+        generated: Generated,
+        ref: Any = None,
+        timeout_s: float = TIMEOUT_S,
+        key: str | None = None,
+        body: Callable[..., Any] | None = None,
+    ) -> None:
+        self._generated = generated
+        self._ref = ref
+        self._timeout_s = timeout_s
+        self._key = key
+        self._body = body
+
+    def __call__(self, /, *args: P.args, **kwargs: P.kwargs) -> Result_co:
+        """Ask the actor, and return its reply. Raises what `ActorRef.ask` raises."""
+        cls, options, _ = self._generated
+        if self._ref is None:
+            raise TypeError(
+                f"{cls.__name__} can be called only through a proxy, such as "
+                f"client.entities(…)[id]. Inside the actor, its .inline(…) runs it as part of "
+                f"this handler, and its .message(…) is for a reminder, the outbox or run.commit"
+            )
+        if options.kind == "command" and options.key is None:
+            key = self._new_key() if self._key is None else self._key
+            request = cls(*args, idempotency_key=key, **kwargs)
+        else:
+            request = cls(*args, **kwargs)
+            if options.key is not None and getattr(request, options.key) is None:
+                raise ValueError(f"{cls.__name__}: {options.key} is its key, and cannot be None")
+        result: Result_co = self._ref.ask(request, self._timeout_s)
+        return result
+
+    def _new_key(self) -> str:
+        if JOB_REQUEST.get():
+            name = self._generated.cls.__name__
+            raise TypeError(
+                f"{name} needs a key inside a job, because the job's next attempt would run it "
+                f'again: write {name.partition(".")[2]}.options(key=f"{{run.key}}/STEP")(…), with '
+                f"another STEP for each call"
+            )
+        if isinstance(self._ref, ActorRef):  # a simulation must be able to repeat the key
+            return self._ref._runtime.rng.randbytes(KEY_BYTES).hex()
+        return os.urandom(KEY_BYTES).hex()
+
+    def options(self, *, key: str | None = None, timeout_s: float | None = None) -> Self:
+        """Return this method with the caller's own idempotency key, or with another timeout."""
+        cls, options, _ = self._generated
+        if key is not None and (options.kind == "query" or options.key is not None):
+            why = f"its key is the parameter {options.key}" if options.key else "it is a query"
+            raise TypeError(f"{cls.__name__} takes no key=, because {why}: remove the argument")
+        return type(self)(
+            self._generated,
+            self._ref,
+            self._timeout_s if timeout_s is None else timeout_s,
+            self._key if key is None else key,
+        )
+
+    def message(self, /, *args: P.args, **kwargs: P.kwargs) -> Ask[R_co]:
+        """Return the call as a message, for a reminder, the outbox or `run.commit`.
+
+        It has no automatic key: those take effect once without one, and a repeating reminder with
+        one would take effect only the first time.
+        """
+        keyed = {} if self._key is None else {KEY_FIELD: self._key}
+        request: Ask[R_co] = self._generated.cls(*args, **keyed, **kwargs)
+        return request
+
+    def inline(self, /, *args: P.args, **kwargs: P.kwargs) -> R_co:
+        """On `self` or `super()`: run a plain `def` now, as part of the current handler."""
+        if self._body is None or is_async(self._body):
+            raise TypeError(
+                f"{self._generated.cls.__name__}.inline needs a plain def on self or super(): call "
+                f"a proxy's method directly, and move async code to an undecorated method"
+            )
+        reply: R_co = self._body(*args, **kwargs)
+        return reply
+
+    def matches(self, message: object) -> bool:
+        """Return whether a message, such as that of an `Undeliverable`, is a call of this."""
+        return wire_name(type(message)) == wire_name(self._generated.cls)
+
+    def __repr__(self) -> str:
+        return f"<{self._generated.options.kind} {self._generated.cls.__name__}>"
+
+
+class BoundJob(Generic[P]):
+    """A job of an actor, as `self.NAME`."""
+
+    __slots__ = ("_actor", "_cls")
+
+    def __init__(self, generated: Generated, actor: Any) -> None:
+        self._cls = generated.cls
+        self._actor = actor
+
+    def start(self, key: str, /, *args: P.args, **kwargs: P.kwargs) -> None:
+        """Start the job under `key`, once this commit is durable; see `Jobs.start`."""
+        self._actor.jobs.start(key, self._cls(*args, **kwargs))
+
+    def enqueue(self, key: str, /, *args: P.args, **kwargs: P.kwargs) -> None:
+        """Add the job to the queue `key`; see `Jobs.enqueue`."""
+        self._actor.jobs.enqueue(key, self._cls(*args, **kwargs))
+
+    def matches(self, request: object) -> bool:
+        """Return whether the `request` of a `JobEnded` belongs to this job."""
+        return wire_name(type(request)) == wire_name(self._cls)
+
+    def __call__(self, *args: NoReturn, **kwargs: NoReturn) -> NoReturn:
+        name = self._cls.__name__
+        raise TypeError(f"{name} is a job: write self.{name.partition('.')[2]}.start(key, …)")

@@ -1,0 +1,235 @@
+"""`@command`, `@query` and `@job`.
+
+Python's types cannot map the methods of a class. For type checkers, an async proxy is therefore an
+instance of the actor's class, a blocking proxy is the class itself, and `__get__` tells them apart.
+"""
+
+from __future__ import annotations
+
+import functools
+import inspect
+from collections.abc import Callable, Mapping, Sequence
+from typing import (
+    Any,
+    Concatenate,
+    Generic,
+    ParamSpec,
+    Protocol,
+    Self,
+    TypedDict,
+    TypeVar,
+    Unpack,
+    overload,
+)
+
+from node.actors.actor import Actor, on
+from node.actors.delays import Delay
+from node.actors.signatures import Async
+from node.methods.calls import BoundJob, BoundMethod
+from node.methods.messages import Generated, Options, parameters_of
+from node.persistence.work import runs
+from node.persistence.work.runs import Run
+
+A = TypeVar("A")
+M = TypeVar("M")
+P = ParamSpec("P")
+R = TypeVar("R")
+R_co = TypeVar("R_co", covariant=True)
+
+
+class Marked:
+    """A decorated method. `register(message class)` is the decorator for its handler."""
+
+    def __init__(self, function: Any, options: Options, register: Callable[..., Any] = on) -> None:
+        if not inspect.isfunction(function):
+            raise TypeError(
+                f"@{options.kind} takes a method and keyword options, got {function!r:.80}: write "
+                f"@{options.kind} or @{options.kind}(name=…)"
+            )
+        inner = inspect.unwrap(function)
+        if inspect.isgeneratorfunction(inner) or inspect.isasyncgenfunction(inner):
+            raise TypeError(f"{function.__qualname__} is a generator: return a list, or use a Feed")
+        self.function = function
+        self.options = options
+        self.register = register
+        self.parameters = parameters_of(function, options)
+        self.__doc__ = function.__doc__
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        if issubclass(owner, Actor) and not hasattr(owner, "_tenure_methods"):
+            raise TypeError(
+                f"{owner.__qualname__}.{name} is a @{self.options.kind} method: derive its class "
+                f"from Entity, Singleton, PersistentEntity or PersistentSingleton"
+            )
+        self._name = name
+
+    def _generated(self, owner: Any) -> Generated | None:
+        """A base class without a name has no messages."""
+        methods: dict[str, Generated] = getattr(owner, "_tenure_methods", {})
+        return methods.get(self._name)
+
+
+class Method(Marked, Generic[P, R_co]):
+    """A command or a query, in the body of its class."""
+
+    @overload
+    def __get__(self, actor: None, owner: type[Any]) -> BoundMethod[P, R_co, R_co]: ...
+    @overload
+    def __get__(self, actor: object, owner: type[Any]) -> BoundMethod[P, R_co, Async[R_co]]: ...
+    def __get__(self, actor: object, owner: type[Any]) -> Any:
+        generated = self._generated(owner)
+        body = None if actor is None else self.function.__get__(actor)
+        return self if generated is None else BoundMethod(generated, body=body)
+
+
+class JobMethod(Marked, Generic[P]):
+    """A job, in the body of its class."""
+
+    @overload
+    def __get__(self, actor: None, owner: type[Any]) -> Self: ...
+    @overload
+    def __get__(self, actor: object, owner: type[Any]) -> BoundJob[P]: ...
+    def __get__(self, actor: object, owner: type[Any]) -> Any:
+        generated = self._generated(owner)
+        return self if actor is None or generated is None else BoundJob(generated, actor)
+
+
+class _Names(TypedDict, total=False):
+    name: str
+    former: Mapping[str, str | None]
+    former_defaults: Mapping[str, object]
+
+
+class _Rules(TypedDict, total=False):
+    attempts: int | None
+    drain_s: Delay
+    backoff_s: Delay | Sequence[Delay]
+    timeout_s: Delay | None
+    running_max: int | None
+
+
+class _JobOptions(_Names, _Rules):
+    pass
+
+
+class _MarksMethod(Protocol):
+    @overload
+    def __call__(self, method: Callable[Concatenate[Any, P], Async[R]], /) -> Method[P, R]: ...
+    @overload
+    def __call__(self, method: Callable[Concatenate[Any, P], R], /) -> Method[P, R]: ...
+
+
+class _MarksJob(Protocol):
+    def __call__(self, method: Callable[Concatenate[Any, Run, P], object], /) -> JobMethod[P]: ...
+
+
+def _decorate(method: Any, cls: type[Marked], *arguments: Any) -> Any:
+    """A decorator is written with or without parentheses."""
+    return (lambda later: cls(later, *arguments)) if method is None else cls(method, *arguments)
+
+
+@overload
+def command(method: Callable[Concatenate[Any, P], Async[R]], /) -> Method[P, R]: ...
+@overload
+def command(method: Callable[Concatenate[Any, P], R], /) -> Method[P, R]: ...
+@overload
+def command(*, key: str | None = None, **names: Unpack[_Names]) -> _MarksMethod: ...
+def command(
+    method: Any = None,
+    /,
+    *,
+    key: str | None = None,
+    name: str | None = None,
+    former: Mapping[str, str | None] | None = None,
+    former_defaults: Mapping[str, object] | None = None,
+) -> Any:
+    """Declare a method of an `Entity` or `Singleton` that may change its state.
+
+    A call is repeated through a failover, and is committed once. docs/methods.md has the rules.
+
+    Args:
+        key: The parameter that holds the idempotency key, in place of an automatic key.
+        name: The method's name on the wire, so that it can be renamed in Python. A name with a dot
+            is the whole wire name; any other follows the name of the type.
+        former: Maps the old name of a parameter to its new one, or to None if it was removed.
+        former_defaults: The values of parameters that an older caller does not have.
+    """
+    return _decorate(method, Method, Options("command", name, former, former_defaults, key))
+
+
+@overload
+def query(method: Callable[Concatenate[Any, P], R], /) -> Method[P, R]: ...
+@overload
+def query(*, from_memory: bool = False, **names: Unpack[_Names]) -> _MarksMethod: ...
+def query(
+    method: Any = None,
+    /,
+    *,
+    from_memory: bool = False,
+    name: str | None = None,
+    former: Mapping[str, str | None] | None = None,
+    former_defaults: Mapping[str, object] | None = None,
+) -> Any:
+    """Declare a method of an `Entity` or `Singleton` that only reads. It cannot be async.
+
+    With `from_memory` it makes no request to the journal, and can be stale; see docs/reads.md.
+    The other options are those of `command`.
+    """
+    options = Options("query", name, former, former_defaults, from_memory=from_memory)
+    return _decorate(method, Method, options)
+
+
+@overload
+def job(  # type: ignore[overload-overlap]  # a class is callable too
+    request: type[M], **rules: Unpack[_Rules]
+) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]: ...
+@overload
+def job(request: Callable[Concatenate[Any, Run, P], object]) -> JobMethod[P]: ...
+@overload
+def job(**options: Unpack[_JobOptions]) -> _MarksJob: ...
+def job(
+    request: Any = None,
+    *,
+    attempts: int | None = 3,
+    drain_s: Delay = 5.0,
+    backoff_s: Delay | Sequence[Delay] = 1.0,
+    timeout_s: Delay | None = None,
+    running_max: int | None = None,
+    name: str | None = None,
+    former: Mapping[str, str | None] | None = None,
+    former_defaults: Mapping[str, object] | None = None,
+) -> Any:
+    """Declare a job: stored work that resumes on the actor's next host.
+
+    In an `Entity` or `Singleton`, decorate a method `(self, run, …)`, and start it with
+    `self.METHOD.start(key, …)`. It takes `name`, `former` and `former_defaults` like `command`.
+    With a `@message` class as `request`, decorate a method `(self, request, run)`, and start it
+    with `self.jobs.start(key, request)`.
+
+    An `async def` runs beside the mailbox. A plain `def` runs in a thread, and must not touch the
+    actor.
+
+    Args:
+        attempts: The job fails after this many exceptions and crashes of its host without
+            progress between them. None repeats it until it returns or raises a `DomainError`.
+        drain_s: How long a leaving member waits for the job before it moves it.
+        backoff_s: The delay after the first failure, which doubles up to 60 times its value, or a
+            list of delays whose last one repeats. Jitter shortens each by up to a quarter.
+        timeout_s: An attempt that takes longer is cancelled, and fails with `TimeoutError`.
+        running_max: How many attempts of this method run at once on a member. The others wait,
+            which uses neither attempts nor `timeout_s`.
+    """
+    register = functools.partial(
+        runs.job,
+        attempts=attempts,
+        drain_s=drain_s,
+        backoff_s=backoff_s,
+        timeout_s=timeout_s,
+        running_max=running_max,
+    )
+    options = Options("job", name, former, former_defaults)
+    if request is None or inspect.isfunction(request):
+        return _decorate(request, JobMethod, options, register)
+    if options != Options("job"):
+        raise TypeError("@job(Request) takes no name= or former=: declare them on the class")
+    return register(request)

@@ -1,0 +1,31 @@
+"""Build a call from a method's name and JSON arguments, for `tenure ask`."""
+
+from __future__ import annotations
+
+import dataclasses
+from typing import Any
+
+from node.errors import MessageError
+from node.methods.messages import KEY_FIELD, Generated
+from node.serialization.json_messages import message_from_json
+from node.serialization.messages import KEYED, wire_name
+
+METHODS: dict[str, dict[str, Generated]] = {}
+"""The commands and queries that this process declares, by the path of their type."""
+
+
+def call_from_json(path: str, method: str, arguments: str, key: str) -> object:
+    """Return the message for the actor at `path`. A command that has no key gets `key`."""
+    methods = METHODS.get("/".join(path.split("/", 3)[:3]), {})
+    renamed = (each for each in methods.values() if each.options.name == method)
+    generated = methods.get(method) or next(renamed, None)
+    if generated is None:
+        # `tenure ask` recognizes the first three words, and tries a message of that name.
+        raise MessageError(
+            f"unknown message type or method {method[:200]!r}; use the name given to @message, or "
+            f"one of this actor's methods: {', '.join(methods) or 'none'}"
+        )
+    call: Any = message_from_json(str(wire_name(generated.cls)), arguments)
+    if KEYED.get(type(call)) == KEY_FIELD and call.idempotency_key is None:
+        return dataclasses.replace(call, idempotency_key=key)
+    return call

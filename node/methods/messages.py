@@ -1,0 +1,150 @@
+"""Generate the message class of a method, and the handler that passes its fields to the method.
+
+The wire name `TYPE.METHOD` and `KEY_FIELD` are part of the wire format and of the journal's.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+import types
+import typing
+from collections.abc import Callable, Mapping
+from typing import Any, Literal, NamedTuple, cast
+
+from node.serialization.messages import Ask, message
+
+KEY_FIELD = "idempotency_key"
+
+
+class Options(NamedTuple):
+    """The arguments of a decorator that shape the message class."""
+
+    kind: Literal["command", "query", "job"]
+    name: str | None = None
+    former: Mapping[str, str | None] | None = None
+    former_defaults: Mapping[str, object] | None = None
+    key: str | None = None
+    from_memory: bool = False
+
+
+class Generated(NamedTuple):
+    """One method of one type."""
+
+    cls: type[Any]
+    options: Options
+    parameters: list[inspect.Parameter]
+
+
+def parameters_of(function: Callable[..., Any], options: Options) -> list[inspect.Parameter]:
+    """Return the parameters that become fields. Raises `TypeError` if one cannot."""
+    where, signature = function.__qualname__, inspect.signature(function)
+    parameters = list(signature.parameters.values())[1:]
+    if options.kind == "job":
+        if not parameters or parameters.pop(0).name.lstrip("_") != "run":
+            raise TypeError(
+                f"{where} has the wrong signature for a job: write def {function.__name__}(self, "
+                f"run, …), or pass the class of its request, as in @job(Generate)"
+            )
+    elif signature.return_annotation is signature.empty:
+        raise TypeError(f"{where} has no type for its reply: add -> TYPE, or -> None")
+    for each in parameters:
+        if flaw := _flaw_of(each, options):
+            raise TypeError(f"{where}: the parameter {each.name} {flaw}")
+    names = [each.name for each in parameters]
+    named = {
+        "key": [options.key],
+        "former": [new for new in (options.former or {}).values() if new != KEY_FIELD],
+        "former_defaults": [*(options.former_defaults or ())],
+    }
+    for option, given in named.items():
+        if unknown := [name for name in given if name not in (None, *names)]:
+            raise TypeError(
+                f"{where}: {option}= names {unknown[0]!r}, which is not one of its parameters "
+                f"({', '.join(names)})"
+            )
+    return parameters
+
+
+def _flaw_of(parameter: inspect.Parameter, options: Options) -> str | None:
+    if parameter.kind not in (parameter.POSITIONAL_OR_KEYWORD, parameter.KEYWORD_ONLY):
+        return "cannot be sent by name: remove the * or /, or take a list or a dict"
+    if parameter.annotation is parameter.empty:
+        return "has no annotation, which decides how it is serialized: add one"
+    if isinstance(parameter.default, list | dict | set):
+        return "has a mutable default, which all calls would share: use None or a tuple"
+    if parameter.name == KEY_FIELD and options.kind == "command" and options.key is None:
+        return f"has a reserved name: rename it, or write @command(key={KEY_FIELD!r})"
+    return None
+
+
+def generate(
+    function: Callable[..., Any],
+    options: Options,
+    qualname: str,
+    type_name: str,
+    scope: Mapping[str, Any],
+) -> Generated:
+    """Register the message class. `scope` has the local names that annotations may use."""
+    parameters = parameters_of(function, options)
+    annotations = {each.name: _resolved(each.annotation, function, scope) for each in parameters}
+    body: dict[str, Any] = {
+        "__module__": function.__module__,
+        "__qualname__": qualname,
+        "__doc__": function.__doc__,
+        "__annotations__": annotations,
+        "__former_fields__": dict(options.former or {}),
+        "__former_defaults__": dict(options.former_defaults or {}),
+    }
+    for each in parameters:
+        default = dataclasses.MISSING if each.default is each.empty else each.default
+        body[each.name] = dataclasses.field(default=default, kw_only=each.kind is each.KEYWORD_ONLY)
+    key = options.key
+    if options.kind == "command" and key is None:
+        key = KEY_FIELD
+        annotations[key] = str | None
+        body[key] = dataclasses.field(default=None, kw_only=True, repr=False)
+    base: Any = object
+    if options.kind != "job":
+        reply = inspect.signature(function).return_annotation
+        base = cast(Any, Ask)[_resolved(reply, function, scope)]
+    *_, owner, attribute = qualname.split(".")
+    cls = types.new_class(f"{owner}.{attribute}", (base,), exec_body=lambda ns: ns.update(body))
+    name = options.name or attribute
+    register = message(
+        name if "." in name else f"{type_name}.{name}",
+        idempotency_key=key,
+        read_only=options.kind == "query",
+        from_memory=options.from_memory,
+    )
+    return Generated(register(cls), options, parameters)
+
+
+def _resolved(annotation: Any, function: Callable[..., Any], scope: Mapping[str, Any]) -> Any:
+    holder = types.SimpleNamespace(__annotations__={"value": annotation})
+    try:
+        return typing.get_type_hints(holder, inspect.unwrap(function).__globals__, scope)["value"]
+    except NameError:
+        return annotation  # as for any message, the module may define it before the first call
+
+
+def is_async(function: Callable[..., Any]) -> bool:
+    """Return whether a function is an `async def`, also behind a plain decorator."""
+    return any(map(inspect.iscoroutinefunction, (function, inspect.unwrap(function))))
+
+
+def handler_of(function: Callable[..., Any], generated: Generated) -> Callable[..., Any]:
+    """Return the method in the form that `@on` and `@job` take."""
+    names = [each.name for each in generated.parameters]
+
+    def plain(self: object, request: object, *run: object) -> Any:
+        return function(self, *run, **{name: getattr(request, name) for name in names})
+
+    async def awaiting(self: object, request: object, *run: object) -> Any:
+        return await plain(self, request, *run)
+
+    handler = awaiting if is_async(function) else plain
+    handler.__name__ = function.__name__
+    handler.__qualname__ = function.__qualname__
+    handler.__module__ = function.__module__
+    return handler

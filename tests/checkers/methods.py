@@ -1,0 +1,102 @@
+"""Method calls. A type checker must reject exactly the lines that end in `error`."""
+
+from typing import assert_type
+
+from node import (
+    ActorSystem,
+    BlockingClient,
+    Client,
+    Entity,
+    Feed,
+    Proxies,
+    Run,
+    Singleton,
+    command,
+    job,
+    query,
+)
+
+
+class Rates(Singleton[float], name="typed-rates"):
+    def __init__(self, initial: float) -> None:
+        self.state = initial
+
+    @query(name="get")
+    def rate(self) -> float:
+        return self.state
+
+
+class Account(Entity[int], name="typed-account"):
+    lines = Feed[str]()
+
+    @command
+    def deposit(self, cents: int, *, note: str = "") -> int:
+        self.move.start("key", "bob", cents=cents)
+        self.move.start("key", cents, "bob")  # error
+        self.tidy.enqueue("key")
+        self.tidy.enqueue("key", 1)  # error
+        self.reminders.once("key", 1, self.deposit.message(1))
+        self.reminders.once("key", 1, self.deposit.message("1"))  # error
+        self.outbox.send(self.context.entities(Account)["bob"], Account.deposit.message(1))
+        return note  # error
+
+    @command(former={"old": None})
+    async def convert(self) -> float:
+        return assert_type(await self.context.singleton(Rates).rate(), float)
+
+    @job(attempts=None)
+    async def move(self, run: Run, target: str, cents: int) -> None:
+        accounts = assert_type(self.context.entities(Account), Proxies[Account])
+        assert_type(await accounts[target].deposit.options(key=run.key)(cents), int)
+        await accounts[target].deposit.options(key=run.key)(target)  # error
+        assert_type(await run.commit(self.deposit.message(1)), int)
+
+    @job
+    def tidy(self, run: Run) -> None: ...
+
+
+class Savings(Account):
+    @command
+    async def deposit(self, cents: int, *, note: str = "") -> int:
+        return cents
+
+
+async def in_a_client(client: Client) -> None:
+    account = client.entities(Account)["alice"]
+    assert_type(await account.deposit(5, note="x"), int)
+    assert_type(await account.convert(), float)
+    assert_type(await client.singleton(Rates).rate(), float)
+    await account.deposit("5")  # error
+    await account.deposit()  # error
+    await account.deposit(5, memo="x")  # error
+    await account.depost(5)  # error
+    (await account.deposit(5)).upper()  # error
+    account.deposit(5)  # error
+    client.entities(Rates)  # error
+    client.singleton(Account)  # error
+    async with account.subscribe(Account.lines, after="end") as lines:
+        async for _, line in lines:
+            assert_type(line, str)
+
+
+def in_a_blocking_client(client: BlockingClient) -> None:
+    account = client.entities(Account)["alice"]
+    assert_type(account.deposit(5), int)
+    assert_type(account.convert.options(timeout_s=1)(), float)
+    assert_type(client.singleton(Rates).rate(), float)
+    assert_type(list(client.entities(Account).ids()), list[str])
+    account.deposit("5")  # error
+    account.depost(5)  # error
+    account.deposit(5).upper()  # error
+    with account.subscribe(Account.lines) as lines:
+        for _, line in lines:
+            assert_type(line, str)
+
+
+async def on_a_member(system: ActorSystem) -> None:
+    assert_type(await system.host(Savings, idle_s=5)["alice"].deposit(5), int)
+    assert_type(await system.host(Rates, 1.5).rate(), float)
+    assert_type(await system.entities(Account)["alice"].deposit(5), int)
+    assert_type(await system.singleton(Rates).rate(), float)
+    system.host(Rates, "1.5")  # error
+    system.host(Account, 1)  # error
