@@ -616,7 +616,7 @@ class Lifecycle:
             left = self.hand_over.return_messages(left, cell.path)
         self._report_unfinished(left, reason)
         for ref in list(cell.watching or ()):
-            cell.runtime.unwatch(cell, ref)
+            cell.runtime.watches.unwatch(cell, ref)
 
         def stopped(error: BaseException | None) -> None:
             actor = cell.actor if error is None and reason.cause in HANDS_OVER else None

@@ -1,35 +1,30 @@
-"""The local actor runtime: the registry of actors, their scheduler, message delivery and shutdown.
+"""The local actor runtime: the registry of actors, and the delivery of messages to their paths.
 
-`node.actors.cell` runs one actor. Messages to other members, singletons and entities leave through
-the interfaces in `node.actors.routing`. Everything runs on the thread of one event loop.
+`node.actors.cell` runs one actor, and `node.actors.turns` decides when. Messages to other members,
+singletons and entities leave through the interfaces in `node.actors.routing`.
 """
 
 from __future__ import annotations
 
 import asyncio
 import contextvars
-import functools
-import logging
-import math
 import os
 import random
 import re
 import time
 import weakref
-from collections import deque
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from itertools import islice
 from threading import get_ident
 from typing import Any, NoReturn, cast
 
 from gossip.membership import NodeId
-from node.actors.actor import Actor, Terminated
+from node.actors.actor import Actor
 from node.actors.ask import Asker, LocalAsk
 from node.actors.authority import Authority, Gate
 from node.actors.call import Call
-from node.actors.carrier import Diverting, OutputGate
+from node.actors.carrier import Diverting
 from node.actors.cell import Cell
-from node.actors.diagnostics import Diagnostics
 from node.actors.events import Why
 from node.actors.flow.limits import MailboxLimits, bounds_of
 from node.actors.flow.sweeps import Sweeper
@@ -44,6 +39,7 @@ from node.actors.publishing import NoFeeds, Publishing
 from node.actors.ref import ActorRef
 from node.actors.routing import PathRouter, Persisting, Remoting, StandingIn
 from node.actors.spawning import Constructors, check_supervision, is_persistent
+from node.actors.stopping import stop_all, terminated
 from node.actors.subscribing import Subscribing
 from node.actors.supervision import (
     DEFAULT_SUPERVISION,
@@ -54,28 +50,22 @@ from node.actors.supervision import (
 )
 from node.actors.timer_wheel import TimerWheel
 from node.actors.tracer import Tracer
-from node.errors import MessageError, WrongProcessError, WrongThreadError
+from node.actors.turns import FORKED, TurnQueue
+from node.actors.watches import Watches
+from node.errors import MessageError, WrongProcessError
 from node.serialization.payloads import PATH_MAX
 
 LEVELS_MAX = 32
-KILL_S = 1.0  # how long a shutdown waits for the actors that it had to kill
-PUMP_S = 0.001  # how long actors may run before the event loop gets control back
 BLOCKED_AFTER_S = 0.1
-THREAD_CHECKS_UNCACHED = 4
-SENDS_TOGETHER = 32  # calls of `send` before other tasks get a turn
 NOWHERE = NodeId("local", 0, 0)
 
 PathHandler = Callable[[NodeId | None, Delivery], None]
 
-_FORKED = (
-    "this process was forked after the system started, so the event loop and sockets belong to "
-    "its parent; start child processes with spawn or forkserver, and a new system in each"
-)
 _NAME = re.compile(r"[A-Za-z0-9_.:@+~%=-]{1,256}")
 _ADDRESS = re.compile(r"(?P<host>\[[^\]/]+\]|[^:/\[\]]+):(?P<port>\d{1,5})(?P<path>/.*)")
 
 
-class Runtime:
+class Runtime(TurnQueue):
     """All actors of one system.
 
     `self_id` is the member's identity, or None without a network; it changes when the member takes
@@ -91,38 +81,26 @@ class Runtime:
         "_cells",
         "_constructors",
         "_is_closing",
-        "_is_forked",
-        "_is_pumping",
         "_names",
-        "_pump_context",
         "_routers",
-        "_send_count",
-        "_thread",
-        "_thread_checks",
         "_uids",
         "abandon",
         "ask_timers",
         "blocked_after_s",
         "checks",
-        "clock",
         "context",
         "count",
         "counters",
-        "diagnostics",
         "diversion",
         "events",
         "feeds",
         "gate",
-        "is_idle",
         "isolate",
         "journal_problem",
         "log",
-        "looked_at",
-        "loop",
         "loop_blocked",
         "meters",
         "outcomes",
-        "output",
         "persistence",
         "publishing",
         "remote",
@@ -132,9 +110,8 @@ class Runtime:
         "stop_timeout_s",
         "sweeper",
         "tracer",
-        "turns",
-        "until",
         "wall_clock",
+        "watches",
         "windows",
     )
 
@@ -151,21 +128,17 @@ class Runtime:
         stop_timeout_s: float = 5.0,
         blocked_after_s: float = BLOCKED_AFTER_S,
     ) -> None:
-        self.loop = loop
-        self.clock = clock
+        super().__init__(loop, clock)
         self.wall_clock: Callable[[], float] = time.time
         self.rng = rng
         self.self_id = self_id
         self.journal_problem = journal_problem
         self.persistence: Callable[[], Persisting] = persistence or _no_journal
-        # Set during each step of a persistent actor's code, and never across an `await`.
-        self.output: OutputGate[ActorRef[Any]] | None = None
         self.stop_timeout_s = stop_timeout_s
         self.blocked_after_s = blocked_after_s
         # Each actor instance starts with a copy of this, so no sender's variables reach it.
         self.context = contextvars.copy_context()
-        self._pump_context = self.context.copy()
-        self.diagnostics = report = Diagnostics(loop, clock)
+        report = self.diagnostics
         self.events = report.events
         self.counters = report.counters
         self.count = report.count
@@ -180,22 +153,15 @@ class Runtime:
         self.stand_ins: StandingIn | None = None  # set in members, like `diversion`
         self.diversion: Diverting | None = None
         self.publishing: Publishing[Cell] = NoFeeds()
-        self.looked_at = 0.0  # the latest clock reading in this loop iteration
-        self.until = 0.0  # when the event loop must get control back
-        self.turns: deque[Callable[[], None]] = deque()  # the run queue
-        self.is_idle = True  # the pump is neither running nor scheduled
-        self._is_pumping = False
-        self._thread = 0  # the loop's thread while it is cached; see `check_thread`
-        self._thread_checks = 0
-        self._is_forked = False
         self._is_closing = False
         self._cells: dict[str, Cell] = {}  # by path, oldest first, until they have stopped
         self._routers: dict[str, PathRouter] = {}
         self._constructors = Constructors()
-        self._uids = self._names = self._send_count = 0
+        self._uids = self._names = 0
         self.ask_timers = TimerWheel(loop, clock)
         self.sweeper = Sweeper(loop, clock)
         self.outcomes = Outcomes(clock)
+        self.watches = Watches(self)
         self.windows = Windows(self)
         self.gate = Gate(clock, self.ready, self.count)  # shared by all singletons and entities
         self.remote = (
@@ -373,7 +339,7 @@ class Runtime:
                 f"characters"
             )
         if self._is_forked:
-            raise WrongProcessError(_FORKED)
+            raise WrongProcessError(FORKED)
         if self._is_closing:
             raise RuntimeError(f"cannot start {path}: the system is shutting down")
 
@@ -434,7 +400,7 @@ class Runtime:
         self.check_thread()
         cell = self.cell_at(ref.path, ref.uid) if ref.is_local else None
         if cell is not None:
-            await self._wait_for([cell])
+            await terminated(self.loop, [cell])
 
     def begin_copy(self, cell: Cell, item: object, asker: Asker) -> Repeat | None:
         """Prepare for a copy of a keyed ask. Return what replaces its handler if an earlier copy
@@ -446,198 +412,23 @@ class Runtime:
     def cell_gone(self, cell: Cell, reason: StopReason) -> None:
         """Free a terminated actor's path and notify its watchers."""
         del self._cells[cell.path]
-        watchers, cell.watchers = cell.watchers, None
-        for (watcher, uid), number in (watchers or {}).items():
-            if not watcher.is_local:
-                self.remote.death_watch.actor_ended(cell, watcher, uid, number, reason)
-            elif (watching := self.cell_at(watcher.path, watcher.uid)) is not None:
-                known_as = cell.ref if uid else ActorRef[Any](self, None, cell.path, 0)
-                notify_terminated(watching, known_as, reason)
+        self.watches.ended(cell, reason)
 
-    # Scheduling
-
-    def ready(self, turn: Callable[[], None]) -> None:
-        """Append a cell's turn to the run queue."""
-        if self.is_idle:
-            self.pump_soon()
-        self.turns.append(turn)
-
-    def pump(self) -> None:
-        """Run queued turns in order until the queue is empty or `PUMP_S` has passed.
-
-        Remaining turns run in a later loop iteration, after sockets and timers. The transport also
-        calls this after a batch of frames. A call from inside a turn does nothing.
-        """
-        if self._is_pumping:
-            return
-        turns = self.turns
-        if not turns:  # the frames held only replies
-            self.is_idle = True
-            return
-        self._is_pumping = True
-        self.is_idle = False
-        self.looked_at = now = self.clock()
-        self.until = now + PUMP_S
-        round_left = len(turns)
-        try:
-            while turns:
-                turn = turns.popleft()
-                try:
-                    turn()
-                # one failed turn must not stop the others
-                except Exception as error:  # noqa: BLE001
-                    self.turn_failed(turn, error)
-                round_left -= 1
-                looked_at = self.looked_at
-                # A virtual clock does not advance here, so the pump stops after one round.
-                if looked_at >= self.until or (looked_at == now and round_left <= 0):
-                    break
-        finally:
-            self._is_pumping = False
-            if turns:
-                self.pump_soon()
-            else:
-                self.is_idle = True
-
-    def turn_failed(self, turn: Callable[[], None], error: Exception) -> None:
-        """Report an exception that escaped a turn, which is a bug in the runtime."""
-        self.looked_at = self.clock()  # the failed turn may not have read the clock
-        self.count("failed turns")
-        path = str(getattr(getattr(turn, "__self__", None), "path", ""))
-        text = "a bug in tenure: an actor's turn failed. Other actors continue; please report it"
-        self.log(text, path, level=logging.ERROR, exc_info=error)
-
-    def begin_turn(self) -> None:
-        """Announce a `pump` call later in this callback, so that none has to be scheduled."""
-        self._thread_checks = 0  # sequential remote asks gain nothing from caching the thread
-        if not self.turns:
-            self.is_idle = False
-
-    def pump_soon(self) -> None:
-        """Schedule the pump. Callers do this if `is_idle`, before they queue a turn."""
-        if get_ident() != self._thread:
-            self.check_thread()
-        self.loop.call_soon(self.pump, context=self._pump_context)
-        self.is_idle = False
-
-    def check_thread(self, awaits: bool = False) -> OutputGate[ActorRef[Any]] | None:
-        """Raise `WrongThreadError` off the event loop's thread, and `WrongProcessError` in a forked
-        child. Hot paths inline the first comparison. A caller that `awaits` must be on that loop.
-
-        Returns the gate that outgoing messages must pass, if there is one.
-        """
-        if get_ident() == self._thread:
-            return None
-        if self._is_forked:
-            raise WrongProcessError(_FORKED)
-        if asyncio._get_running_loop() is self.loop:
-            # That lookup is slow, so a burst of calls caches the thread id. The cache lasts for
-            # one iteration only, because a stopped loop may be run again on another thread.
-            self._thread_checks += 1
-            if self._thread_checks % THREAD_CHECKS_UNCACHED == 0 and self.output is None:
-                self._thread = get_ident()
-                self.loop.call_soon(setattr, self, "_thread", 0)
-        elif self.loop.is_running():
-            raise WrongThreadError(
-                "an actor system and its refs work only on the thread of its event loop: "
-                "write loop.call_soon_threadsafe(ref.tell, message), or "
-                "asyncio.run_coroutine_threadsafe(ref.ask(message), loop).result()"
-            )
-        elif awaits:
-            self.check_loop()
-        return self.output
-
-    def check_loop(self) -> None:
-        """Raise `WrongThreadError` on another event loop, where no reply could ever arrive."""
-        if asyncio._get_running_loop() not in (None, self.loop):
-            raise WrongThreadError(
-                "this client or system was opened on another event loop, which "
-                f"{'is closed' if self.loop.is_closed() else 'does not run now'}: open one in each "
-                "event loop, or use a BlockingClient, which works from any loop and thread"
-            )
-
-    def hold_output(self, gate: OutputGate[ActorRef[Any]]) -> int:
-        """Send all messages through `gate`, and return the argument for `release_output`.
-
-        Clearing the cached thread makes every sender call `check_thread`, so other actors pay
-        nothing for this feature.
-        """
-        thread = self._thread
-        self._thread = 0
-        self.output = gate
-        return thread
-
-    def release_output(self, thread: int) -> None:
-        """Undo `hold_output`, within the same callback of the event loop."""
-        self._thread = thread
-        self.output = None
+    # Failures
 
     def forked(self) -> None:
         """Disable this runtime in a forked child, which must not use its parent's sockets."""
-        self._is_forked = self._is_closing = self.is_idle = True
-        self._thread = 0
-        self.turns.clear()
+        super().forked()
+        self._is_closing = True
         for cell in self._cells.values():
             cell.closed = True
-        self.remote = _no_remoting(WrongProcessError, _FORKED)
-
-    def step(self) -> None:
-        """Start a new time slice, because the event loop has just resumed an actor."""
-        self.looked_at = now = self.clock()
-        self.until = now + PUMP_S
-
-    def should_yield(self) -> bool:
-        """Return whether a `send` that did not wait should let the event loop run once."""
-        self._send_count += 1
-        return self._send_count % SENDS_TOGETHER == 0
+        self.remote = _no_remoting(WrongProcessError, FORKED)
 
     def actor_failed(self, cell: Cell, error: BaseException, during: str, outcome: str) -> None:
         """Report an exception from user code, and re-raise a `KeyboardInterrupt` in the loop."""
         if isinstance(error, KeyboardInterrupt) and during != "child":
             self.interrupt(error)
         self.diagnostics.actor_failed(cell.path, error, during, outcome)
-
-    def interrupt(self, error: KeyboardInterrupt) -> None:
-        """Raise `error` in the event loop before any other message is handled."""
-        self.diagnostics.raise_in_loop(error)
-        self.until = -math.inf
-
-    # Death watch
-
-    def watch(self, cell: Cell, ref: ActorRef[Any]) -> None:
-        """Send `Terminated` to `cell` when `ref` terminates, or now if it does not exist."""
-        if self.router(ref.path, ref.uid) is not None:
-            raise TypeError(
-                f"{ref.path} cannot be watched: a singleton or entity outlives its instances; "
-                "have it send a message instead"
-            )
-        if cell.watching is None:
-            cell.watching = {}
-        elif ref in cell.watching:
-            return
-        cell.watching[ref] = None
-        if not ref.is_local:
-            self.remote.death_watch.watch(cell, ref)
-            return
-        target = self.cell_at(ref.path, ref.uid)
-        if target is None:
-            notify_terminated(cell, ref, StopReason(StopCause.GONE, "there is no such actor"))
-            return
-        if target.watchers is None:
-            target.watchers = {}
-        target.watchers[(cell.ref, ref.uid)] = 0
-
-    def unwatch(self, cell: Cell, ref: ActorRef[Any]) -> None:
-        """Undo `watch`."""
-        if cell.watching is None or ref not in cell.watching:
-            return
-        del cell.watching[ref]
-        if not ref.is_local:
-            self.remote.death_watch.unwatch(cell, ref)
-            return
-        target = self.cell_at(ref.path, ref.uid)
-        if target is not None and target.watchers is not None:
-            target.watchers.pop((cell.ref, ref.uid), None)
 
     # Delivery
 
@@ -703,7 +494,7 @@ class Runtime:
     def dead_letter(self, item: object, path: str, why: Why, detail: str = "") -> None:
         """Report an undeliverable message or `Delivery`, and fail its ask with `detail`."""
         if self._is_forked:
-            raise WrongProcessError(_FORKED)
+            raise WrongProcessError(FORKED)
         recipient = f"{self.here.address}{path}" if path.startswith("/") else path
         self.diagnostics.dead_letter(item, path, recipient, why, detail)
 
@@ -724,25 +515,9 @@ class Runtime:
         """
         self.check_thread()
         self._is_closing = True
-        reason = StopReason(StopCause.SHUTDOWN)
-        deadline = self.loop.time() + timeout_s
-        for is_user in (True, False):
-            roots = [
-                cell
-                for cell in self._cells.values()
-                if cell.parent is None and cell.path.startswith("/user/") == is_user
-            ]
-            for cell in roots:
-                cell.stop(reason)
-            await self._wait_for(roots, deadline)
-        left = list(self._cells.values())
-        for cell in left:
-            self.log("actor did not stop in time", cell.path)
-            cell.stop(reason, StopMode.KILL)
-        if left:
-            await self._wait_for(left, self.loop.time() + min(timeout_s, KILL_S))
+        in_time = await stop_all(self.loop, self._cells, timeout_s)
         self.abandon_all()
-        return not left
+        return in_time
 
     def close(self) -> None:
         """Stop sending to other members, and fail the asks that wait for their replies."""
@@ -766,41 +541,6 @@ class Runtime:
             if cell.parent is None:
                 cell.stop(reason or StopReason(StopCause.SHUTDOWN), StopMode.ABANDON)
         return left
-
-    async def _wait_for(self, cells: Iterable[Cell], deadline: float | None = None) -> bool:
-        """Wait until these cells have terminated, at most until `deadline` (loop time)."""
-        waiting = {id(cell) for cell in cells}
-        if not waiting:
-            return True
-        ended: asyncio.Future[bool] = self.loop.create_future()
-
-        def finish(*, all_ended: bool) -> None:
-            if not ended.done():
-                ended.set_result(all_ended)
-
-        def watch(cell: Cell) -> None:
-            def gone(_reason: StopReason) -> None:
-                waiting.discard(id(cell))
-                if not waiting:
-                    finish(all_ended=True)
-
-            cell.on_stopped = [*(cell.on_stopped or ()), gone]
-
-        for cell in cells:
-            watch(cell)
-        timer = None
-        if deadline is not None:
-            timer = self.loop.call_at(deadline, functools.partial(finish, all_ended=False))
-        try:
-            return await ended
-        finally:
-            if timer is not None:
-                timer.cancel()
-
-
-def notify_terminated(cell: Cell, ref: ActorRef[Any], reason: StopReason) -> None:
-    """Put `Terminated` for `ref` into a watcher's mailbox."""
-    cell.push(Delivery(Terminated(ref, reason), None, None, cell.path))
 
 
 class _NoRemoting:

@@ -16,8 +16,9 @@ from typing import Any
 from gossip.membership import NodeId
 from node.actors.cell import Cell
 from node.actors.ref import ActorRef
-from node.actors.runtime import Runtime, notify_terminated
+from node.actors.runtime import Runtime
 from node.actors.supervision import StopCause, StopReason
+from node.actors.watches import notify_terminated
 from node.remote.codec import (
     Envelope,
     Kind,

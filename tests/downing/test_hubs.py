@@ -97,8 +97,8 @@ def test_members_of_the_previous_release_are_pinged_and_are_no_hubs(sent) -> Non
     for peer in net.peers.values():
         peer.table[A] = replace(peer.table[A], protocol_max=4)
         peer.show()
-    net.peers[A].machine._contact.hubs.chosen = []
-    net.peers[A].machine._contact.hubs.view_changed = lambda view: None
+    net.peers[A].machine._state.contact.hubs.chosen = []
+    net.peers[A].machine._state.contact.hubs.view_changed = lambda view: None
     net.run_for(0.9)
     sent.clear()
     net.run_for(0.6)
@@ -175,9 +175,9 @@ def test_carried_grants_give_no_grace_period_that_their_grantors_do_not_know_of(
     asker.take(GraceWanted())
     for _ in range(30):
         net.run_for(0.05)
-        knowing = sum(asker.id in p.machine._contact.given_grace for p in net.peers.values())
-        assert knowing >= 4 or not asker.machine._contact.has_grace
-    assert asker.machine._contact.has_grace
+        knowing = sum(asker.id in p.machine._state.contact.given_grace for p in net.peers.values())
+        assert knowing >= 4 or not asker.machine._state.contact.has_grace
+    assert asker.machine._state.contact.has_grace
 
 
 @pytest.mark.slow

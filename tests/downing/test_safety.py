@@ -17,8 +17,9 @@ import downing.hubs
 from bench.harness.network import ViolationError
 from downing.contact import Contact
 from downing.hubs import Hubs
-from downing.machine import DowningMachine
 from downing.messages import ContactAck
+from downing.peers import Peers
+from downing.state import DowningState
 from gossip.membership import NodeId
 from node.simulation.sabotage import sabotage
 from tests.conftest import HowMany
@@ -173,14 +174,14 @@ def grants_after_a_promise() -> AbstractContextManager[None]:
     """Fault: a member keeps granting after its promise."""
 
     def make(on_ping: Callable[..., None]) -> Callable[..., None]:
-        def forgetful(self: DowningMachine, *args: object) -> None:
-            made, self._promises.made = self._promises.made, {}
+        def forgetful(self: Peers, *args: object) -> None:
+            made, self._state.promises.made = self._state.promises.made, {}
             on_ping(self, *args)
-            self._promises.made = made
+            self._state.promises.made = made
 
         return forgetful
 
-    return patched(DowningMachine, "_on_ping", make)
+    return patched(Peers, "_on_ping", make)
 
 
 FAULTS: dict[str, Callable[[], AbstractContextManager[None]]] = {
@@ -236,7 +237,7 @@ def test_member_marked_down_has_no_contact_through_hubs(
 def test_sharing_after_a_promise_is_detected() -> None:
     """The member to be downed is no hub, and never exits."""
     schedule = [(2.0, "down", "a", "k")]
-    deaf = patched(DowningMachine, "_exit", lambda _: lambda *_: None)
+    deaf = patched(DowningState, "exit", lambda _: lambda *_: None)
     with deaf:
         net = Net("abcdefghijk", schedule)
         net.run_for(4.0)

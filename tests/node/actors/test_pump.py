@@ -15,7 +15,8 @@ import pytest
 from node.actors.actor import Actor, on
 from node.actors.events import LoopBlocked
 from node.actors.mailbox import BATCH
-from node.actors.runtime import PUMP_S, Runtime
+from node.actors.runtime import Runtime
+from node.actors.turns import PUMP_S
 from node.serialization.messages import Ask, message
 from tests.conftest import HowMany
 from tests.support.runtimes import Add, Collector, Greet, Stage

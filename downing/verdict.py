@@ -1,0 +1,270 @@
+"""Whether this side of a partition survives. Part of `downing.machine`.
+
+Winning: the *decider* of a side, normally its leader, waits until the view has been stable for
+`down_after_s` and every voter is unreachable or *known*, meaning that it answered a ping sent after
+the last change. The side must survive by its strategy in both the current view and the base. The
+decider then carries out the proposal (`enforcement`).
+
+Losing: each member uses its own timer and counts unknown members as unreachable. It exits once its
+side would have lost throughout `down_after_s`, or if crashed members may have downed it.
+"""
+
+from __future__ import annotations
+
+import functools
+import math
+from collections.abc import Callable, Collection
+from operator import attrgetter
+
+from downing import events, messages
+from downing.state import DowningState
+from downing.strategies import (
+    Proposal,
+    ProposalKind,
+    down_everything,
+)
+from downing.view import PartitionView, addresses
+from gossip.effects import Publish, Send
+from gossip.membership import MembershipView, NodeId
+
+_JUDGED_MAX = 16
+_judged_part = attrgetter("self_id", "members", "unreachable", "records", "held")
+
+
+class Verdict:
+    """Applies the strategy. `explain` describes the whole machine, for a warning."""
+
+    def __init__(
+        self,
+        state: DowningState,
+        seen_by: Callable[[], frozenset[NodeId]],
+        explain: Callable[[float], str],
+    ) -> None:
+        self.proposal: Proposal | None = None  # set only while the view stays stable
+        self._state = state
+        self._seen_by = seen_by
+        self._explain = explain
+        self._judged: dict[object, Proposal] = {}  # the strategy's latest results for this view
+        self._accused: frozenset[NodeId] = frozenset()  # the subjects of the view's records
+
+    def view_changed(self, view: MembershipView, before: MembershipView | None) -> None:
+        """Forget the strategy's results if their inputs have changed."""
+        if before is None or _judged_part(before) != _judged_part(view):
+            self._judged.clear()
+            self._accused = frozenset(subject for _, subject in view.records) | view.unreachable
+
+    def decide(self, now: float) -> None:
+        """Exit if this side has lost, or set `proposal` once it may act."""
+        state = self._state
+        is_settled = state.is_settled and not state.promises.made
+        if state.lost:
+            state.arbiter.release_at = math.inf
+            if state.arbiter.is_held and not state.leads:
+                # Our own leader would be denied the lease, and end this side.
+                state.arbiter.give_up()
+                state.contact.hold_arbiter(-math.inf, now)
+        elif state.arbiter.release(state.view, now, is_settled=is_settled):
+            state.contact.hold_arbiter(-math.inf, now)
+        if not state.has_unreachable:
+            return
+        known = state.known(now)
+        unknown = state.unknown(known)
+        proposal = self._ask_strategy(state.lost, known)
+        worst = functools.partial(self._ask_strategy, state.lost | unknown, known)
+        if state.arbiter.uses_lease and not state.contact.survives(known - {*proposal.downed}):
+            proposal = proposal.with_lease()  # a majority of this view may be half of the base
+        by_lease, has_base = proposal.kind.asks_lease, state.contact.base is not None
+        joint = self._may_get_lease(known) if by_lease else self._may_win_vote(known)
+        loses = not joint or (not by_lease and state.self_id in worst().downed)
+        if state.stability.has_lost(loses, now):
+            self._lose(worst(), joint, unknown)
+        else:
+            self._check_unsettled(now)
+        if state.exit_reason:
+            return
+        is_stable = now >= state.stability.stable_at and not unknown
+        if not (is_stable and joint and has_base) or (loses and state.lost):
+            self.proposal = None
+            return
+        held = self.proposal
+        if held is None or (held.downed, held.kind.asks_lease) != (proposal.downed, by_lease):
+            self.proposal = proposal
+            if state.leads and not by_lease:
+                state.decided(proposal)
+        if by_lease and state.leads:
+            state.arbiter.ask(proposal, state.stability.stable_at, now)
+
+    def on_store(self, event: object, now: float) -> None:
+        """Apply a reply of the lease store. Raises `KeyError` for any other event."""
+        state = self._state
+        arbiter = state.arbiter
+        match event:
+            case events.ArbiterGranted() | events.ArbiterDenied() | events.ArbiterUnknown() if (
+                not arbiter.answered(event.attempt)
+            ):
+                state.ignored["late answer of the arbiter"] += 1
+            case events.ArbiterGranted() if self.proposal is not None:
+                state.decided(self.proposal)
+                if state.self_id in self.proposal.downed:
+                    state.exit(self.proposal.why)
+                arbiter.is_held = True
+                arbiter.status = "was granted"
+                state.contact.hold_arbiter(event.until, now)
+            case events.ArbiterGranted():  # the view has changed since the request
+                state.emit(events.ReleaseArbiter())
+            case events.ArbiterExtended():
+                arbiter.is_held = event.until > now
+                state.contact.hold_arbiter(event.until, now)
+            case events.ArbiterDenied():
+                arbiter.status = "was denied"
+                self._concede(event.holder)
+            case events.ArbiterUnknown():
+                arbiter.status = f"store does not reply ({event.why})"
+                arbiter.ask_at = now + state.settings.arbiter_retry_s
+            case events.DownedListUpdated(lists_us=True):
+                state.exit("the lease store lists this member as downed")
+            case events.DownedListUpdated(request=request):
+                arbiter.downed_list.confirmed(request.add)
+                if request.crashed:
+                    state.contact.crashes_verified(request.crashed, now)
+            case _:
+                raise KeyError(type(event))
+
+    def _concede(self, holder: str) -> None:
+        state = self._state
+        if self.proposal is None or state.strategy is None:
+            return
+        verdict = state.strategy.reverse(self._partition(state.lost), self.proposal)
+        why = f"{verdict.why} ({holder})"
+        for member in state.view.members:
+            if member.id in verdict.downed and member.id not in (state.lost | {state.self_id}):
+                state.emit(Send(member.id, messages.SideLost(why)))
+        state.decided(verdict)
+        state.exit(why)
+
+    def _partition(self, lost: frozenset[NodeId]) -> PartitionView:
+        state = self._state
+        view, ignored = state.view, state.stability.ignored
+        silent = lost - view.unreachable
+        records = tuple(record for record in view.records if record[1] not in ignored)
+        return PartitionView(
+            members=view.members,
+            unreachable=lost | (view.unreachable - ignored - {state.self_id}),
+            records=records + tuple((state.self_id, node) for node in sorted(silent)),
+            # A flapping member counts as unheard, or its observers would be downed along with it.
+            seen_by=self._seen_by() - silent - view.held,
+            self_id=state.self_id,
+            without_vote=self._without_vote(lost),
+        )
+
+    def _without_vote(self, lost: frozenset[NodeId]) -> frozenset[NodeId]:
+        contact = self._state.contact
+        return self._state.stability.joiners.without_vote(lost, contact.base, contact.base_digest)
+
+    def _ask_strategy(self, lost: frozenset[NodeId], known: set[NodeId]) -> Proposal:
+        """Apply the strategy, unless its inputs are unchanged, as they are after most frames."""
+        heard = (lost | self._state.view.unreachable) & known
+        seen_by = self._seen_by() & self._accused  # no other part of it is read
+        inputs = lost, heard, seen_by, self._without_vote(lost)
+        if inputs not in self._judged:
+            if len(self._judged) >= _JUDGED_MAX:
+                self._judged.clear()
+            self._judged[inputs] = self._judge(self._partition(lost), heard)
+        return self._judged[inputs]
+
+    def _judge(self, partition: PartitionView, heard: frozenset[NodeId]) -> Proposal:
+        """Ignore the last observations of lost members if the strategy then downs fewer."""
+        state = self._state
+        assert state.strategy is not None
+        proposal = state.strategy.decide(partition)
+        without = partition.without_last_words(heard)
+        milder = proposal if without is partition else state.strategy.decide(without)
+        downs_fewer = set(milder.downed) < set(proposal.downed)
+        return milder if downs_fewer and state.self_id not in milder.downed else proposal
+
+    def _may_win_vote(self, present: Collection[NodeId]) -> bool:
+        """A voter without a base cannot decide, and exits so that it does not block others."""
+        state = self._state
+        if state.contact.base is None:
+            me = state.view.by_id.get(state.self_id)
+            return not (me and me.counts)
+        return self._survives_in_base(present)
+
+    def _survives_in_base(self, present: Collection[NodeId], with_lease: bool = False) -> bool:
+        state = self._state
+        assert state.strategy is not None
+        survives = state.strategy.survives_with_lease if with_lease else state.strategy.survives
+        return survives(state.contact.base or (), present)
+
+    def _may_get_lease(self, present: Collection[NodeId]) -> bool:
+        """Only a voter that leads and has a base requests it. Other sides would wait forever."""
+        state = self._state
+        if state.contact.base is None:
+            if state.leads:
+                return False
+        elif not self._survives_in_base(present, with_lease=True):
+            return False
+        return any(m.counts and m.id not in state.lost for m in state.view.members)
+
+    def _lose(self, verdict: Proposal, joint: bool, unknown: frozenset[NodeId]) -> None:
+        state = self._state
+        if state.self_id not in verdict.downed and not joint:
+            why = "this node has not seen a converged view yet"
+            if base := state.contact.base:
+                why = f"too few of the {len(base)} members of the last converged view reply"
+            kind = ProposalKind.DOWN_REACHABLE
+            verdict = Proposal(kind, kind, (state.self_id,), f"{state.strategy}: {why}")
+        state.decided(verdict)
+        silent = f"; no reply from {addresses(unknown)}" if unknown else ""
+        state.exit(f"{verdict.why}{silent}; unreachable: {addresses(state.lost)}")
+
+    @property
+    def unstable_limit_s(self) -> float | None:
+        """A side that only waits for the lease store is stable, and is never downed for that."""
+        awaits_lease = self.proposal is not None and self.proposal.kind.asks_lease
+        return None if awaits_lease else self._state.settings.down_all_when_unstable_s
+
+    def _check_unsettled(self, now: float) -> None:
+        state = self._state
+        for_s, limit_s = state.stability.undecided_s(now), self.unstable_limit_s
+        if limit_s is not None and for_s > state.settings.down_after_s + limit_s:
+            why = f"the view did not settle for {for_s:.1f} s"
+            why += f" (down_all_when_unstable_s={limit_s:g})"
+            state.decided(down_everything(self._partition(state.lost), why))
+            state.exit(f"{why}; unreachable: {addresses(state.lost)}")
+        elif state.stability.should_warn(now):
+            state.counters["unsettled"] += 1
+            state.emit(Publish(events.DowningUnsettled(for_s, self._explain(now))))
+
+    def summary(self) -> str | None:
+        """The `verdict` key of `/cluster`."""
+        state = self._state
+        if state.exit_reason:
+            return "this node ends"
+        if self.proposal is not None:
+            return str(self.proposal.kind)
+        if state.stability.exit_at < math.inf:
+            return "loses"
+        return "waits" if state.lost else None
+
+    def explain_partition(self, now: float) -> str:
+        """Describe the decision about the lost members, or what it waits for."""
+        state = self._state
+        parts = [f"unreachable: {addresses(state.lost)}"]
+        if state.stability.exit_at < math.inf:
+            exit_s = max(0.0, state.stability.exit_at - now)
+            parts.append(f"this side loses; exiting in {exit_s:.1f} s unless the partition heals")
+        elif self.proposal is not None:
+            parts.append(self.proposal.why)
+            if self.proposal.kind.asks_lease and not state.arbiter.is_held:
+                parts.append(f"the lease {state.arbiter.status or 'was requested'}")
+            elif not state.leads and state.decider is not None:
+                parts.append(f"{state.decider.address} decides for this side")
+        elif (left_s := state.stability.stable_at - now) > 0:
+            expected = self._ask_strategy(state.lost, state.known(now)).why
+            parts.append(f"decision in {left_s:.1f} s if nothing changes ({expected})")
+        if unknown := state.unknown(state.known(now)):
+            parts.append(f"no reply from {addresses(unknown)} since the last change")
+        if state.contact.base is None:
+            parts.append("no converged view was seen yet")
+        return "; ".join(parts)

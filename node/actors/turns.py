@@ -1,0 +1,206 @@
+"""The run queue of a system's actors, and the check that only its event loop's thread uses them.
+
+A *turn* is a callback in which one actor handles some messages. Turns run in order, never inside
+each other, and give way to the event loop after `PUMP_S`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextvars
+import logging
+import math
+from collections import deque
+from collections.abc import Callable
+from threading import get_ident
+from typing import Any
+
+from node.actors.carrier import OutputGate
+from node.actors.diagnostics import Diagnostics
+from node.actors.ref import ActorRef
+from node.errors import WrongProcessError, WrongThreadError
+
+PUMP_S = 0.001  # how long actors may run before the event loop gets control back
+THREAD_CHECKS_UNCACHED = 4
+SENDS_TOGETHER = 32  # calls of `send` before other tasks get a turn
+FORKED = (
+    "this process was forked after the system started, so the event loop and sockets belong to "
+    "its parent; start child processes with spawn or forkserver, and a new system in each"
+)
+
+
+class TurnQueue:
+    """Knows nothing of actors. `Runtime` extends it rather than holding one, because every message
+    reads these fields, and would pay for a second lookup."""
+
+    __slots__ = (
+        "_is_forked",
+        "_is_pumping",
+        "_pump_context",
+        "_send_count",
+        "_thread",
+        "_thread_checks",
+        "clock",
+        "diagnostics",
+        "is_idle",
+        "looked_at",
+        "loop",
+        "output",
+        "turns",
+        "until",
+    )
+
+    def __init__(self, loop: asyncio.AbstractEventLoop, clock: Callable[[], float]) -> None:
+        self.loop = loop
+        self.clock = clock
+        self.diagnostics = Diagnostics(loop, clock)
+        # Set during each step of a persistent actor's code, and never across an `await`.
+        self.output: OutputGate[ActorRef[Any]] | None = None
+        self.looked_at = 0.0  # the latest clock reading in this loop iteration
+        self.until = 0.0  # when the event loop must get control back
+        self.turns: deque[Callable[[], None]] = deque()  # the run queue
+        self.is_idle = True  # the pump is neither running nor scheduled
+        self._is_pumping = False
+        self._thread = 0  # the loop's thread while it is cached; see `check_thread`
+        self._thread_checks = 0
+        self._is_forked = False
+        self._pump_context = contextvars.copy_context()
+        self._send_count = 0
+
+    def ready(self, turn: Callable[[], None]) -> None:
+        """Append a cell's turn to the run queue."""
+        if self.is_idle:
+            self.pump_soon()
+        self.turns.append(turn)
+
+    def pump(self) -> None:
+        """Run queued turns in order until the queue is empty or `PUMP_S` has passed.
+
+        Remaining turns run in a later loop iteration, after sockets and timers. The transport also
+        calls this after a batch of frames. A call from inside a turn does nothing.
+        """
+        if self._is_pumping:
+            return
+        turns = self.turns
+        if not turns:  # the frames held only replies
+            self.is_idle = True
+            return
+        self._is_pumping = True
+        self.is_idle = False
+        self.looked_at = now = self.clock()
+        self.until = now + PUMP_S
+        round_left = len(turns)
+        try:
+            while turns:
+                turn = turns.popleft()
+                try:
+                    turn()
+                # one failed turn must not stop the others
+                except Exception as error:  # noqa: BLE001
+                    self.turn_failed(turn, error)
+                round_left -= 1
+                looked_at = self.looked_at
+                # A virtual clock does not advance here, so the pump stops after one round.
+                if looked_at >= self.until or (looked_at == now and round_left <= 0):
+                    break
+        finally:
+            self._is_pumping = False
+            if turns:
+                self.pump_soon()
+            else:
+                self.is_idle = True
+
+    def turn_failed(self, turn: Callable[[], None], error: Exception) -> None:
+        """Report an exception that escaped a turn, which is a bug in the runtime."""
+        self.looked_at = self.clock()  # the failed turn may not have read the clock
+        self.diagnostics.count("failed turns")
+        path = str(getattr(getattr(turn, "__self__", None), "path", ""))
+        text = "a bug in tenure: an actor's turn failed. Other actors continue; please report it"
+        self.diagnostics.log(text, path, level=logging.ERROR, exc_info=error)
+
+    def begin_turn(self) -> None:
+        """Announce a `pump` call later in this callback, so that none has to be scheduled."""
+        self._thread_checks = 0  # sequential remote asks gain nothing from caching the thread
+        if not self.turns:
+            self.is_idle = False
+
+    def pump_soon(self) -> None:
+        """Schedule the pump. Callers do this if `is_idle`, before they queue a turn."""
+        if get_ident() != self._thread:
+            self.check_thread()
+        self.loop.call_soon(self.pump, context=self._pump_context)
+        self.is_idle = False
+
+    def step(self) -> None:
+        """Start a new time slice, because the event loop has just resumed an actor."""
+        self.looked_at = now = self.clock()
+        self.until = now + PUMP_S
+
+    def should_yield(self) -> bool:
+        """Return whether a `send` that did not wait should let the event loop run once."""
+        self._send_count += 1
+        return self._send_count % SENDS_TOGETHER == 0
+
+    def interrupt(self, error: KeyboardInterrupt) -> None:
+        """Raise `error` in the event loop before any other message is handled."""
+        self.diagnostics.raise_in_loop(error)
+        self.until = -math.inf
+
+    def check_thread(self, awaits: bool = False) -> OutputGate[ActorRef[Any]] | None:
+        """Raise `WrongThreadError` off the event loop's thread, and `WrongProcessError` in a forked
+        child. Hot paths inline the first comparison. A caller that `awaits` must be on that loop.
+
+        Returns the gate that outgoing messages must pass, if there is one.
+        """
+        if get_ident() == self._thread:
+            return None
+        if self._is_forked:
+            raise WrongProcessError(FORKED)
+        if asyncio._get_running_loop() is self.loop:
+            # That lookup is slow, so a burst of calls caches the thread id. The cache lasts for
+            # one iteration only, because a stopped loop may be run again on another thread.
+            self._thread_checks += 1
+            if self._thread_checks % THREAD_CHECKS_UNCACHED == 0 and self.output is None:
+                self._thread = get_ident()
+                self.loop.call_soon(setattr, self, "_thread", 0)
+        elif self.loop.is_running():
+            raise WrongThreadError(
+                "an actor system and its refs work only on the thread of its event loop: "
+                "write loop.call_soon_threadsafe(ref.tell, message), or "
+                "asyncio.run_coroutine_threadsafe(ref.ask(message), loop).result()"
+            )
+        elif awaits:
+            self.check_loop()
+        return self.output
+
+    def check_loop(self) -> None:
+        """Raise `WrongThreadError` on another event loop, where no reply could ever arrive."""
+        if asyncio._get_running_loop() not in (None, self.loop):
+            raise WrongThreadError(
+                "this client or system was opened on another event loop, which "
+                f"{'is closed' if self.loop.is_closed() else 'does not run now'}: open one in each "
+                "event loop, or use a BlockingClient, which works from any loop and thread"
+            )
+
+    def hold_output(self, gate: OutputGate[ActorRef[Any]]) -> int:
+        """Send all messages through `gate`, and return the argument for `release_output`.
+
+        Clearing the cached thread makes every sender call `check_thread`, so other actors pay
+        nothing for this feature.
+        """
+        thread = self._thread
+        self._thread = 0
+        self.output = gate
+        return thread
+
+    def release_output(self, thread: int) -> None:
+        """Undo `hold_output`, within the same callback of the event loop."""
+        self._thread = thread
+        self.output = None
+
+    def forked(self) -> None:
+        """Run nothing more in this forked child."""
+        self._is_forked = True
+        self.is_idle = True
+        self._thread = 0
+        self.turns.clear()
