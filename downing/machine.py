@@ -302,5 +302,5 @@ class DowningMachine:
             return "; ".join(parts) or "nothing is unreachable"
         return (
             "level none: a member stays unreachable until it returns, restarts, is proven to "
-            "have crashed, or is removed with `python -m node down ADDRESS`"
+            "have crashed, or is removed with `tenure down ADDRESS`"
         )

@@ -508,5 +508,5 @@ def _wait_for(occupant: NodeId) -> JoinRefused:
         RefusalKind.LATER,
         f"address {occupant.address} belongs to a member that does not reply (uid "
         f"{occupant.uid:016x}): wait for the downing strategy, or run "
-        f"`python -m node down {occupant.address}`",
+        f"`tenure down {occupant.address}`",
     )

@@ -2,7 +2,7 @@
 
 This package exports the actor and cluster API. Test tools are in `node.testkit`, logging setup in
 `node.logs` and process tuning in `node.tuning`; import those modules explicitly. Names load on
-first use, so that the client commands of `python -m node` start quickly.
+first use, so that the client commands of `tenure` start quickly.
 """
 
 from __future__ import annotations

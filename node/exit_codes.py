@@ -1,4 +1,4 @@
-"""The exit codes of `python -m node`. `gossip` assigns 3 and 10 to 12 to a member's end."""
+"""The exit codes of `tenure`. `gossip` assigns 3 and 10 to 12 to a member's end."""
 
 OK = 0
 FAILED = 1  # a command's request failed, or a simulation found a violation

@@ -1,4 +1,4 @@
-"""The command line: `python -m node` and its subcommands."""
+"""The command line: `tenure` and its subcommands."""
 
 from __future__ import annotations
 

@@ -79,7 +79,7 @@ def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> i
 
 
 def _parser(name: str, text: str) -> Parser:
-    parser = Parser(prog=f"python -m node {name}", description=f"{text}.", allow_abbrev=False)
+    parser = Parser(prog=f"tenure {name}", description=f"{text}.", allow_abbrev=False)
     parser.add_argument(
         "--http",
         metavar="HOST:PORT",

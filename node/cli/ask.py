@@ -1,4 +1,4 @@
-"""`python -m node ask`: send a JSON message as a client, and print the reply as JSON."""
+"""`tenure ask`: send a JSON message as a client, and print the reply as JSON."""
 
 from __future__ import annotations
 
@@ -135,7 +135,7 @@ def _seconds(text: str) -> float:
 
 def _parser() -> Parser:
     parser = Parser(
-        prog=f"python -m node {ASK}",
+        prog=f"tenure {ASK}",
         description=f"{ASK_TEXT.capitalize()}. TENURE_* variables apply as for a member.",
         epilog=EXIT_CODES,
         allow_abbrev=False,

@@ -31,7 +31,7 @@ PR_SET_PDEATHSIG = 1
 
 def main(arguments: Sequence[str]) -> int:
     """Run the demo and return the exit code."""
-    parser = Parser(prog="python -m node demo", description=__doc__, allow_abbrev=False)
+    parser = Parser(prog="tenure demo", description=__doc__, allow_abbrev=False)
     parser.add_argument(
         "--keep",
         action="store_true",

@@ -80,7 +80,7 @@ def main(argv: Sequence[str]) -> int:
 
 def _parser() -> argparse.ArgumentParser:
     parser = Parser(
-        prog=f"python -m node {DEV}",
+        prog=f"tenure {DEV}",
         description="Run three members with the dashboard, and restart them when a file changes.",
         epilog="Other flags go to the members, as in --log-level info. TENURE_* variables do not.",
         allow_abbrev=False,

@@ -1,4 +1,4 @@
-"""`python -m node journal`: inspect, adopt or copy a journal, or erase a stream.
+"""`tenure journal`: inspect, adopt or copy a journal, or erase a stream.
 
 Every output line is one JSON object in ASCII, so stored text cannot control the terminal.
 """
@@ -92,7 +92,7 @@ def _settings(arguments: argparse.Namespace, environ: Mapping[str, str]) -> Sett
 
 def _parser() -> argparse.ArgumentParser:
     parser = Parser(
-        prog=f"python -m node {JOURNAL}",
+        prog=f"tenure {JOURNAL}",
         description=f"{JOURNAL_TEXT.capitalize()}. The output is JSON lines.",
         epilog=EXIT_CODES,
         allow_abbrev=False,
@@ -336,7 +336,7 @@ async def _forget(journal: Journal, settings: Settings, arguments: argparse.Name
     if reader not in await journal.readers(cluster, type_name):
         raise JournalNotFoundError(
             f"{type_name!r} has no reader {reader!r:.80} in the cluster {cluster!r}: see "
-            f"`python -m node {JOURNAL} readers TYPE`"
+            f"`tenure {JOURNAL} readers TYPE`"
         )
     if not arguments.yes:
         raise SettingsError(
@@ -383,7 +383,7 @@ async def _head(journal: Journal, settings: Settings, stream: str) -> Head:
 def _missing(journal: Journal, what: str, cluster: str) -> JournalNotFoundError:
     return JournalNotFoundError(
         f"the journal {journal.location} has no {what} in the cluster {cluster!r}: see "
-        f"`python -m node {JOURNAL} streams --all-clusters`"
+        f"`tenure {JOURNAL} streams --all-clusters`"
     )
 
 

@@ -1,4 +1,4 @@
-"""`python -m node keygen`."""
+"""`tenure keygen`."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ KEYGEN_TEXT = "create a cluster key, a client key or a member's key directory"
 def make_keys(argv: Sequence[str]) -> int:
     """Create keys, print the next steps and return the exit code."""
     parser = Parser(
-        prog=f"python -m node {KEYGEN}",
+        prog=f"tenure {KEYGEN}",
         description=f"{KEYGEN_TEXT.capitalize()}. Only a client key is ever overwritten.",
         allow_abbrev=False,
     )
@@ -88,7 +88,7 @@ def _make_cluster_key(path: str) -> int:
         f"created {path}; its public key is {key.pair.public.hex()}\n"
         f"next: copy it to every member, and start each with --cluster-key {path}. Any process "
         "that can read it\ncan join the cluster, so give clients a key of their own:\n"
-        f"`python -m node keygen --cluster-key {path} --client-key FILE`."
+        f"`tenure keygen --cluster-key {path} --client-key FILE`."
     )
     return 0
 

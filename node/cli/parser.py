@@ -1,4 +1,4 @@
-"""The flags and help text of `python -m node`."""
+"""The flags and help text of `tenure`."""
 
 from __future__ import annotations
 
@@ -137,8 +137,8 @@ def member_parser() -> argparse.ArgumentParser:
     }
     commands = "\n".join(f"  {name:<9} {text}" for name, text in texts.items())
     parser = Parser(
-        prog="python -m node",
-        usage="python -m node [flags]  |  python -m node COMMAND [--help]",
+        prog="tenure",
+        usage="tenure [flags]  |  tenure COMMAND [--help]",
         description="Run a member of an actor cluster, or send a command to one.",
         epilog=f"commands:\n{commands}\n\n{EXIT_CODES}",
         formatter_class=argparse.RawDescriptionHelpFormatter,
@@ -213,5 +213,5 @@ def unknown_flag(word: str) -> int:
     flags += ["--help", "--version"]
     bare = {flag.removeprefix("--"): flag for flag in flags}
     guess = nearest(word.partition("=")[0].lstrip("-"), bare)
-    hint = f"did you mean {bare[guess]}?" if guess else "see `python -m node --help`"
+    hint = f"did you mean {bare[guess]}?" if guess else "see `tenure --help`"
     return fail(f"unknown flag {word}: {hint}", USAGE)

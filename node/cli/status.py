@@ -1,4 +1,4 @@
-"""The tables that `python -m node status` prints."""
+"""The tables that `tenure status` prints."""
 
 from __future__ import annotations
 

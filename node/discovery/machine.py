@@ -44,7 +44,7 @@ CLAIM_VALID_PART = 1 / 2  # a claim that is confirmed later than this is repeate
 RETAKE_PART = 2 / 3  # a member overwrites another cluster's idle record, ahead of any claim
 _ASK_OPERATOR = (
     "with run_without_store_s=inf the previous cluster may still be running: if it is not, run "
-    "`python -m node bootstrap`"
+    "`tenure bootstrap`"
 )
 
 

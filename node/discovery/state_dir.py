@@ -326,7 +326,7 @@ def _lock(descriptor: int) -> None:
 def _log_unreadable(path: Path, error: str) -> None:
     log.warning(
         "the state file cannot be used, so this member can join a cluster but will not bootstrap "
-        "one; if no cluster is running, run `python -m node bootstrap` or restart with --found",
+        "one; if no cluster is running, run `tenure bootstrap` or restart with --found",
         extra={"path": str(path), "error": error},
     )
 

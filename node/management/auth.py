@@ -20,7 +20,7 @@ _PROXY_HEADERS = ("forwarded", "via", "x-forwarded-", "x-real-ip", "x-envoy-", "
 
 def authorize(request: Request, token_file: str | None) -> None:
     """Raise `RequestError` unless the caller may change state."""
-    hint = "use `python -m node` on the member's host, or start the member with --http-token-file"
+    hint = "use `tenure` on the member's host, or start the member with --http-token-file"
     if token_file is not None:
         if not _matches(request, token_file):
             hint = "send `Authorization: Bearer <token>`, or pass --token-file to a command"

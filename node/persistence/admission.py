@@ -92,7 +92,7 @@ def refusal(found: Admission, store: str, catalog: Catalog) -> str:
         f"whose lease store is {found.stores[-1]}, and this member's is "
         f"{'none' if store == NO_STORE else store}. Give a separate deployment its own "
         f"--cluster-name or --journal. To move the journal to this one, stop the other and run "
-        f"`python -m node journal adopt --yes` with this member's --cluster-name, --journal and "
+        f"`tenure journal adopt --yes` with this member's --cluster-name, --journal and "
         f"{'--no-lease-store' if store == NO_STORE else '--store or --lease'}"
     )
 
@@ -100,7 +100,7 @@ def refusal(found: Admission, store: str, catalog: Catalog) -> str:
 def replacement_steps(identity: str) -> str:
     """Explain how to continue without the journal that had this id."""
     return (
-        f"If the journal with id {identity} is lost, run `python -m node journal adopt --replaces "
+        f"If the journal with id {identity} is lost, run `tenure journal adopt --replaces "
         f"{identity} --yes` with this member's --cluster-name, --journal and --store or --lease, "
         f"and then restart each member"
     )

@@ -82,7 +82,7 @@ def load_values(
 def settings_from_environment(
     config: str | os.PathLike[str] | None = None, **values: Any
 ) -> Settings:
-    """Load settings as `python -m node` does, with keyword arguments in place of flags.
+    """Load settings as `tenure` does, with keyword arguments in place of flags.
 
     Keyword arguments override the `TENURE_*` variables, which override the TOML file `config`
     (default: `TENURE_CONFIG`). The port defaults to 25520. Raises `SettingsError`.

@@ -563,7 +563,7 @@ def wrong_type(where: str, value: object, kind: type) -> SettingsError:
 def unknown_setting(where: str, word: str, spell: Callable[[str], str]) -> SettingsError:
     """Build the error for the unknown key `word`; `spell` formats a suggestion for its source."""
     guess = nearest(word, setting_types())
-    hint = f"did you mean {spell(guess)}?" if guess else "see `python -m node --help`"
+    hint = f"did you mean {spell(guess)}?" if guess else "see `tenure --help`"
     return SettingsError(f"{where} is not a setting: {hint}")
 
 

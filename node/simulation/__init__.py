@@ -1,1 +1,1 @@
-"""Seeded fault campaigns behind `python -m node simulate`."""
+"""Seeded fault campaigns behind `tenure simulate`."""

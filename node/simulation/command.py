@@ -1,4 +1,4 @@
-"""`python -m node simulate`: run many seeded simulations and report their violations.
+"""`tenure simulate`: run many seeded simulations and report their violations.
 
 The exit code is 0 if there is no violation, or if an injected bug is detected, and 1 otherwise.
 """
@@ -118,7 +118,7 @@ def _nodes(text: str) -> int:
 def main(argv: Sequence[str]) -> int:
     """Run the command and return its exit code. argparse may raise `SystemExit`."""
     parser = argparse.ArgumentParser(
-        prog="python -m node simulate",
+        prog="tenure simulate",
         description="Inject random faults in virtual time and report violations: overlapping "
         "instances, a step after lease expiry, a wrongly downed member, slow recovery or views "
         "that do not converge. The same seed gives the same run.",

@@ -167,9 +167,9 @@ class EventLog:
     def _bootstrap_command(self) -> str:
         http, token_file = self._settings.http, self._settings.http_token_file
         if http is None:
-            return "restart one member with --found (or, with --http, `python -m node bootstrap`)"
+            return "restart one member with --found (or, with --http, `tenure bootstrap`)"
         flags = ["--http", http, *(() if token_file is None else ("--token-file", token_file))]
-        return f"run `python -m node bootstrap {shlex.join(flags)}` for this member only"
+        return f"run `tenure bootstrap {shlex.join(flags)}` for this member only"
 
     def _downing(self, event: object) -> None:
         match event:

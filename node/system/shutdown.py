@@ -49,7 +49,7 @@ Hook = Callable[[], Awaitable[None] | None]
 
 @dataclass(frozen=True, slots=True)
 class Terminated:
-    """Why a system ended, and the exit code that `python -m node` would use."""
+    """Why a system ended, and the exit code that `tenure` would use."""
 
     reason: str
     exit_code: int

@@ -22,7 +22,7 @@ from node.transport.keys import KeyPair, pair_of, read_secret_file
 
 _LINE = re.compile(r"client ([0-9a-f]{64}) ([0-9a-f]{64})")
 _HEAD = "# A client key. It can call singletons and entities. Do not share this file.\n"
-_CREATE = "create it with `python -m node keygen --client-key FILE --cluster-key CLUSTER_KEY`"
+_CREATE = "create it with `tenure keygen --client-key FILE --cluster-key CLUSTER_KEY`"
 
 
 @dataclass(frozen=True, slots=True)

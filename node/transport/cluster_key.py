@@ -36,7 +36,7 @@ _SECRET = re.compile(rf"[!-~]{{{SECRET_LENGTH_MIN},{SECRET_LENGTH_MAX}}}")
 _LOOKS_LIKE_SECRET = re.compile(r"(?s)[^/.]{32,}|(?!/)[A-Za-z0-9+/]{40,}={1,2}|.*\n.*")
 _SALT = b"tenure cluster key 1"
 _HEAD = f"# The secrets of a cluster, one per line. Do not share this file.\n{_VERSION_LINE}\n"
-_CREATE = "create it with `python -m node keygen --cluster-key FILE`"
+_CREATE = "create it with `tenure keygen --cluster-key FILE`"
 
 
 class Secret(Protocol):
@@ -201,7 +201,7 @@ def generate_file(path: str | Path) -> SharedKey:
     except FileExistsError as error:
         raise SettingsError(
             f"{path} exists, and keys are never overwritten: use another file, or print a secret "
-            "to add to this one with `python -m node keygen --cluster-key -`"
+            "to add to this one with `tenure keygen --cluster-key -`"
         ) from error
     except (OSError, ValueError) as error:
         what = getattr(error, "strerror", None) or error

@@ -263,7 +263,7 @@ def _read_pair(directory: Path) -> KeyPair:
     if len(keys) != 1 or not _KEY.fullmatch(keys[0]):
         raise SettingsError(
             f"{path} contains no secret key (one line of 64 hex digits): create one with "
-            "`python -m node keygen DIR`"
+            "`tenure keygen DIR`"
         )
     pair = pair_of(bytes.fromhex(keys[0]))
     _check_public(directory / PUBLIC_FILE, pair.public)
@@ -324,8 +324,7 @@ def _read(path: Path, missing: str = "") -> tuple[str, os.stat_result]:
     except FileNotFoundError as error:
         raise SettingsError(
             missing
-            or f"keys: {path} does not exist: create a key directory with "
-            "`python -m node keygen DIR`"
+            or f"keys: {path} does not exist: create a key directory with `tenure keygen DIR`"
         ) from error
     except SettingsError:
         raise

@@ -42,7 +42,7 @@ def test_seed_does_not_bootstrap_beside_the_successors_of_its_peers(members, is_
         return
     members.wait("a warning", lambda: again.seen("bootstrap_blocked"))
     assert not again.seen("founded")
-    assert f"python -m node bootstrap --http {again.http}" in again.log()
+    assert f"tenure bootstrap --http {again.http}" in again.log()
     stop(members, c, signal.SIGKILL)
     assert main(["bootstrap", "--http", again.http]) == 0
     assert members.host_of("counter") is again

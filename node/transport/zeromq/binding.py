@@ -64,8 +64,8 @@ async def bind_number(host: str, bind: Bind, *, has_keys: bool, insecure: bool) 
         if not insecure:
             raise SettingsError(
                 f"{key}={value!r} is not loopback and this node has no keys, so any process on the "
-                "network could act as a member: use --cluster-key FILE or --keys DIR (see `python "
-                "-m node keygen --help`), bind to 127.0.0.1, or pass --insecure if the whole "
+                "network could act as a member: use --cluster-key FILE or --keys DIR (see "
+                "`tenure keygen --help`), bind to 127.0.0.1, or pass --insecure if the whole "
                 "network is trusted"
             )
         log.warning(

@@ -87,7 +87,7 @@ def test_a_member_without_a_lease_loads_no_store() -> None:
     ("arguments", "text"),
     [
         (["--prot", "3"], "unknown flag --prot: did you mean --port?"),
-        (["--xyzzy=3"], "unknown flag --xyzzy=3: see `python -m node --help`"),
+        (["--xyzzy=3"], "unknown flag --xyzzy=3: see `tenure --help`"),
         (["stats"], "unknown command 'stats': did you mean status?"),
         (["--port", "abc", *SEED], "--port='abc': expected an integer"),
         (["--port", "99999", *SEED], "port=99999: expected an integer from 0 … to 65535"),
@@ -168,16 +168,16 @@ def test_invalid_usage_prints_one_line_and_exits_with_2(
 @pytest.mark.parametrize(
     ("arguments", "text"),
     [
-        (["--port"], "argument --port: expected one argument: see `python -m node --help`"),
+        (["--port"], "argument --port: expected one argument: see `tenure --help`"),
         (["leave", "--timeout-s", "x"], "argument --timeout-s: invalid timeout 'x'"),
         (["status", "--timeout-s", "nan"], "invalid timeout 'nan': expected seconds above 0"),
         (["members", "--timeout-s", "0"], "invalid timeout '0'"),
         (
             ["down", "--http", "x"],
-            "required: ADDRESS: see `python -m node down",
+            "required: ADDRESS: see `tenure down",
         ),
         (["status", "--timeout-s", "1e10"], "invalid timeout '1e10'"),
-        (["status", "--htpp", "x"], "--htpp x: see `python -m node status --help`"),
+        (["status", "--htpp", "x"], "--htpp x: see `tenure status --help`"),
     ],
 )
 def test_argparse_errors_use_the_same_format(

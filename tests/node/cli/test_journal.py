@@ -1,4 +1,4 @@
-"""`python -m node journal` on real SQLite journals."""
+"""`tenure journal` on real SQLite journals."""
 
 import asyncio
 import json

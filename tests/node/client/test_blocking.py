@@ -1,4 +1,4 @@
-"""`BlockingClient` and `python -m node ask`, against a member on the test's event loop."""
+"""`BlockingClient` and `tenure ask`, against a member on the test's event loop."""
 
 from __future__ import annotations
 

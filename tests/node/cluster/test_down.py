@@ -91,7 +91,7 @@ def test_at_level_none_an_unreachable_member_is_downed_at_once() -> None:
         world.run_until(lambda: bool(world["b"].view and world["b"].view.unreachable))
         shown = world.system("b").cluster.state()["downing"]
         assert (shown["strategy"], shown["contact"]) == ("none", None)
-        assert "`python -m node down ADDRESS`" in shown["explain"]
+        assert "`tenure down ADDRESS`" in shown["explain"]
         request = start_down(world, "b", "c")
         world.run_until(request.done, within_s=5)
         assert request.exception() is None

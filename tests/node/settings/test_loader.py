@@ -129,7 +129,7 @@ def test_every_setting_has_a_loadable_type() -> None:
     ("environ", "text"),
     [
         ({"TENURE_PROT": "1"}, "TENURE_PROT is not a setting: did you mean TENURE_PORT?"),
-        ({"TENURE_QQQQ": "1"}, "TENURE_QQQQ is not a setting: see `python -m node --help`"),
+        ({"TENURE_QQQQ": "1"}, "TENURE_QQQQ is not a setting: see `tenure --help`"),
         ({"TENURE_PORT": "x"}, "TENURE_PORT='x': expected an integer"),
         ({"TENURE_ACK_TIMEOUT_S": "soon"}, "='soon': expected a number of seconds"),
         ({"TENURE_FOUND": "perhaps"}, "='perhaps': expected true or false"),

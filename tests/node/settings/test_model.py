@@ -49,7 +49,7 @@ def test_every_field_rejects_other_types(name: str) -> None:
         ),
         ({"roles": "db"}, "roles='db': expected a list of strings, such as ['db']"),
         ({"prot": 1}, "prot is not a setting: did you mean port?"),
-        ({"colour": "red"}, "colour is not a setting: see `python -m node --help`"),
+        ({"colour": "red"}, "colour is not a setting: see `tenure --help`"),
         ({"stop_timeout_s": math.inf}, "=inf: expected seconds above 0 and at most 100000000"),
         ({"probe_interval_s": 0}, "probe_interval_s=0: expected seconds above 0"),
         ({"ack_timeout_s": 0.0}, "ack_timeout_s=0.0: expected seconds above 0"),

@@ -35,7 +35,7 @@ OTHER = "cd" * 32
 
 
 def keygen(*arguments: str | Path) -> int:
-    """`python -m node keygen …`."""
+    """`tenure keygen …`."""
     return main(["keygen", *map(str, arguments)])
 
 

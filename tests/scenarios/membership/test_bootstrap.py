@@ -370,7 +370,7 @@ def test_blocked_bootstrap_warns_periodically_until_an_operator_unblocks_it(capl
         assert all(world["a"].address in fact.explain for fact in facts)
         fixes = [r.fix for r in caplog.records if r.message == "bootstrap is blocked"]
         assert len(fixes) == 6
-        assert all("python -m node bootstrap" in fix for fix in fixes)
+        assert all("tenure bootstrap" in fix for fix in fixes)
         assert sum(f"reach this one at {world['c'].address};" in fix for fix in fixes) == 3
         world["c"].call(world.system("c").cluster.bootstrap)
         world.settle(within_s=3)

@@ -114,7 +114,7 @@ def test_with_an_infinite_period_the_cluster_runs_and_a_replacement_needs_an_ope
         world.start("b")
         world.run_for(s=WAIT_S + 5)
         assert acting(world) == ["a"]
-        assert "python -m node bootstrap" in world.explain("b")
+        assert "tenure bootstrap" in world.explain("b")
         assert "bootstrap is blocked" in caplog.messages
         world.crash("a", silent=True)
         world["b"].call(world.system("b").cluster.bootstrap)
