@@ -7,45 +7,45 @@ emits `Send`, `Publish`, `MemberTooSlow` and `Exit`, all from `gossip`.
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.membership import Cause, NodeId
 
 # events
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContactWanted:
     """Whether a singleton or entity runs here, or is about to."""
 
     wanted: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class GraceWanted:
     """Singletons or entities here run coroutines, whose cleanup needs the grace period."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DownRequested:
     """An operator wants to down `subject`, which may be this member."""
 
     subject: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class NothingRuns:
     """All singletons and entities of this process have stopped permanently."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RecordRenewed:
     """The cluster's record in the lease store rules out a replacement until `until`."""
 
     until: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ArbiterGranted:
     """Reply to `AskArbiter`: this side holds the lease until `until`."""
 
@@ -53,7 +53,7 @@ class ArbiterGranted:
     until: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ArbiterDenied:
     """Reply to `AskArbiter`: another side holds the lease."""
 
@@ -61,7 +61,7 @@ class ArbiterDenied:
     holder: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ArbiterUnknown:
     """Reply to `AskArbiter`: the lease store is unavailable."""
 
@@ -69,14 +69,14 @@ class ArbiterUnknown:
     why: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ArbiterExtended:
     """The arbiter lease was renewed, or was lost if `until` is in the past."""
 
     until: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DownedListUpdated:
     """Reply to `request`. If `lists_us`, this member is on the list and nothing was added."""
 
@@ -87,7 +87,7 @@ class DownedListUpdated:
 # effects
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SetContact:
     """Singletons and entities may run only before `until`.
 
@@ -98,7 +98,7 @@ class SetContact:
     grace_limit_s: float = math.inf
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MarkDown:
     """Change the status of these members to down."""
 
@@ -106,33 +106,33 @@ class MarkDown:
     cause: Cause
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class NoteDoomed:
     """The members that this member has promised to down."""
 
     members: frozenset[NodeId]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class AskArbiter:
     """Acquire the arbiter lease, which decides the surviving side. The reply repeats `attempt`."""
 
     attempt: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WatchArbiter:
     """Start or stop polling the arbiter lease, so that its age is known when it is needed."""
 
     wanted: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ReleaseArbiter:
     """Release the arbiter lease."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class UpdateDownedList:
     """Read the lease store's list of downed members and add `add` to it; retry until it works.
 
@@ -146,7 +146,7 @@ class UpdateDownedList:
 # published events
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContactChanged:
     """Contact was gained or lost, so singletons and entities resume or are suspended.
 
@@ -158,7 +158,7 @@ class ContactChanged:
     is_early: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DowningDecided:
     """These members are to be downed. `kind` is a `ProposalKind` value."""
 
@@ -167,7 +167,7 @@ class DowningDecided:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DowningUnsettled:
     """A partition has been undecided for `for_s` seconds. Published once per partition."""
 
@@ -175,7 +175,7 @@ class DowningUnsettled:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DowningDoubted:
     """The warnings about how the strategy suits this cluster have changed."""
 

@@ -14,13 +14,13 @@ from __future__ import annotations
 import hashlib
 import math
 from collections.abc import Callable, Collection
-from dataclasses import dataclass
 from itertools import islice
 from operator import attrgetter
 
 from downing.messages import GrantsHeld, GrantsShared
 from downing.settings import DowningSettings
 from gossip.effects import Send
+from gossip.frozen import frozen
 from gossip.membership import MembershipView, NodeId, Status
 
 DIRECT_MEMBERS_MAX = 9  # a cluster of up to this size has no hubs
@@ -33,7 +33,7 @@ NO_GRANT = 255  # a smaller age counts steps of `contact_s` / NO_GRANT
 FRESH_ROUNDS = 2.5  # a grant waits up to one round at the hub, and one more for the next reply
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Roster:
     """The members of a view that are not down."""
 

@@ -6,8 +6,8 @@ Those in `downing.machine.RELAYABLE` may be relayed by another member.
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 
@@ -20,7 +20,7 @@ class Grant(enum.IntEnum):
     GONE = 3  # the asker is down or not a member
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContactPing:
     """Request a grant. `base_digest` identifies the last view that the sender saw converge.
 
@@ -32,7 +32,7 @@ class ContactPing:
     needs_grace: bool = True
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContactAck:
     """Reply to the `ContactPing` with this `seq`.
 
@@ -46,7 +46,7 @@ class ContactAck:
     recorded_s: float = 0.0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class GrantsShared:
     """To a hub: the sender grants contact to the members of `roster`, except the `refused`.
 
@@ -61,7 +61,7 @@ class GrantsShared:
     hub_at: float | None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class GrantsHeld:
     """Reply to the `GrantsShared` with this `seq`, at the time `hub_at` of the hub's clock.
 
@@ -76,7 +76,7 @@ class GrantsHeld:
     span_s: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ProposeDown:
     """From the decider: promise never to grant these members contact again."""
 
@@ -84,7 +84,7 @@ class ProposeDown:
     subjects: tuple[NodeId, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PromiseDown:
     """Permanent promises, each with the seconds since the sender's last grant to the subject.
 
@@ -97,14 +97,14 @@ class PromiseDown:
     without_grace: tuple[NodeId, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class OrderDown:
     """To the decider: an operator wants to down this member."""
 
     subject: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StopOrder:
     """From the decider to a reachable member: stop gracefully, because you are being downed."""
 
@@ -112,19 +112,19 @@ class StopOrder:
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Stopped:
     """Reply to `StopOrder`: all singletons and entities have stopped permanently."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SideLost:
     """From the decider to its side: another side holds the arbiter lease."""
 
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LinkFailed:
     """To the decider, once per ping round: the sender's direct link to `peer` has failed."""
 

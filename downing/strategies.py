@@ -19,6 +19,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Literal
 
 from downing.view import COUNTED, MAYBE_UP, STAYING, PartitionView, age_key, counted, with_status
+from gossip.frozen import frozen
 from gossip.membership import Member, NodeId, Status
 
 
@@ -61,7 +62,7 @@ _OUTCOMES = {
 Delay = Literal["none", "minority"]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Proposal:
     """The result of a strategy.
 
@@ -82,7 +83,7 @@ class Proposal:
         return dataclasses.replace(self, kind=kind)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Answer:
     """A `Proposal` before its members are determined."""
 

@@ -11,6 +11,7 @@ import math
 from dataclasses import dataclass, field
 
 from gossip.events import Dial, Dialled, DialOutcome
+from gossip.frozen import frozen
 from gossip.membership import Cause, NodeId, Status
 from gossip.messages import Ping
 from gossip.state import GossipState
@@ -19,7 +20,7 @@ VOICES = 2
 CLAIMS_MAX = 16  # per subject; honest members never make more distinct claims
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Promotion:
     """A claim that `subject` is up with the given up number."""
 
@@ -27,7 +28,7 @@ class Promotion:
     up_number: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Departure:
     """A claim that `subject` is leaving or gone. `number` is that of its tombstone, or 0."""
 

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PeerMessage:
     """Event: a control message arrived from `sender`.
 
@@ -20,14 +19,14 @@ class PeerMessage:
     via: NodeId | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Paused:
     """Event: this process was paused for `gap_s` seconds."""
 
     gap_s: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Send:
     """Effect: send a control message, through the member `via` if set. Loss is not reported."""
 
@@ -36,7 +35,7 @@ class Send:
     via: NodeId | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Publish:
     """Effect: publish an event to the other state machines and to subscribers."""
 

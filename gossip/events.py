@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.lineage import NO_LINEAGE, Lineage
 from gossip.membership import Cause, Member, NodeId, Status
 from gossip.messages import Head
@@ -24,7 +24,7 @@ class DialOutcome(enum.Enum):
 # inputs
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Started:
     """The sockets are bound; look for the cluster.
 
@@ -48,7 +48,7 @@ class Started:
     has_store: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SeedsResolved:
     """The seed names were looked up again. `seeds` replaces all earlier seed addresses."""
 
@@ -56,7 +56,7 @@ class SeedsResolved:
     unresolved: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ClusterRecorded:
     """What discovery through the lease store knows about a cluster.
 
@@ -75,7 +75,7 @@ class ClusterRecorded:
     is_expiring: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ClusterReplaced:
     """The lease store records another cluster of our name, so ours must stop."""
 
@@ -84,12 +84,12 @@ class ClusterReplaced:
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BootstrapRequested:
     """An operator or the lease store lets this process bootstrap without waiting for others."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PeerFrame:
     """A control frame arrived. Its messages are handled in order, and then its head."""
 
@@ -98,14 +98,14 @@ class PeerFrame:
     messages: tuple[object, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LinkLost:
     """An established control link to `peer` ended by EOF or RST."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Dialled:
     """The result of `Dial`. `data` is None if no data port was dialled."""
 
@@ -115,7 +115,7 @@ class Dialled:
     data: DialOutcome | None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Inquire:
     """Find out whether `peer` is silent, and which of `also_ask` are not; see `gossip.inquiry`."""
 
@@ -123,26 +123,26 @@ class Inquire:
     also_ask: frozenset[NodeId] = frozenset()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ProcessEnded:
     """The local kernel reports that the process of `peer` has exited, which proves a crash."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WatchRefused:
     """The kernel cannot watch this process, so refused ports must serve as evidence."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LeaveRequested:
     """Our singletons and entities have stopped, so the leave can be announced."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MembersDowned:
     """A downing strategy or an operator has downed these members.
 
@@ -153,21 +153,21 @@ class MembersDowned:
     cause: Cause
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MemberTooSlow:
     """The member has long been too slow to do its work, although it replies. Quarantine it."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MembersDoomed:
     """We promised to down these members, so any report that they are down is accepted."""
 
     members: frozenset[NodeId]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TypesHosted:
     """The singleton and sharding types started on this node."""
 
@@ -177,7 +177,7 @@ class TypesHosted:
 # effects
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Dial:
     """Open plain TCP connections to a peer's ports. `Dialled` reports the result.
 
@@ -190,7 +190,7 @@ class Dial:
     data_first: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WatchProcess:
     """Watch a local process. `ProcessEnded` or `WatchRefused` reports the result."""
 
@@ -199,21 +199,21 @@ class WatchProcess:
     start_ticks: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class UnwatchProcess:
     """Stop watching a process."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CloseLinks:
     """Close our links to a process that is unreachable or gone."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class KeepLinks:
     """Keep the control links to these members open, with heartbeats that detect a frozen process.
 
@@ -223,7 +223,7 @@ class KeepLinks:
     peers: tuple[NodeId, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Remember:
     """Store the addresses of the current members for the next start."""
 
@@ -231,14 +231,14 @@ class Remember:
     lineage: Lineage = NO_LINEAGE
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TakeIdentity:
     """Use `new_id` from now on, because the cluster has a tombstone for our uid."""
 
     new_id: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Exit:
     """Shut this process down gracefully, with this exit code and reason."""
 
@@ -249,14 +249,14 @@ class Exit:
 # events inside `Publish`, in addition to `MembershipView`
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ClusterFounded:
     """This process bootstrapped a cluster."""
 
     cluster_id: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ClusterJoined:
     """A member admitted us."""
 
@@ -264,7 +264,7 @@ class ClusterJoined:
     by: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MemberChanged:
     """A member was added (`before` is None) or changed its status."""
 
@@ -272,7 +272,7 @@ class MemberChanged:
     before: Status | None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MemberRemoved:
     """A member was removed. Its uid can never rejoin."""
 
@@ -280,7 +280,7 @@ class MemberRemoved:
     cause: Cause
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ReachabilityChanged:
     """A member became unreachable for some observer, or reachable for all of them again."""
 
@@ -288,7 +288,7 @@ class ReachabilityChanged:
     reachable: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ConvergenceBlocked:
     """These unreachable members block promotions and removals. It is repeated every minute."""
 
@@ -296,7 +296,7 @@ class ConvergenceBlocked:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class IslandMet:
     """Another cluster has our name. Clusters are never merged: the smaller one stops."""
 
@@ -306,7 +306,7 @@ class IslandMet:
     we_stop: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LinkChanged:
     """A member now answers only indirect probes (`works` is False), or direct ones again.
 
@@ -318,7 +318,7 @@ class LinkChanged:
     data_port: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class OwnPortChanged:
     """A member began (`works` is False) or ceased to report that our data port is blocked."""
 
@@ -327,21 +327,21 @@ class OwnPortChanged:
     works: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class JoinPostponed:
     """A joiner has to wait, because the data lane between it and a member does not work."""
 
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PortRefused:
     """A member's link ended and its port refused a dial, as after a crash or behind a firewall."""
 
     peer: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Inquired:
     """The result of `Inquire`. `witnesses` is empty unless they find `peer` silent."""
 
@@ -350,14 +350,14 @@ class Inquired:
     has_answered: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HeardNobody:
     """No member has sent anything, so this node is probably isolated. Published once per outage."""
 
     for_s: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SurvivorMet:
     """A removed member still runs in a part that removed us. Published at most once a minute."""
 
@@ -367,7 +367,7 @@ class SurvivorMet:
     we_stop: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ClaimRefused:
     """A peer's claim was rejected. Only the first of each reason is published; all are counted."""
 
@@ -375,14 +375,14 @@ class ClaimRefused:
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LookingFor:
     """This process has no cluster yet; `explain` says what it is waiting for."""
 
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SettingAdopted:
     """This joiner now uses the cluster's spelling of a setting in place of its own."""
 
@@ -391,7 +391,7 @@ class SettingAdopted:
     adopted: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BootstrapBlocked:
     """This process has had no cluster for `for_s` seconds. It is published periodically."""
 

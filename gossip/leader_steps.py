@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.membership import NUMBER_MAX, Cause, Member, NodeId, Status
 from gossip.state import GossipState
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Step:
     """A status change. `REMOVED` replaces the member with a tombstone."""
 

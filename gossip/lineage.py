@@ -9,16 +9,16 @@ stores the lists.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from itertools import chain, repeat
 from typing import NamedTuple
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 FORMER_MAX = 64
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Lineage:
     """Where a list of remembered addresses comes from. Release 0.1 stores and sends none.
 

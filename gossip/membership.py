@@ -9,6 +9,8 @@ from functools import cached_property
 from operator import attrgetter
 from typing import NamedTuple
 
+from gossip.frozen import frozen
+
 NUMBER_MAX = 1 << 62
 """The bound of every counter in the protocol; a greater number is forged. It is the same for all
 members, so that they never disagree about what to accept.
@@ -70,7 +72,7 @@ class Cause(enum.IntEnum):
         return self in (Cause.LEFT, Cause.CRASHED)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Member:
     """What the cluster knows about one process.
 
@@ -116,7 +118,7 @@ class Member:
         return self.status in (Status.UP, Status.LEAVING, Status.EXITING)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Tombstone:
     """A removed process, whose uid can never rejoin.
 

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.lineage import NO_LINEAGE, Lineage
 from gossip.membership import NOBODY, Member, NodeId, Tombstone
 from gossip.reachability import Record
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Head:
     """The summary of its sender's view that every control frame carries.
 
@@ -23,7 +23,7 @@ class Head:
     counter: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ping:
     """A direct probe, answered by `Ack(seq)`. `target` guards against a reused address."""
 
@@ -31,14 +31,14 @@ class Ping:
     target: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ack:
     """The reply to a `Ping`, or to a `PingRequest` through its helper."""
 
     seq: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PingRequest:
     """An indirect probe: asks a helper to ping `target` and relay the ack."""
 
@@ -46,14 +46,14 @@ class PingRequest:
     target: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Nack:
     """The helper is alive, but the target did not reply to it in time."""
 
     seq: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Suspicion:
     """`accuser` suspects `subject` at this incarnation."""
 
@@ -62,7 +62,7 @@ class Suspicion:
     accuser: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Gossip:
     """A batch of updates, and the sender's pruning floor."""
 
@@ -73,35 +73,35 @@ class Gossip:
     floor: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Notice:
     """Updates that their originator sends directly to all peers. They are not relayed."""
 
     news: Gossip
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ViewSeen:
     """Reports the digests in this frame's head to the leader. `counter` repeats the head's."""
 
     counter: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ViewSeenAck:
     """The leader's confirmation that the reported digests equal its own."""
 
     counter: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Agreed:
     """The leader's announcement, if downing is enabled, that all counted members hold this list."""
 
     members_digest: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SyncOffer:
     """Starts anti-entropy: the hashes of members and tombstones, and the versions of records."""
 
@@ -111,7 +111,7 @@ class SyncOffer:
     floor: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SyncReply:
     """The items that the receiver lacks, and those that the sender wants in return."""
 
@@ -121,7 +121,7 @@ class SyncReply:
     want_records: tuple[tuple[NodeId, NodeId], ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class JoinRequest:
     """Asks a seed or a remembered member for admission.
 
@@ -137,7 +137,7 @@ class JoinRequest:
     is_seed: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LookingToo:
     """Reply to a `JoinRequest` from a process that has no cluster either.
 
@@ -150,7 +150,7 @@ class LookingToo:
     candidates: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class JoinChallenge:
     """Asks a joiner to echo a nonce, which proves that it can receive from this member.
 
@@ -161,7 +161,7 @@ class JoinChallenge:
     data_port: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class JoinConfirm:
     """The echo of a challenge, which completes the admission."""
 
@@ -179,7 +179,7 @@ class RefusalKind(enum.IntEnum):
     LATER = 5
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class JoinRefused:
     """The refusal of a join request, with a human-readable reason."""
 
@@ -187,7 +187,7 @@ class JoinRefused:
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Welcome:
     """Admits a process as joining, and carries the whole view."""
 
@@ -195,7 +195,7 @@ class Welcome:
     view: Gossip
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WhoAreYou:
     """Asks a process for its cluster. `cluster_size` is the number of reachable counted members.
 
@@ -219,7 +219,7 @@ class Standing(enum.IntEnum):
     UNKNOWN = 2
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class IAm:
     """The reply to `WhoAreYou`. `cluster_id` is 0 if the sender has no cluster.
 
@@ -237,14 +237,14 @@ class IAm:
     replaced: tuple[int, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Invite:
     """Invites a process to send a join request to this member."""
 
     cluster_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Dissolve:
     """Tells peers to stop, because `other_member` is in a larger cluster of the same name."""
 
@@ -253,7 +253,7 @@ class Dissolve:
     reason: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class YouAreGone:
     """Tells a process that it has been downed or removed and must exit."""
 
@@ -261,7 +261,7 @@ class YouAreGone:
     cause: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LinkQuestion:
     """Asks a peer to dial `subject`, whose link was lost and whose port refuses the sender."""
 
@@ -269,7 +269,7 @@ class LinkQuestion:
     attempt: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LinkAnswer:
     """The reply to `LinkQuestion`: whether the peer's dial was refused too."""
 
@@ -278,12 +278,12 @@ class LinkAnswer:
     refused: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DataPortBlocked:
     """The sender cannot connect to the receiver's data port. It repeats this while that lasts."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Exited:
     """The sender's process has exited. Its supervisor sends this in its name, after reaping it.
 
@@ -291,7 +291,7 @@ class Exited:
     """
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Relay:
     """Asks a peer to forward an encoded control message to `target`."""
 
@@ -299,7 +299,7 @@ class Relay:
     payload: bytes
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Relayed:
     """A forwarded message. The forwarding member sets `origin` from the connection it came on."""
 

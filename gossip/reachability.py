@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from operator import attrgetter
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 HOLDERS_MIN = 2
 """The observers needed for a quarantine. A single one may have the bad network itself."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Record:
     """Whether `observer` considers `subject` unreachable at this incarnation.
 

@@ -6,7 +6,7 @@ object. Code in this repository imports the current paths only.
 
 from __future__ import annotations
 
-import importlib
+import importlib.util
 import sys
 from collections.abc import Callable, Sequence
 from importlib.machinery import ModuleSpec
@@ -30,7 +30,7 @@ MOVED = {
     "dial_faults": "transport.dial_faults",
     "driving": "actors.driving",
     "entity_ref": "entities.ref",
-    "environment": "environment.interface transport.interface",
+    "environment": "environment.interface transport.interface transport.zeromq.probe",
     "events": "actors.events",
     "fields": "serialization.fields serialization.containers serialization.unions",
     "hello": "transport.handshake",
@@ -118,6 +118,8 @@ def old_names(module: str) -> Callable[[str], Any]:
         if renamed := RENAMED.get(f"{old}.{name}"):
             home, _, current = renamed.rpartition(".")
             return getattr(importlib.import_module(f"node.{home}"), current)
+        if "__path__" in vars(sys.modules[module]) and importlib.util.find_spec(f"{module}.{name}"):
+            return importlib.import_module(f"{module}.{name}")  # without loading the old homes
         homes = (vars(importlib.import_module(f"node.{each}")) for each in MOVED[old].split())
         if name == "__all__":  # for `from module import *`
             return sorted({each for names in homes for each in names if each[0] != "_"})

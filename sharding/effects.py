@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class OpenShards:
     """Accept messages for these shards. Each entity starts at its first message."""
 
@@ -18,7 +17,7 @@ class OpenShards:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CloseShards:
     """Let these shards' entities drain and stop, and cancel them after `force_after_s` (0 if
     another node also hosts the shards). Answered by `ShardsClosed`.
@@ -29,7 +28,7 @@ class CloseShards:
     force_after_s: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class AbortShards:
     """Cancel the entities of closing shards now, because another node also hosts them. The pending
     `ShardsClosed` comes sooner; there is no second one.
@@ -39,7 +38,7 @@ class AbortShards:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RouteShards:
     """Route these shards' messages to `home`. If None, buffer them and send `ShardsWanted`."""
 
@@ -48,7 +47,7 @@ class RouteShards:
     home: NodeId | None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DrainRoute:
     """Reply with `RouteDrained` once everything sent to `home` so far has arrived."""
 
@@ -57,7 +56,7 @@ class DrainRoute:
     home: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class FailAsks:
     """Fail current and future asks that wait for a home, with the reason `why`. An empty reason
     lets them wait again. Tells stay buffered either way.
@@ -67,7 +66,7 @@ class FailAsks:
     why: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Evacuated:
     """Emitted once after `EvacuateRequested`, when no entity of the type runs here any more."""
 

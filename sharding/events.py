@@ -5,13 +5,12 @@ They also consume `MembershipView`, and `PeerMessage` with a message from `shard
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 from sharding.settings import ShardingSettings
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RegionRequested:
     """The user called `start` or `start_proxy` on this node."""
 
@@ -19,7 +18,7 @@ class RegionRequested:
     settings: ShardingSettings
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CoordinatorAt:
     """The host of the type's coordinator, or None if unknown."""
 
@@ -27,7 +26,7 @@ class CoordinatorAt:
     host: NodeId | None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Lead:
     """This node now hosts the coordinator. Its term number must exceed `floor`, which covers the
     lease's fencing token and the term that the local region has accepted.
@@ -37,14 +36,14 @@ class Lead:
     floor: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Resign:
     """This node no longer hosts the coordinator."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsWanted:
     """Messages are buffered here for shards whose home is unknown."""
 
@@ -52,7 +51,7 @@ class ShardsWanted:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsClosed:
     """Answer to `CloseShards`: all entities of these shards have terminated here."""
 
@@ -60,7 +59,7 @@ class ShardsClosed:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RouteDrained:
     """Answer to `DrainRoute`: everything sent to that home has arrived or is lost."""
 
@@ -68,7 +67,7 @@ class RouteDrained:
     number: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class EvacuateRequested:
     """Move this node's shards away, for a graceful shutdown or because the user stopped the type.
 
@@ -79,14 +78,14 @@ class EvacuateRequested:
     at_once: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RebalanceRequested:
     """An operator requested a rebalance."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RegionNotAdmitted:
     """Published as an error: the coordinator refused this region for the reason `explain`."""
 
@@ -94,7 +93,7 @@ class RegionNotAdmitted:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsNotProven:
     """Published as a warning: shards are reallocated although `silent_peers`, silent for
     `waited_s`, may still run their entities.
@@ -105,7 +104,7 @@ class ShardsNotProven:
     waited_s: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsMoved:
     """Published by the coordinator: shards live at `node` now."""
 
@@ -114,7 +113,7 @@ class ShardsMoved:
     node: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsFreed:
     """Published by the coordinator: `count` shards of a lost member may now be allocated again."""
 
@@ -123,7 +122,7 @@ class ShardsFreed:
     node: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TermBegan:
     """Published by the coordinator: it rebuilds its map under a new term."""
 

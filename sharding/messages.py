@@ -6,9 +6,9 @@ accepted. Wire tags are assigned in `node.transport.wire` and are append-only.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import NamedTuple
 
+from gossip.frozen import frozen
 from gossip.membership import NOBODY, NodeId
 
 
@@ -25,7 +25,7 @@ class Term(NamedTuple):
 NO_TERM = Term(0, NOBODY)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Claims:
     """Shards allocated to a region in `term`. `stopping`: their entities are stopping."""
 
@@ -34,7 +34,7 @@ class Claims:
     stopping: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Homes:
     """Shards that live at `node`."""
 
@@ -42,7 +42,7 @@ class Homes:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class AskReport:
     """Request a region's shards for a new term. Answered by `Report` or `TermRefused`, even by a
     member that has not started the type.
@@ -52,7 +52,7 @@ class AskReport:
     term: Term
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Report:
     """The sender's state for the type, reported in `term`.
 
@@ -71,7 +71,7 @@ class Report:
     daemons: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TermRefused:
     """The sender has accepted a greater term."""
 
@@ -79,7 +79,7 @@ class TermRefused:
     accepted: Term
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RegionRefused:
     """The receiver is not admitted, for the reason `why`. may_send: it may not host shards, but
     still learns their homes.
@@ -91,7 +91,7 @@ class RegionRefused:
     may_send: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WantHomes:
     """Request the homes of these shards. A new region announces itself with an empty request."""
 
@@ -101,7 +101,7 @@ class WantHomes:
     leaving: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HomesAre:
     """The homes of shards. whole: unlisted shards have no home."""
 
@@ -111,7 +111,7 @@ class HomesAre:
     whole: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HostShards:
     """Host these shards. Answered by `ShardsStarted`. `number` grows with each decision in a term
     and is echoed, which orders the commands and replies about a shard.
@@ -123,7 +123,7 @@ class HostShards:
     number: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsStarted:
     """The sender now accepts messages for these shards."""
 
@@ -133,7 +133,7 @@ class ShardsStarted:
     number: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BeginHandOff:
     """Buffer messages for these shards, which are about to move. Answered by `HandOffBegun` once
     everything that the receiver sent to their home has arrived.
@@ -144,7 +144,7 @@ class BeginHandOff:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HandOffBegun:
     """The sender has no messages in flight to these shards."""
 
@@ -153,7 +153,7 @@ class HandOffBegun:
     shards: tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HandOff:
     """Stop these shards' entities. Answered by `ShardsStopped`, immediately for shards that the
     receiver does not host. number: see `HostShards`. at_once: another node also hosts them, so no
@@ -167,7 +167,7 @@ class HandOff:
     at_once: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsStopped:
     """The sender has no entities left in these shards. refused: it rejects a `HostShards`."""
 
@@ -178,14 +178,14 @@ class ShardsStopped:
     number: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RebalanceAsk:
     """An operator's rebalance request, forwarded to the coordinator."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShardsBusy:
     """Jobs run in these shards of the sender, so a rebalance should move others first, and wait
     `drain_s` before it moves these. It is only a hint, which is repeated every second while it

@@ -5,6 +5,7 @@ from __future__ import annotations
 import zlib
 from dataclasses import dataclass
 
+COORDINATOR_PREFIX = "sharding."  # of the singleton that coordinates a type
 SHARDS_MAX = 16_384
 _COUNTS = ("shard_count", "rebalance_absolute_limit", "buffer_size")
 _OPTIONAL = ("idle_s", "entities_max")

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from gossip.frozen import frozen
 from gossip.membership import Member, MembershipView, NodeId, Status
 from singleton.election import elected, eligible, hosted, in_reach, referee
 from singleton.events import TermsDiffer
@@ -17,7 +18,7 @@ from singleton.settings import differing
 from singleton.state import Context
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Claim:
     epoch: int
     until: float

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StartInstance:
     """Spawn the actor with any handed-over `state`. Reply: `InstanceStarted` or
     `InstanceFailed`."""
@@ -27,7 +27,7 @@ class StopCause(enum.Enum):
     LEASE_LOST = enum.auto()  # another member may hold the lease
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StopInstance:
     """Stop the actor, even if it is still starting. Reply: `InstanceStopped`, after `post_stop`.
 
@@ -43,21 +43,21 @@ class StopInstance:
     at_once: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WantLease:
     """Acquire and renew the type's lease. Replies are `LeaseTold`. Repeated only after a loss."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DropLease:
     """Release the lease or cancel the request. Reply: `LeaseTold` with `LeaseReleased`."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WatchLease:
     """Start or stop polling the lease record, to know its age. A repetition reads it at once."""
 
@@ -65,7 +65,7 @@ class WatchLease:
     wanted: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RouteSingleton:
     """Make the proxy send to `host`, or buffer if that is None.
 
@@ -79,14 +79,14 @@ class RouteSingleton:
     former_in_reach: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SingletonReleased:
     """Emitted once after `LeaveStarted`: no instance runs here, and none will."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class OfferType:
     """Show the type as `label` in this node's member record, provided that it has `role`."""
 
@@ -95,7 +95,7 @@ class OfferType:
     role: str | None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WithdrawType:
     """Remove the type from this node's member record."""
 

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TypeGuard
 
+from gossip.frozen import frozen
 from gossip.membership import Member, MembershipView, NodeId, Status
 
 ASKABLE = frozenset({Status.UP, Status.LEAVING, Status.EXITING})
@@ -21,7 +22,7 @@ _PREFIX = "singleton:"
 _SILENT, _UNDER = "!", "@"  # these never occur in a type name
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Hosted:
     """A type's entry in a member record. For `terms`, see `singleton.settings.terms_of`."""
 

@@ -6,13 +6,13 @@ A manager also receives `MembershipView`, `PeerMessage` and `Paused` from `gossi
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 from singleton.settings import SingletonSettings
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StartRequested:
     """The user called `start`, so this node may host. This cancels a `StopRequested`."""
 
@@ -20,14 +20,14 @@ class StartRequested:
     settings: SingletonSettings
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StopRequested:
     """The user called `stop`, so this node does not host until the next `start`."""
 
     type_name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MoveRequested:
     """An operator wants to move the instance. The request is forwarded to the host."""
 
@@ -35,12 +35,12 @@ class MoveRequested:
     to: NodeId
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LeaveStarted:
     """This process is shutting down gracefully. Sent to the managers of all types."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LeaseTold:
     """An event of `lease.events` about the lease of this type."""
 
@@ -48,7 +48,7 @@ class LeaseTold:
     fact: object
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class InstanceStarted:
     """Reply to `StartInstance`: the actor accepts messages."""
 
@@ -56,7 +56,7 @@ class InstanceStarted:
     attempt: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class InstanceStopped:
     """Reply to `StopInstance`: the actor has terminated. `state` is for its successor."""
 
@@ -66,7 +66,7 @@ class InstanceStopped:
     state: bytes | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class InstanceFailed:
     """The actor terminated by itself or failed to start."""
 
@@ -86,7 +86,7 @@ class InstanceEvent(enum.StrEnum):
     STOPPED = "stopped"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class InstanceChanged:
     """Published: an entry for the history."""
 
@@ -96,7 +96,7 @@ class InstanceChanged:
     detail: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SingletonStateChanged:
     """Published: the state or the known host changed. `attempt` is 0 if no instance runs here."""
 
@@ -107,7 +107,7 @@ class SingletonStateChanged:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class FitnessChanged:
     """Published: this node withdrew because it cannot reach the lease store, or is back."""
 
@@ -116,7 +116,7 @@ class FitnessChanged:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StateTooLarge:
     """Published as a warning: the state exceeds the size limit and is not handed over."""
 
@@ -124,7 +124,7 @@ class StateTooLarge:
     byte_count: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TermsDiffer:
     """Published as a warning: this node cannot host, as its configuration differs from `other`'s.
 
@@ -136,7 +136,7 @@ class TermsDiffer:
     explain: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class UniquenessNotProven:
     """Published as a warning: hosting begins although these peers may be running an instance."""
 

@@ -7,8 +7,8 @@ clock.
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 
@@ -31,7 +31,7 @@ class NoticeKind(enum.IntEnum):
     DRAINS = 4  # its instance is still draining; sent to members that become reachable
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HandOverAsk:
     """Ask whether an instance exists. Repeated until `NONE`. `up_number` is the asker's age."""
 
@@ -40,7 +40,7 @@ class HandOverAsk:
     up_number: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HandOverAnswer:
     """Reply to the `HandOverAsk` of `round`.
 
@@ -56,7 +56,7 @@ class HandOverAnswer:
     since_s: float = 0.0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HostNotice:
     """An announcement of a current or former host. `round` is the sender's."""
 
@@ -67,7 +67,7 @@ class HostNotice:
     who: NodeId | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HandOverState:
     """The state of the instance that ran in `epoch`, for its successor. Sent before `NONE`."""
 
@@ -76,7 +76,7 @@ class HandOverState:
     state: bytes
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MoveAsk:
     """An operator's request to move, forwarded to the host. It has no reply."""
 

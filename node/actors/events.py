@@ -8,6 +8,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from gossip.frozen import frozen
+
 if TYPE_CHECKING:
     from node.actors.ref import ActorRef
     from node.actors.supervision import StopReason
@@ -36,7 +38,7 @@ class Why(enum.StrEnum):
     EXPIRED = "its ask timed out while it waited"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Unreadable:
     """The wire name and raw fields of a remote message that could not be deserialized."""
 
@@ -44,7 +46,7 @@ class Unreadable:
     body: object
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Terminated:
     """Notifies a watcher that the actor `ref` has stopped. Delivered once per `watch`."""
 
@@ -52,7 +54,7 @@ class Terminated:
     reason: StopReason
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DeadLetter:
     """A message that was not handled. `recipient` is the address it was sent to."""
 
@@ -62,7 +64,7 @@ class DeadLetter:
     why: Why
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ActorFailed:
     """The actor at `path` raised an exception with this `type_name` and `text`.
 
@@ -76,7 +78,7 @@ class ActorFailed:
     outcome: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LoopBlocked:
     """The actor at `path` blocked the event loop for `took_s` seconds.
 

@@ -12,6 +12,7 @@ from collections.abc import Hashable
 from dataclasses import dataclass
 from typing import Any, Literal
 
+from gossip.frozen import frozen
 from node.actors.ask import Asker
 from node.actors.flow.credits import Credit
 from node.actors.supervision import StopReason
@@ -30,7 +31,7 @@ Without one, a `tell` that does not fit is a dead letter, an ask fails with `Mai
 """
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Bounds:
     """The limits that `spawn` was given. Actors with equal limits share one object."""
 

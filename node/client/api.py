@@ -16,7 +16,7 @@ from node.client.locator import Locator
 from node.client.refs import ClientEntities, ClientRemoting, ClientRouter
 from node.client.settings import client_settings, configured
 from node.entities.declaration import EntityType, entity_type_name
-from node.environment.real import client_environment
+from node.environment.client import client_environment
 from node.feeds import topics
 from node.feeds.protocol import PREFIX as FEEDS
 from node.feeds.subscriber.service import Subscriber

@@ -20,8 +20,8 @@ from node.client.settings import ASK_TIMEOUT_S, ask_timeout, client_settings, co
 from node.client.threads import new_lock
 from node.client.worker import CLOSED, Worker
 from node.entities import listing
-from node.entities.api import entity_id_of
 from node.entities.declaration import EntityType, entity_type_name
+from node.entities.entity import entity_id_of
 from node.errors import ConnectError, DeadActorError, SendTimeoutError
 from node.feeds import topics
 from node.methods.proxies import BlockingProxies, Proxy, declaration_of

@@ -16,6 +16,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 from lease.backoff import doubled_s
 from node.client.directory import Directory, Listed, described
@@ -51,7 +52,7 @@ class Target(NamedTuple):
 # Events
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SeedsFound:
     """The result of `LookUp`. `error` says what could not be looked up."""
 
@@ -59,7 +60,7 @@ class SeedsFound:
     error: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Listing:
     """The member of a connection sent its directory. The first one is the welcome."""
 
@@ -68,7 +69,7 @@ class Listing:
     is_data_lane: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Confirmed:
     """A pong arrived for the ping that was sent at `sent_at`."""
 
@@ -77,14 +78,14 @@ class Confirmed:
     has_contact: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Going:
     """The member accepts no more requests, but still replies to earlier ones."""
 
     number: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ended:
     """A connection has ended. A refusal repeats until an operator changes the configuration."""
 
@@ -93,7 +94,7 @@ class Ended:
     is_refusal: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Waiting:
     """Messages of exactly these kinds are waiting for a connection."""
 
@@ -103,7 +104,7 @@ class Waiting:
 # Effects
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Dial:
     """Open the connection `number`, after `failures` consecutive failures at this target."""
 
@@ -112,14 +113,14 @@ class Dial:
     failures: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ping:
     """Send a ping."""
 
     number: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Close:
     """Close a connection. The machine has already forgotten it."""
 
@@ -127,12 +128,12 @@ class Close:
     why: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LookUp:
     """Resolve the seeds and read the store, unless that is in progress."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Unknown:
     """Fail the waiting messages of a kind that no member has started."""
 

@@ -5,14 +5,13 @@ A *kind* names a singleton or a sharded type by its path: `/singleton/counter`, 
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 
 SINGLETON, SHARDED = "/singleton/", "/sharding/"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Listed:
     """A member that accepts clients, and the kinds that it offers to host."""
 
@@ -22,7 +21,7 @@ class Listed:
     kinds: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Directory:
     """The view of the member `self_id`.
 

@@ -27,6 +27,7 @@ from node.descriptors import share_of_descriptors
 from node.entities.router import Regions
 from node.feeds import topics
 from node.feeds.protocol import HOSTS
+from node.feeds.topic_host import start_topics
 from node.serialization.schema import schema_of
 from node.settings.model import Settings
 from node.singletons.proxy import SingletonProxies
@@ -153,7 +154,7 @@ class Gateway:
 
     def start_topics(self) -> None:
         """Host topics from now on, because a client uses one."""
-        topics.start_topics(self._cluster.sharding)
+        start_topics(self._cluster.sharding)
 
     def take_ask(self) -> bool:
         """Count a new ask, or return False if there are too many."""

@@ -20,8 +20,7 @@ from node.client.directory import SHARDED
 from node.client.dispatcher import Dispatcher
 from node.client.settings import ASK_TIMEOUT_S, ask_timeout
 from node.entities import listing
-from node.entities.api import entity_id_of
-from node.entities.entity import ID_MAX, escaped
+from node.entities.entity import ID_MAX, entity_id_of, escaped
 from node.errors import AskTimeoutError, SendTimeoutError, TenureError
 from node.serialization.messages import AskOf
 from node.serialization.schema import CHECKS, value_schema

@@ -17,7 +17,8 @@ from node.control.core import NodeCore
 from node.entities.api import Sharding
 from node.errors import BootstrapRefusedError, JoinRefusedError, MemberEndedError
 from node.exit_codes import REFUSED_AT_JOIN
-from node.feeds.topics import Topic, start_topics
+from node.feeds.topic_host import start_topics
+from node.feeds.topics import Topic
 from node.logs import wall_time
 from node.projections.api import Projections
 from node.singletons.api import Singletons

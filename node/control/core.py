@@ -9,7 +9,7 @@ from __future__ import annotations
 import random
 from collections import Counter, deque
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Protocol
 
 from downing.events import (
@@ -51,6 +51,7 @@ from gossip.events import (
     TypesHosted,
     WatchRefused,
 )
+from gossip.frozen import frozen
 from gossip.machine import GossipMachine
 from gossip.membership import MembershipView, NodeId
 from gossip.messages import Head, JoinConfirm, JoinRequest, Relay, Relayed, WhoAreYou
@@ -78,6 +79,7 @@ from sharding.messages import (
     ShardsStopped,
 )
 from sharding.region import RegionMachine, unhosted_report
+from sharding.settings import COORDINATOR_PREFIX as COORDINATOR_PREFIX
 from singleton.effects import (
     OfferType,
     RouteSingleton,
@@ -115,8 +117,6 @@ SINGLETON_MESSAGES = (HandOverAsk, HandOverAnswer, HandOverState, HostNotice, Mo
 OTHERS = (*SINGLETON_MESSAGES, *DOWNING_MESSAGES, *SHARDING_MESSAGES, Relay, Relayed)
 RELAYABLE = (*DOWNING_RELAYABLE, HandOverAsk, HandOverAnswer)
 
-COORDINATOR_PREFIX = "sharding."
-"""Prefix of the singleton that coordinates a sharded type."""
 STAND_IN_LABEL = "stand-in:"
 """Prefix of the label of a type for which a member runs stand-ins, and so needs contact."""
 
@@ -175,12 +175,12 @@ READERS: dict[type, tuple[str, ...]] = {
 }
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class AllReleased:
     """Published after `LeaveStarted`, once no singleton or shard runs on this member."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ProxyRequested:
     """Event: track a singleton's host for a proxy, without becoming a candidate."""
 
@@ -188,7 +188,7 @@ class ProxyRequested:
     settings: SingletonSettings
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LabelChanged:
     """Event: show `label` among the types of the member record, replacing that of `key`."""
 
@@ -196,7 +196,7 @@ class LabelChanged:
     label: str  # empty for none
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DeadlineStuck:
     """Effect: report a bug. This machine is still due after `tick`, so its driver would spin."""
 

@@ -10,9 +10,9 @@ from __future__ import annotations
 
 import heapq
 import json
-from dataclasses import dataclass
 
 from gossip.evidence import EXITED_FROM_PROTOCOL
+from gossip.frozen import frozen
 from gossip.membership import MembershipView, NodeId, Status
 from gossip.messages import Exited, Head
 from node.transport import wire
@@ -22,7 +22,7 @@ SHUTDOWN_LINE = b'{"shutdown": true}\n'
 """Tells the supervisor that the member has begun to shut down."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ExitReport:
     """What a supervisor needs to speak for `member`. `peers` pairs ids with public keys."""
 

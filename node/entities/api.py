@@ -23,15 +23,16 @@ from node.actors.supervision import Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore
 from node.entities import listing
 from node.entities.declaration import EntityType, resolve_entities
-from node.entities.entity import Kind
+from node.entities.entity import Kind, entity_id_of
 from node.entities.hosted_types import hosted_type
+from node.entities.id_pages import list_ids
 from node.entities.ref import EntityRef
 from node.entities.region import Region
 from node.entities.router import Regions
 from node.environment.interface import Environment
-from node.errors import MessageError, SettingsError
+from node.errors import SettingsError
 from node.routing.stand_ins.refusals import check_stand_ins
-from node.serialization.messages import AskOf, entity_field
+from node.serialization.messages import AskOf
 from node.singletons.api import (
     Singletons,
     check_actor,
@@ -116,18 +117,6 @@ class Entities(Generic[M_contra]):
         return f"<Entities {self.type_name}>"
 
 
-def entity_id_of(message: object) -> str:
-    """Return the entity id in a message. Raises `MessageError` if its class declares none."""
-    name = entity_field(type(message))
-    if name is None:
-        raise MessageError(
-            f"{type(message).__name__} does not name its entity; declare it with @message('…', "
-            "entity_id='field'), or use entities[entity_id].tell(…)"
-        )
-    entity_id: str = getattr(message, name)
-    return entity_id
-
-
 @dataclass(eq=False, repr=False)
 class Sharding:
     """`system.cluster.sharding`: actors of which the cluster runs one per id."""
@@ -143,7 +132,7 @@ class Sharding:
     def __post_init__(self) -> None:
         self._started: dict[str, dict[str, Any]] = {}
         self._stores: dict[str, EntityStore] = {}
-        self._regions.list_ids = functools.partial(listing.list_ids, self._runtime, self._core)
+        self._regions.list_ids = functools.partial(list_ids, self._runtime, self._core)
         self._regions.reach = self._reach
         self._regions.find_hosted = lambda name: hosted_type(self._core.gossip.view, name)
 

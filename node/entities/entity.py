@@ -14,7 +14,9 @@ from node.actors.cell import Cell
 from node.actors.mailbox import Signal
 from node.actors.parts import State
 from node.actors.supervision import StopReason, Supervision
+from node.errors import MessageError
 from node.routing.hold_queue import Held
+from node.serialization.messages import entity_field
 
 if TYPE_CHECKING:
     from node.entities.lifecycle import EntityLifecycle
@@ -23,6 +25,18 @@ if TYPE_CHECKING:
 
 PREFIX = "/sharding/"
 ID_MAX = 256
+
+
+def entity_id_of(message: object) -> str:
+    """Return the entity id in a message. Raises `MessageError` if its class declares none."""
+    name = entity_field(type(message))
+    if name is None:
+        raise MessageError(
+            f"{type(message).__name__} does not name its entity; declare it with @message('…', "
+            "entity_id='field'), or use entities[entity_id].tell(…)"
+        )
+    entity_id: str = getattr(message, name)
+    return entity_id
 
 
 def escaped(entity_id: str) -> str:

@@ -1,36 +1,20 @@
 """`ids()`: page through the stored entities of a type, without starting them.
 
-A request goes to the type's own path, so members and clients send it alike. A member that hosts the
-type replies from its journal. Any other forwards it to the coordinator, which hosts the type too.
+A request goes to the type's own path, so members and clients send it alike.
 """
 
 from __future__ import annotations
 
 import asyncio
-import functools
 from collections.abc import AsyncIterator
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any
 
-from node.actors.ask import Asker
-from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
-from node.actors.spawning import is_persistent
-from node.control.core import COORDINATOR_PREFIX, NodeCore
-from node.entities.region import HOPS_MAX, Region
 from node.errors import AskTimeoutError, DeadActorError, UnhandledMessageError
 from node.journal.errors import JournalError, JournalUnavailableError
 from node.serialization.messages import Ask, message
 from node.settings.model import is_unicode
 
-if TYPE_CHECKING:
-    from node.actors.runtime import Runtime
-    from node.journal.store import Head, Journal
-    from node.persistence.service import Persistence
-
-PAGE_STREAMS = 1000
-VALUES_TOGETHER = 50  # each may have 1 MiB
-FEED_KEYS = b"F", b"G"  # the range of the values of `node.feeds.host.stored`
-PAGE_BYTES = 32 << 10  # fits the smallest frame
 TIMEOUT_S = 30.0
 ATTEMPT_S = 12.0  # longer than a request to the journal
 RETRY_S = 0.2
@@ -88,68 +72,3 @@ async def next_page(region: ActorRef[Any], after: bytes, timeout_s: float) -> Id
         if clock() + RETRY_S >= until:
             raise JournalUnavailableError(f"{what} within {timeout_s:g} s: {page.problem}")
         await asyncio.sleep(RETRY_S)
-
-
-def list_ids(runtime: Runtime, core: NodeCore, region: Region, delivery: Delivery) -> None:
-    """Reply to a `ListIds`, or forward it."""
-    asker, kind, name = delivery.asker, region.lifecycle.kind, region.type_name
-    if asker is None:
-        return
-    if kind is not None and not is_persistent(kind.actor):
-        why = f"{kind.actor.__qualname__} stores nothing; derive it from DurableActor"
-        asker.answer(IdPage(problem=why, is_final=True))
-        return
-    if kind is not None and region.settings.hosts:
-        persistence = cast("Persistence", runtime.persistence())
-        if persistence.is_hosting(COORDINATOR_PREFIX + name):
-            after = cast(ListIds, delivery.message).after
-            persistence.client.start(functools.partial(_reply, persistence, name, after, asker))
-            return
-    host = core.regions[name].coordinator if name in core.regions else None
-    if host is None or host == runtime.here or delivery.hops >= HOPS_MAX:
-        asker.answer(IdPage(problem=runtime.journal_problem() or "no member hosts the type"))
-    else:
-        runtime.forward(delivery, host)
-
-
-async def _reply(persistence: Persistence, type_name: str, after: bytes, asker: Asker) -> None:
-    from node.journal.store import Name
-
-    cluster = persistence.cluster
-    journal = persistence.client.journal
-    try:
-        heads = await journal.streams(
-            cluster, type_name, after=Name(cluster, type_name, after), limit=PAGE_STREAMS
-        )
-        with_feeds = await _with_feeds(journal, heads)
-    except Exception as error:  # noqa: BLE001 - a custom journal may raise anything
-        is_final = not isinstance(error, JournalUnavailableError)
-        asker.answer(IdPage(problem=str(error) or repr(error), is_final=is_final))
-        return
-    ids, size, is_last = [], 0, len(heads) < PAGE_STREAMS
-    for head in heads:
-        if size >= PAGE_BYTES:
-            is_last = False
-            break
-        after = head.name.entity_id
-        if (
-            head.seq > head.erased or head.id in with_feeds
-        ):  # a claim creates a stream, and so does a read
-            ids.append(after.decode(errors="replace"))
-            size += len(after)
-    asker.answer(IdPage(tuple(ids), None if is_last else after))
-
-
-async def _with_feeds(journal: Journal, heads: list[Head]) -> set[int]:
-    """Return the ids of the streams that have no events, but items or names of a feed."""
-    from node.journal.store import Range
-
-    heads = [head for head in heads if head.version and head.seq == head.erased]
-    if not heads or journal.revision < 2:
-        return set()
-    found: set[int] = set()
-    for start in range(0, len(heads), VALUES_TOGETHER):
-        part = heads[start : start + VALUES_TOGETHER]
-        rows = await journal.values([Range(head, *FEED_KEYS, limit=1) for head in part])
-        found.update(head.id for head, first in zip(part, rows, strict=True) if first)  # or damaged
-    return found

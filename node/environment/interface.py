@@ -11,7 +11,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Protocol
 
-from gossip.lineage import Lineage, Memory
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 from node.transport.client_links import ClientSockets
 from node.transport.interface import Transport
@@ -19,12 +19,13 @@ from node.transport.interface import Transport
 if TYPE_CHECKING:
     import sqlite3
 
+    from gossip.lineage import Lineage, Memory
     from lease import LeaseStore
     from node.entity_stores.store import EntityStore
     from node.journal.store import Journal
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class HostFacts:
     """The kernel's identification of this process, published in its member record."""
 

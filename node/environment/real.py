@@ -18,7 +18,6 @@ from node.discovery.state_dir import MemoryStateStore as MemoryStateStore
 from node.discovery.state_dir import check_state_dir as check_state_dir
 from node.discovery.state_dir import state_key
 from node.environment.interface import (
-    ClientEnvironment,
     Environment,
     HostFacts,
     ProcessWatch,
@@ -26,7 +25,6 @@ from node.environment.interface import (
 )
 from node.environment.process_poll import PollingWatch
 from node.transport.zeromq.binding import Bind
-from node.transport.zeromq.client_socket import ClientSockets
 from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 
 log = logging.getLogger(__name__)
@@ -148,15 +146,6 @@ def _is_readable(descriptor: int) -> bool:
     poll = select.poll()
     poll.register(descriptor, select.POLLIN)
     return bool(poll.poll(0))
-
-
-def client_environment(loop: asyncio.AbstractEventLoop) -> ClientEnvironment:
-    """Return the environment of a client on `loop`. A simulated loop supplies its own, so that an
-    application's `Client(…)` runs in a `World` unchanged."""
-    simulated: Callable[[], ClientEnvironment] | None = getattr(loop, "client_environment", None)
-    if simulated is not None:
-        return simulated()
-    return ClientEnvironment(boot_time_s, random.Random(), lambda: ClientSockets(loop))
 
 
 def real_environment(

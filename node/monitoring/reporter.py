@@ -11,9 +11,9 @@ import asyncio
 import itertools
 import json
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from gossip.frozen import frozen
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
@@ -59,7 +59,7 @@ class Finding:
     text: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sources:
     """The parts of a member that its report describes. `ready` is `ActorSystem.ready`."""
 

@@ -21,6 +21,7 @@ import logging
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from gossip.frozen import INIT_FILE
 from node.errors import MessageError
 from node.serialization.class_fields import is_named_tuple, is_pydantic_dataclass
 from node.serialization.fields import ABSENT, Field, FieldKind
@@ -227,7 +228,9 @@ def _to_model_state(cls: Any, values: Values, absent: list[Field]) -> None:
 def has_generated_init(cls: Any) -> bool:
     """Return whether `dataclasses` wrote the constructor of a class."""
     code = getattr(cls.__init__, "__code__", None)
-    return code is not None and "__create_fn__" in code.co_qualname
+    return code is not None and (
+        "__create_fn__" in code.co_qualname or code.co_filename == INIT_FILE
+    )
 
 
 def _init_vars(cls: Any) -> Values:

@@ -16,6 +16,7 @@ from typing import Any, NoReturn, cast, get_origin
 
 import msgpack
 
+from gossip.frozen import frozen
 from node.errors import MessageError
 
 DEPTH_MAX = 32
@@ -98,7 +99,7 @@ class FieldKind:
         return self.pack_large if large and self.pack_large is not None else self.pack
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Field:
     """One field of a class.
 

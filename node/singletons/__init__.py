@@ -1,1 +1,3 @@
 """Cluster singletons: their instances, proxies and leases."""
+
+PREFIX = "/singleton/"

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 from dataclasses import KW_ONLY, dataclass
-from typing import Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from node.actors.ref import ActorRef
-from node.control.core import COORDINATOR_PREFIX
 from node.errors import SettingsError
-from node.singletons.proxy import PREFIX, SingletonProxies
+from node.singletons import PREFIX
+from sharding.settings import COORDINATOR_PREFIX
+
+if TYPE_CHECKING:
+    from node.singletons.proxy import SingletonProxies
 
 M_contra = TypeVar("M_contra", contravariant=True)
 

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from gossip.frozen import frozen
 from node.actors.actor import Actor
 from node.actors.events import ActorFailed
 from node.actors.hand_over import HandOver
@@ -35,7 +36,7 @@ _HURRY_EVERY_S = 0.1
 _HURRY_HANDLED_MIN = 20  # messages per second; a slower drain saves few and risks the timeout
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SingletonKind:
     """The arguments that a singleton was started with on this member."""
 

@@ -35,13 +35,13 @@ from node.routing.markers import DRAIN_TIMEOUT_S, Marker
 from node.routing.table import RETRY_S, RouteTable
 from node.routing.transfer import BacklogTransfer
 from node.serialization.messages import Ask, message
+from node.singletons import PREFIX as PREFIX
 from singleton.effects import RouteSingleton
 from singleton.machine import State
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
-PREFIX = "/singleton/"
 HOPS_MAX = 3  # to the presumed host, and two more
 FORWARD_PAUSE_S = 0.001  # between batches of buffered messages
 NEWS_S = 0.02  # how long a message waits for a new view before returning to its sender

@@ -17,6 +17,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 from gossip.events import Exit, LeaveRequested
+from gossip.frozen import frozen
 from node import exit_codes
 from node.actors.ask import LocalAsk
 from node.actors.runtime import Runtime
@@ -47,7 +48,7 @@ _NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
 Hook = Callable[[], Awaitable[None] | None]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Terminated:
     """Why a system ended, and the exit code that `tenure` would use."""
 
@@ -55,12 +56,12 @@ class Terminated:
     exit_code: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShutdownStarted:
     """Published once, when the shutdown begins."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ShutdownPostponed:
     """Published for each second by which stopping actors postpone the shutdown's deadline."""
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 import contextlib
 import os
 import re
-import tempfile
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
@@ -55,6 +54,8 @@ def client_text(keys: Sequence[SharedKey]) -> str:
 
 def write_client_key(path: str | Path, keys: Sequence[SharedKey]) -> None:
     """Create the file, or atomically replace an earlier client key. Raises `SettingsError`."""
+    import tempfile  # lazy: a client only reads the file
+
     target = Path(os.path.realpath(path))
     try:
         before = target.stat() if target.exists() else None

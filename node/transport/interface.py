@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Protocol
 
-from gossip.events import DialOutcome
+from gossip.frozen import frozen
 from gossip.membership import NodeId
 from node.serialization.shape_tables import ReceivedShapes
 from node.transport.chunking import Piece, Streams
@@ -15,7 +14,7 @@ from node.transport.client_links import AcceptClient
 from node.transport.interning import Names
 
 if TYPE_CHECKING:
-    pass
+    from gossip.events import DialOutcome
 
 
 class Lane(enum.Enum):
@@ -95,7 +94,7 @@ class DataLink(Protocol):
         """Wait until the link accepts messages again or has ended."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class LinkRecord:
     """The state of an outgoing link: "up", "dialling", or "failing" after a failed attempt."""
 

@@ -16,12 +16,15 @@ from __future__ import annotations
 
 from collections import OrderedDict, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING
 
-from gossip.events import Address
 from gossip.membership import NodeId
 from node.addresses import packed_number, without_brackets
 from node.transport.handshake import HelloRefusal
 from node.transport.keys import TrustedKey
+
+if TYPE_CHECKING:
+    from gossip.events import Address
 
 KEY_BYTES = 32
 WRONG_KEY = "wrong-key"

@@ -19,15 +19,17 @@ from __future__ import annotations
 import hmac
 from collections import OrderedDict
 from collections.abc import Sequence
-from typing import NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
-from gossip.events import Address
 from gossip.membership import NodeId
 from node.transport.cluster_key import SharedKey
 from node.transport.handshake import Hello, HelloRefusal
 from node.transport.interface import Lane
 from node.transport.key_book import KEY_BYTES, REVOKED_KEY, WRONG_KEY
 from node.transport.keys import KeyPair
+
+if TYPE_CHECKING:
+    from gossip.events import Address
 
 PROOF_BYTES = 16
 

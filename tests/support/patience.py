@@ -66,6 +66,6 @@ def patient_members():
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("node.environment.real.ZmqTransport", _member_transport)
         sockets = partial(ClientSockets, timing=PATIENT_TIMING)
-        patch.setattr("node.environment.real.ClientSockets", sockets)
+        patch.setattr("node.environment.client.ClientSockets", sockets)
         open_urls_patiently(patch)
         yield

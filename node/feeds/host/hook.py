@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.call import Call
 from node.actors.cell import Cell
@@ -18,7 +18,9 @@ from node.feeds.protocol import Attach, Attached, Recount
 from node.journal.errors import JournalDamagedError, JournalUnsupportedError
 from node.journal.store import Head
 from node.persistence.errors import RecoveryError
-from node.persistence.service import Persistence
+
+if TYPE_CHECKING:
+    from node.persistence.service import Persistence
 
 
 class FeedHook:
@@ -37,7 +39,7 @@ class FeedHook:
             host.markers.forget(cell.path)  # another writer may have removed it
         for name, feed in feeds.items():
             if feed.durable:
-                client = cast(Persistence, self._runtime.persistence()).client
+                client = cast("Persistence", self._runtime.persistence()).client
                 try:
                     await _publisher(cell, name)._recover(client, head)
                 except (JournalDamagedError, JournalUnsupportedError) as error:

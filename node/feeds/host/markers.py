@@ -14,7 +14,7 @@ import asyncio
 import contextlib
 import functools
 from collections.abc import Callable
-from typing import cast
+from typing import TYPE_CHECKING, cast
 
 from node.actors.runtime import Runtime
 from node.entities.entity import PREFIX as SHARDED
@@ -22,7 +22,9 @@ from node.entities.entity import escaped
 from node.entities.region import Region
 from node.feeds.declaration import feeds_of
 from node.journal.store import Head, Name
-from node.persistence.service import Persistence
+
+if TYPE_CHECKING:
+    from node.persistence.service import Persistence
 
 TYPE_PREFIX = "presence/"  # no actor's type has a slash
 PAGE = 1000
@@ -41,7 +43,7 @@ class Markers:
 
     @property
     def _persistence(self) -> Persistence:
-        return cast(Persistence, self._runtime.persistence())
+        return cast("Persistence", self._runtime.persistence())
 
     def _name(self, type_name: str, entity_id: bytes) -> Name:
         return Name(self._persistence.cluster, TYPE_PREFIX + type_name, entity_id)

@@ -19,12 +19,12 @@ from node.feeds.host.presence import Presence, size_of_names
 from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of, item_bytes_max
 from node.feeds.host.stored import Storage, stored_feed
 from node.feeds.protocol import Attach, Attached, Position
-from node.persistence.executor import PersistentExecutor
 
 if TYPE_CHECKING:
     from node.journal.store import Head
     from node.persistence.commits.client import JournalClient
     from node.persistence.commits.transaction import Transaction
+    from node.persistence.executor import PersistentExecutor
 
 T = TypeVar("T")
 
@@ -133,9 +133,9 @@ class Publisher(Generic[T]):
 
     def _writable(self, what: str) -> Transaction:
         executor = self._cell.executor
-        if not isinstance(executor, PersistentExecutor):
+        if executor is None:
             raise TypeError(not_persistent(f"{self._cell.cls.__qualname__}.{self._feed.name}"))
-        return executor.writable(what)
+        return cast("PersistentExecutor", executor).writable(what)
 
     def _store(self, body: bytes) -> None:
         transaction = self._writable("publish to a durable feed")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Coroutine
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.call import Call
 from node.actors.cell import Cell
@@ -17,7 +17,9 @@ from node.feeds.host.hosted_feed import HostedFeed, Reports
 from node.feeds.host.service import FeedHost
 from node.feeds.host.stored import stored_feed
 from node.persistence.commits.transaction import StoredMessage, Transaction
-from node.persistence.executor import PersistentExecutor
+
+if TYPE_CHECKING:
+    from node.persistence.executor import PersistentExecutor
 
 TOGETHER = 1000  # changes in one turn of the actor
 
@@ -27,8 +29,8 @@ Waiting = Coroutine[Any, Any, None] | None
 
 def executor_of(cell: Cell) -> PersistentExecutor:
     """Return the executor of an actor that has a durable feed."""
-    assert isinstance(cell.executor, PersistentExecutor)
-    return cell.executor
+    assert cell.executor is not None
+    return cast("PersistentExecutor", cell.executor)
 
 
 def is_fenced(cell: Cell) -> bool:

@@ -17,9 +17,9 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
+from gossip.frozen import frozen
 from node.feeds.items import STAMPS, within
 from node.feeds.protocol import Position, Records
 from node.journal.errors import JournalDamagedError
@@ -135,7 +135,7 @@ class StoredFeed:
 stored_feed = functools.lru_cache(maxsize=1024)(StoredFeed)  # the actors of a class share it
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Storage:
     """Where the feed of one actor is stored, and how many items it keeps."""
 

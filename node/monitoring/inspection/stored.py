@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
+from gossip.frozen import frozen
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError
 from node.journal.store import Head, Journal, Kind, Loaded, Span
@@ -29,7 +29,7 @@ def is_stored(head: Head) -> bool:
     return head.seq > head.erased or (head.version > 0 and not head.erased)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StreamView:
     """The application's data is shown only if `is_private`. `actor` is the class, if known."""
 

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 import zmq
 
-from gossip.events import Address
 from lease.backoff import doubled_s
 from node.addresses import endpoint
 from node.transport.zeromq.auth import ZAP_DOMAIN
@@ -20,6 +19,7 @@ from node.transport.zeromq.limits import LinkTiming
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED, SocketMonitor
 
 if TYPE_CHECKING:
+    from gossip.events import Address
     from node.transport.shared_keys import DialKeys
 
 _ADDRESSES_MAX = 4096

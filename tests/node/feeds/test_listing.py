@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from node.entities import listing
+from node.entities import id_pages
 from tests.node.feeds.rooms import Say, Who, chat
 
 
 def test_ids_lists_the_entities_with_items_or_names_until_they_are_erased(monkeypatch) -> None:
-    monkeypatch.setattr(listing, "VALUES_TOGETHER", 2)
+    monkeypatch.setattr(id_pages, "VALUES_TOGETHER", 2)
     with chat() as room:
         world = room.world
         for name in ("erased", "x", "y", "z"):

@@ -6,7 +6,7 @@ import dataclasses
 import pytest
 
 from node import Actor, ActorSystem, BlockingClient, JournalError, JournalUnavailableError, Settings
-from node.entities import listing
+from node.entities import id_pages
 from node.testkit import World
 from tests.node.persistence.accounts import Account, Balance, Deposit, Remind, RunAsync
 
@@ -48,8 +48,8 @@ async def listed(entities, **options):
 
 @pytest.fixture
 def bank(monkeypatch):
-    monkeypatch.setattr(listing, "PAGE_STREAMS", 3)
-    monkeypatch.setattr(listing, "PAGE_BYTES", 3)
+    monkeypatch.setattr(id_pages, "PAGE_STREAMS", 3)
+    monkeypatch.setattr(id_pages, "PAGE_BYTES", 3)
     with Bank().until_all_up() as world:
         for each in IDS:
             world.ask(each, Deposit(1))
@@ -107,7 +107,7 @@ def test_a_persistent_handler_can_list(bank):
 
 
 async def test_a_blocking_client_iterates(monkeypatch):
-    monkeypatch.setattr(listing, "PAGE_STREAMS", 4)
+    monkeypatch.setattr(id_pages, "PAGE_STREAMS", 4)
     async with ActorSystem(port=0, found=True, journal="memory:") as system:
         accounts = system.cluster.sharding.start(type_name="account", actor=Account, shard_count=2)
         for each in IDS:

@@ -1,0 +1,80 @@
+"""A process pays at startup only for the parts of tenure that it uses."""
+
+import asyncio
+import subprocess
+import sys
+from pathlib import Path
+
+from node import Actor, ActorSystem, Ask, message, on
+
+ROOT = Path(__file__).parents[2]
+OPTIONAL = ("argparse", "asyncpg", "node.cli", "node.persistence.executor", "node.testkit")
+OF_MEMBERS = (
+    "downing.machine",
+    "gossip.events",
+    "gossip.machine",
+    "lease.events",
+    "node.control",
+    "node.entities.region",
+    "node.feeds.host",
+    "node.journal.store",
+    "node.persistence",
+    "node.remote.endpoint",
+    "node.transport.zeromq.listener",
+    "sharding.messages",
+    "singleton.messages",
+)
+CALLER = """
+import asyncio, sys
+from node import Ask, BlockingClient, Client, message
+
+@message("loaded.ping")
+class Ping(Ask[int]):
+    pass
+
+async def main():
+    async with Client(seeds=[sys.argv[1]], connect_timeout_s=60) as client:
+        assert await client.entities("echo")["a"].ask(Ping(), 60) == 1
+
+print(*sys.modules)
+asyncio.run(main())
+print(*sys.modules)
+"""
+
+
+@message("loaded.ping")
+class Ping(Ask[int]):
+    pass
+
+
+class Echo(Actor):
+    def __init__(self, entity_id):
+        pass
+
+    @on(Ping)
+    def ping(self, _):
+        return 1
+
+
+def printed_modules(program, *arguments):
+    command = [sys.executable, "-c", program, *arguments]
+    output = subprocess.check_output(command, cwd=ROOT, text=True, timeout=120)
+    return [set(line.split()) for line in output.splitlines()]
+
+
+async def test_client_loads_no_part_of_a_member_and_defers_nothing_to_its_first_call():
+    async with ActorSystem(port=0, found=True) as system:
+        system.cluster.sharding.start(type_name="echo", actor=Echo, shard_count=1)
+        seed = f"127.0.0.1:{system.cluster.self_id.port}"
+        imported, used = await asyncio.to_thread(printed_modules, CALLER, seed)
+
+    assert not used & {*OPTIONAL, *OF_MEMBERS}
+    ours = ("node", "gossip", "downing", "lease", "sharding", "singleton")
+    assert not {name for name in used - imported if name.startswith(ours)}
+
+
+def test_member_without_persistent_actors_loads_neither_them_nor_the_command_line():
+    [loaded] = printed_modules("import sys; from node import ActorSystem; print(*sys.modules)")
+
+    assert "gossip.machine" in loaded
+    assert not loaded & set(OPTIONAL)
