@@ -2,7 +2,7 @@
 
 Start several members with `--app examples.carts:setup`. A cart starts at its first message, on the
 node that hosts its shard, and is passivated after two idle minutes. It loses its in-memory items
-when its shard moves. A real cart would load them from shared storage in `pre_start`.
+when its shard moves. `cart.py` has a durable one, without message classes.
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
 """A bank that neither loses nor creates money, whichever member is killed.
 
-    python -m node --processes 3 --app examples.bank.actors:setup
-    python -m node ask account/alice banking.open '{"cents": 500}'
-    python -m node ask account/bob banking.open '{"cents": 0}'
-    python -m node ask transfer/1 banking.send '{"source": "alice", "target": "bob", "cents": 200}'
-    python -m node ask transfer/1 banking.get-outcome
+    tenure dev bank.actors    # in the directory that contains bank/
+    tenure ask account/alice open '{"cents": 500}'
+    tenure ask account/bob open '{"cents": 0}'
+    tenure ask transfer/1 send '{"source": "alice", "target": "bob", "cents": 200}'
+    tenure ask transfer/1 outcome
     sqlite3 balances.db 'SELECT * FROM balances'
 
 `BALANCES_URL` names the database of the read model, which may be PostgreSQL.
@@ -17,20 +17,18 @@ from dataclasses import dataclass
 from typing import Any
 
 from node import (
-    Actor,
     ActorSystem,
-    Ask,
     Changed,
     DomainError,
-    DurableActor,
-    EntityType,
+    Entity,
     JobEnded,
     Page,
     Run,
-    SingletonType,
+    Singleton,
+    command,
     job,
-    message,
     on,
+    query,
 )
 
 FEE_CENTS = 1
@@ -42,65 +40,6 @@ class RefusedError(DomainError, name="banking.refused"):
     why: str
 
 
-@message("banking.open")
-class Open(Ask[None]):
-    """Open an account with a first deposit."""
-
-    cents: int
-
-
-@message("banking.post", idempotency_key="key")
-class Post(Ask[None]):
-    """Add `cents` to an account, or with a negative amount take them from it."""
-
-    cents: int
-    key: str
-
-
-@message("banking.fee", idempotency_key="key")
-class Fee(Ask[None]):
-    """Take the nightly fee, as far as the balance covers it."""
-
-    key: str
-
-
-@message("banking.get-balance", read_only=True)
-class GetBalance(Ask[int]):
-    """Return an account's cents."""
-
-
-@message("banking.send")
-class Send(Ask[None]):
-    """Start a transfer. Its id is used once, so a caller may repeat this."""
-
-    source: str
-    target: str
-    cents: int
-
-
-@message("banking.get-outcome", read_only=True)
-class GetOutcome(Ask[str]):
-    """Return "unknown", "pending", "done" or "failed"."""
-
-
-@message("banking.notify")
-class Notify:
-    """Tell a customer how a transfer has ended."""
-
-    customer: str
-    text: str
-
-
-@message("banking.charge-fees")
-class ChargeFees:
-    """The nightly run."""
-
-
-ACCOUNT = EntityType[Open | Post | Fee | GetBalance]("account", shard_count=30)
-TRANSFER = EntityType[Send | GetOutcome]("transfer", shard_count=30)
-MAILER = SingletonType[Notify]("mailer")
-
-
 @dataclass
 class Balance:
     """The state of an account."""
@@ -109,32 +48,32 @@ class Balance:
     cents: int = 0
 
 
-class Account(DurableActor[Balance]):
+class Account(Entity[Balance], name="account", shard_count=30):
     """One customer's money."""
 
-    @on(Open)
-    def open(self, request: Open) -> None:
+    @command
+    def open(self, cents: int) -> None:
         """Refuse a second opening, so that a repeat creates no money."""
-        if self.state.is_open or request.cents < 0:
+        if self.state.is_open or cents < 0:
             raise RefusedError("the account exists, or the deposit is negative")
-        self.state = Balance(True, request.cents)
+        self.state = Balance(True, cents)
 
-    @on(Post)
-    def post(self, request: Post) -> None:
-        """Refuse an overdraft."""
+    @command
+    def post(self, cents: int) -> None:
+        """Add `cents`, or take them if negative. Refuse an overdraft."""
         if not self.state.is_open:
             raise RefusedError(f"there is no account {self.context.entity_id}")
-        if self.state.cents + request.cents < 0:
+        if self.state.cents + cents < 0:
             raise RefusedError(f"the balance is only {self.state.cents} cents")
-        self.state.cents += request.cents
+        self.state.cents += cents
 
-    @on(Fee)
-    def fee(self, _request: Fee) -> None:
-        """The key makes this happen once per night."""
+    @command
+    def fee(self) -> None:
+        """Take the nightly fee, as far as the balance covers it."""
         self.state.cents = max(0, self.state.cents - FEE_CENTS)
 
-    @on(GetBalance)
-    def balance(self, _query: GetBalance) -> int:
+    @query
+    def balance(self) -> int:
         """Unlike the read model, this is never behind."""
         return self.state.cents
 
@@ -146,28 +85,27 @@ class Progress:
     outcome: str = "unknown"
 
 
-class Transfer(DurableActor[Progress]):
+class Transfer(Entity[Progress], name="transfer", shard_count=30):
     """A saga. After a crash its job starts again, and each keyed step gets its first outcome."""
 
-    @on(Send)
-    def start(self, request: Send) -> None:
-        """The reply means that the transfer will end."""
-        if request.cents <= 0:
+    @command
+    def send(self, source: str, target: str, cents: int) -> None:
+        """The reply means that the transfer will end. Its id is used once, so a repeat is safe."""
+        if cents <= 0:
             raise RefusedError("the amount must be positive")
         if self.state.outcome == "unknown":
             self.state.outcome = "pending"
-            self.jobs.start("move", request)
+            self.move.start("move", source, target, cents)
 
-    @job(Send, attempts=None)
-    async def move(self, request: Send, run: Run) -> None:
+    @job(attempts=None)
+    async def move(self, run: Run, source: str, target: str, cents: int) -> None:
         """Debit and credit, or debit and refund."""
-        accounts = self.context.entities(ACCOUNT)
-        source, target = accounts[request.source], accounts[request.target]
-        await source.ask(Post(-request.cents, f"{run.key}/debit"))
+        accounts = self.context.entities(Account)
+        await accounts[source].post.options(key=f"{run.key}/debit")(-cents)
         try:
-            await target.ask(Post(request.cents, f"{run.key}/credit"))
+            await accounts[target].post.options(key=f"{run.key}/credit")(cents)
         except RefusedError:
-            await source.ask(Post(request.cents, f"{run.key}/refund"))
+            await accounts[source].post.options(key=f"{run.key}/refund")(cents)
             raise
 
     @on(JobEnded)
@@ -175,41 +113,42 @@ class Transfer(DurableActor[Progress]):
         """Store the outcome and its notification in one commit."""
         self.state.outcome = ended.outcome
         text = f"transfer {self.context.entity_id}: {ended.outcome}"
-        self.outbox.send(self.context.singleton(MAILER), Notify(ended.request.source, text))
+        mailer = self.context.singleton(Mailer)
+        self.outbox.send(mailer, mailer.notify.message(ended.request.source, text))
 
-    @on(GetOutcome)
-    def outcome(self, _query: GetOutcome) -> str:
-        """Return how far it is."""
+    @query
+    def outcome(self) -> str:
+        """Return "unknown", "pending", "done" or "failed"."""
         return self.state.outcome
 
 
-class Mailer(Actor):
-    """It stores nothing, so it gets each notification at least once."""
+class Mailer(Singleton[None], name="mailer"):
+    """Sends each notification at least once: a crash before its commit repeats it."""
 
-    @on(Notify)
-    def notify(self, mail: Notify) -> None:
+    @command
+    def notify(self, customer: str, text: str) -> None:
         """Stand in for a mail service."""
-        print(f"to {mail.customer}: {mail.text}", flush=True)
+        print(f"to {customer}: {text}", flush=True)
 
 
-class Nightly(DurableActor[None]):
+class Nightly(Singleton[None], name="nightly"):
     """Charges every account at 02:00 in Berlin."""
 
     def pre_start(self) -> None:
         """The same arguments keep the schedule."""
-        self.reminders.cron("fees", "0 2 * * *", ChargeFees(), zone="Europe/Berlin")
+        self.reminders.cron("fees", "0 2 * * *", self.due.message(), zone="Europe/Berlin")
 
-    @on(ChargeFees)
-    def due(self, request: ChargeFees) -> None:
+    @command
+    def due(self) -> None:
         """Each night has a job of its own."""
-        self.jobs.start(f"fees/{self.reminders.due_at:%F}", request)
+        self.charge.start(f"fees/{self.reminders.due_at:%F}")
 
-    @job(ChargeFees, attempts=None)
-    async def charge(self, _request: ChargeFees, run: Run) -> None:
-        """Visit the accounts."""
-        accounts = self.context.entities(ACCOUNT)
+    @job(attempts=None)
+    async def charge(self, run: Run) -> None:
+        """The key makes each fee count once, however often this starts again."""
+        accounts = self.context.entities(Account)
         async for account in accounts.ids():
-            await accounts[account].ask(Fee(run.key))
+            await accounts[account].fee.options(key=run.key)()
 
 
 async def create_balances(database: Any) -> None:
@@ -230,14 +169,13 @@ async def update_balances(page: Page[Changed[Balance]], database: Any) -> None:
 
 def setup(system: ActorSystem) -> None:
     """Offer to host every part of the bank."""
-    cluster = system.cluster
-    cluster.sharding.start(ACCOUNT, actor=Account)
-    cluster.sharding.start(TRANSFER, actor=Transfer)
-    cluster.singleton.start(MAILER, actor=Mailer)
-    cluster.singleton.start(type_name="nightly", actor=Nightly)
-    cluster.projections.start(
+    system.host(Account)
+    system.host(Transfer)
+    system.host(Mailer)
+    system.host(Nightly)
+    system.cluster.projections.start(
         name="balances",
-        source=ACCOUNT,
+        source=Account,
         handler=update_balances,
         reset=create_balances,
         store=os.environ.get("BALANCES_URL", "sqlite:balances.db"),

@@ -1,7 +1,7 @@
 """Chat rooms with history and presence. Run the members and the web workers, and open port 8000:
 
-python -m node --processes 3 --app examples.chat.rooms:setup
-TENURE_SEEDS=127.0.0.1:25520 uvicorn examples.chat.web:app --workers 3
+tenure --processes 3 --app chat.rooms    # in the directory that contains chat/
+TENURE_SEEDS=127.0.0.1:25520 uvicorn chat.web:app --workers 3
 
 The web workers need `fastapi`, `uvicorn` and `websockets`. There is no login: a name is just text.
 """

@@ -1,15 +1,6 @@
 """The chat's rooms, which run on the members."""
 
-from node import ActorSystem, Ask, DurableActor, EntityType, Feed, Joined, Left, Reset, message, on
-
-
-@message("room.say", idempotency_key="key")
-class Say(Ask[None]):
-    """Add a line. The key makes that happen once, even if the room moves meanwhile."""
-
-    user: str
-    text: str
-    key: str
+from node import Entity, Feed, Joined, Left, Reset, command, message, on, query
 
 
 @message("room.line")
@@ -20,15 +11,7 @@ class Line:
     text: str
 
 
-@message("room.who", read_only=True)
-class Who(Ask[list[str]]):
-    """Return the users who are in the room."""
-
-
-ROOM = EntityType[Say | Who]("room", shard_count=30)
-
-
-class Room(DurableActor[None]):
+class Room(Entity[None], name="room", shard_count=30):
     """Its lines are all the state that it needs."""
 
     lines = Feed[Line](keep=200)
@@ -36,10 +19,10 @@ class Room(DurableActor[None]):
     # the history out.
     notes = Feed[Line | Reset](keep=10_000, durable=False)
 
-    @on(Say)
-    def say(self, say: Say) -> None:
+    @command
+    def say(self, user: str, text: str) -> None:
         """Every subscriber gets the line once it is durable."""
-        self.lines.publish(Line(say.user, say.text))
+        self.lines.publish(Line(user, text))
 
     @on(Joined)
     def joined(self, joined: Joined) -> None:
@@ -51,12 +34,7 @@ class Room(DurableActor[None]):
         """This also happens when the user's web worker is killed."""
         self.notes.publish(Line("", f"{left.name} has left"))
 
-    @on(Who)
-    def who(self, _who: Who) -> list[str]:
+    @query
+    def who(self) -> list[str]:
         """List the named subscribers."""
         return self.lines.subscribers()
-
-
-def setup(system: ActorSystem) -> None:
-    """Offer to host rooms."""
-    system.cluster.sharding.start(ROOM, actor=Room)

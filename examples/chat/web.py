@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import pathlib
-import uuid
 from collections.abc import AsyncIterator
 from typing import Annotated
 
@@ -12,15 +11,14 @@ from fastapi.responses import FileResponse
 
 from node import Client, FeedGapError, Reset
 
-from .rooms import ROOM, Line, Room, Say, Who
+from .rooms import Line, Room
 
-TIMEOUT_S = 60.0  # longer than a failover
 TEXT_MAX = 2000
 START_OVER = 4000  # the close code that makes the page load the history again
 Name = Annotated[str, Query(min_length=1, max_length=64)]
 
 client = Client.from_environment()
-rooms = client.entities(ROOM)
+rooms = client.entities(Room)
 
 
 @contextlib.asynccontextmanager
@@ -43,7 +41,7 @@ async def page() -> FileResponse:
 @app.get("/who")
 async def who(room: Name) -> list[str]:
     """List the users in a room."""
-    return await rooms[room].ask(Who(), TIMEOUT_S)
+    return await rooms[room].who()
 
 
 @app.websocket("/lines")
@@ -78,7 +76,7 @@ async def lines(socket: WebSocket, room: Name, user: Name, after: str | None = N
             tasks.create_task(push())
             while True:
                 text = (await socket.receive_text())[:TEXT_MAX]
-                await rooms[room].ask(Say(user, text, uuid.uuid4().hex), TIMEOUT_S)
+                await rooms[room].say(user, text)
     except* WebSocketDisconnect:
         pass
     except* (FeedGapError, ValueError):  # the second if `after` is not a cursor

@@ -1,10 +1,10 @@
-"""A FastAPI shop with persistent carts, whose orders the scheduler charges.
+"""A FastAPI shop with persistent carts, whose orders are charged in the background.
 
-The members run `examples.shop.actors`. The web workers run `examples.shop.web` and are clients, so
-they can be scaled, restarted or killed without any effect on the cluster:
+The members run `shop.actors`. The web workers run `shop.web` and are clients, so they can be
+scaled, restarted or killed without any effect on the cluster. In the directory that contains shop/:
 
-    python -m node --processes 3 --lease sqlite:leases.db --app examples.shop.actors:setup &
-    TENURE_SEEDS=127.0.0.1:25520 uvicorn examples.shop.web:app --workers 3 &
+    tenure --processes 3 --app shop.actors &
+    TENURE_SEEDS=127.0.0.1:25520 uvicorn shop.web:app --workers 3 &
 
     curl localhost:8000/carts/alice/items --json '{"item": "tea", "count": 2}'
     curl -X POST localhost:8000/carts/alice/checkout

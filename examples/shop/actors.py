@@ -1,17 +1,29 @@
-"""The shop's actors: one persistent cart per customer, and the scheduler that charges orders.
+"""The shop's actors: one event-sourced cart per customer, and one payment per order.
 
-A checkout and the scheduler's job are commits to two streams. The cart therefore sends the job
-through its outbox, which is stored with the order.
+A checkout and its payment are commits of two actors. The cart therefore calls the payment through
+its outbox, which is stored with the order.
 """
 
 from __future__ import annotations
 
 import os
 from dataclasses import dataclass, field
-from typing import Any
 
-from examples.scheduler import Gateway, Schedule, Scheduler
-from node import ActorRef, ActorSystem, Ask, DomainError, PersistentActor, message, on
+from node import (
+    ActorSystem,
+    DomainError,
+    Entity,
+    JobEnded,
+    PersistentEntity,
+    Run,
+    command,
+    job,
+    message,
+    on,
+    query,
+)
+
+from .gateway import Gateway
 
 PRICES = {"tea": 450, "cup": 1200, "book": 2500}  # in cents
 
@@ -51,38 +63,6 @@ class ItemAdded:
     cents: int
 
 
-@message("webshop.add-item", entity_id="cart_id", idempotency_key="request_id")
-class AddItem(Ask[Contents]):
-    """Put `count` of `item` into the cart."""
-
-    cart_id: str
-    item: str
-    count: int
-    request_id: str
-
-
-@message("webshop.check-out", entity_id="cart_id", idempotency_key="request_id")
-class CheckOut(Ask[Order]):
-    """Order the cart's items, and empty it."""
-
-    cart_id: str
-    request_id: str
-
-
-@message("webshop.get-cart", entity_id="cart_id")
-class GetCart(Ask[Contents]):
-    """Read a cart."""
-
-    cart_id: str
-
-
-@message("webshop.get-payment")
-class GetPayment(Ask[int | None]):
-    """Read the id of an order's payment, which is None until the order is charged."""
-
-    order_id: str
-
-
 @dataclass
 class CartState:
     """What a cart's events add up to."""
@@ -92,13 +72,12 @@ class CartState:
     orders: int = 0
 
 
-class Cart(PersistentActor[CartState]):
+class Cart(PersistentEntity[CartState], name="cart", shard_count=30):
     """One customer's cart."""
 
-    def __init__(self, cart_id: str, scheduler: ActorRef[Any]) -> None:
+    def __init__(self, cart_id: str) -> None:
         self.state = CartState()
         self._cart_id = cart_id
-        self._scheduler = scheduler
 
     def apply(self, event: ItemAdded | Order) -> None:
         """Update the state."""
@@ -111,43 +90,60 @@ class Cart(PersistentActor[CartState]):
                 state.items, state.cents = {}, 0
                 state.orders += 1
 
-    @on(GetCart)
-    def contents(self, _request: GetCart) -> Contents:
+    @query
+    def contents(self) -> Contents:
         """Return the items and their total."""
         return Contents(self.state.items, self.state.cents)
 
-    @on(AddItem)
-    def add(self, request: AddItem) -> Contents:
+    @command
+    def add_item(self, item: str, count: int) -> Contents:
         """A `DomainError` reaches the caller by class, and does not restart the cart."""
-        if request.item not in PRICES:
-            raise UnknownItemError(request.item)
-        self.persist(ItemAdded(request.item, request.count, request.count * PRICES[request.item]))
+        if item not in PRICES:
+            raise UnknownItemError(item)
+        self.persist(ItemAdded(item, count, count * PRICES[item]))
         return Contents(self.state.items, self.state.cents)
 
-    @on(CheckOut)
-    def check_out(self, _request: CheckOut) -> Order:
-        """Store the order and its request to the scheduler in one commit."""
+    @command
+    def check_out(self) -> Order:
+        """Store the order and the call of its payment in one commit."""
         if not self.state.items:
             raise EmptyCartError
         order = Order(f"{self._cart_id}:{self.state.orders + 1}", self.state.cents)
-        self.outbox.send(self._scheduler, Schedule(order.order_id, self._cart_id, order.cents, 0))
+        payment = self.context.entities(Payment)[order.order_id]
+        self.outbox.send(payment, payment.collect.message(self._cart_id, order.cents))
         self.persist(order)
         return order
 
 
-class Billing(Scheduler):
-    """The scheduler of `examples.scheduler`, with a query."""
+class Payment(Entity[int | None], name="payment", shard_count=30):
+    """Charges the order with this id. Its state is the gateway's number for the payment."""
 
-    @on(GetPayment)
-    def payment(self, request: GetPayment) -> int | None:
-        """Return the payment's id, if there is one."""
-        return self.state.payments.get(request.order_id)
+    def __init__(self, order_id: str, gateway: Gateway) -> None:
+        self.state = None
+        self._gateway = gateway
+
+    @command
+    def collect(self, customer: str, cents: int) -> None:
+        """Store the job, which resumes on the next host after a crash."""
+        self.charge.start("charge", self.context.entity_id, customer, cents)
+
+    @job(attempts=None)
+    def charge(self, run: Run, order_id: str, customer: str, cents: int) -> int:
+        """Runs in a thread. The gateway's key covers a crash between the charge and its commit."""
+        return self._gateway.charge(customer, cents, key=order_id)
+
+    @on(JobEnded)
+    def charged(self, ended: JobEnded) -> None:
+        """A job ends once, however many attempts it took."""
+        self.state = ended.result
+
+    @query
+    def number(self) -> int | None:
+        """Return None until the order is charged."""
+        return self.state
 
 
 def setup(system: ActorSystem) -> None:
-    """Offer to host the scheduler and the carts. `GATEWAY_DB` names the payment gateway's file."""
-    gateway = Gateway(os.environ.get("GATEWAY_DB", "gateway.db"))
-    scheduler = system.cluster.singleton.start(
-        type_name="scheduler", actor=Billing, args=(gateway,), lease=True
-    )
-    system.cluster.sharding.start(type_name="cart", actor=Cart, args=(scheduler,), shard_count=30)
+    """Offer to host carts and payments. `GATEWAY_DB` names the payment gateway's file."""
+    system.host(Cart)
+    system.host(Payment, Gateway(os.environ.get("GATEWAY_DB", "gateway.db")))

@@ -1,26 +1,20 @@
 """The shop's HTTP API. Each worker process has one client, configured by `TENURE_*` variables."""
 
-import asyncio
 import contextlib
-import uuid
-from collections.abc import AsyncIterator, Awaitable, Callable
-from typing import Annotated, TypeVar
+from collections.abc import AsyncIterator
+from typing import Annotated
 
-from fastapi import Depends, FastAPI, Header, Path, Request
+from fastapi import FastAPI, Header, Path, Request
 from fastapi.responses import JSONResponse
 from pydantic import BaseModel, Field
 
 import node
-from examples.shop import actors
-from examples.shop.actors import Contents, Order
 
-T = TypeVar("T")
-
-TIMEOUT_S = 30.0  # longer than a failover
-READ_ATTEMPTS = 5
+from . import actors
+from .actors import Cart, Contents, Order, Payment
 
 client = node.Client.from_environment()
-carts = client.entities("cart")
+carts = client.entities(Cart)
 
 
 @contextlib.asynccontextmanager
@@ -34,13 +28,10 @@ async def lifespan(_app: FastAPI) -> AsyncIterator[None]:
 app = FastAPI(title="Shop", lifespan=lifespan)
 
 
-async def request_id(idempotency_key: Annotated[str | None, Header(max_length=128)] = None) -> str:
-    """A generated key covers failovers in the cluster. The caller's covers its own retries too."""
-    return idempotency_key or uuid.uuid4().hex
-
-
 CartId = Annotated[str, Path(max_length=128)]
-RequestId = Annotated[str, Depends(request_id)]
+OrderId = Annotated[str, Path(max_length=256)]
+# An automatic key covers failovers in the cluster. The caller's covers its own retries too.
+Key = Annotated[str | None, Header(alias="Idempotency-Key", min_length=1, max_length=128)]
 
 
 class Item(BaseModel):
@@ -50,38 +41,28 @@ class Item(BaseModel):
     count: int = Field(default=1, ge=1, le=1000)
 
 
-async def read(ask: Callable[[], Awaitable[T]]) -> T:
-    """Repeat a query that a failover interrupted. A key would do that too, but stores a receipt."""
-    for _ in range(READ_ATTEMPTS - 1):
-        with contextlib.suppress(node.DeadActorError, node.AuthorityLostError):
-            return await ask()
-        await asyncio.sleep(0.1)
-    return await ask()
-
-
 @app.post("/carts/{cart_id}/items")
-async def add_item(cart_id: CartId, item: Item, key: RequestId) -> Contents:
+async def add_item(cart_id: CartId, item: Item, key: Key = None) -> Contents:
     """Add an item to a cart."""
-    return await carts.ask(actors.AddItem(cart_id, item.item, item.count, key), TIMEOUT_S)
+    return await carts[cart_id].add_item.options(key=key)(item.item, item.count)
 
 
 @app.get("/carts/{cart_id}")
 async def get_cart(cart_id: CartId) -> Contents:
     """Show a cart."""
-    return await read(lambda: carts.ask(actors.GetCart(cart_id), TIMEOUT_S))
+    return await carts[cart_id].contents()
 
 
 @app.post("/carts/{cart_id}/checkout")
-async def check_out(cart_id: CartId, key: RequestId) -> Order:
+async def check_out(cart_id: CartId, key: Key = None) -> Order:
     """Order a cart's items. The charge follows in the background."""
-    return await carts.ask(actors.CheckOut(cart_id, key), TIMEOUT_S)
+    return await carts[cart_id].check_out.options(key=key)()
 
 
 @app.get("/orders/{order_id}")
-async def get_order(order_id: str) -> dict[str, int | None]:
+async def get_order(order_id: OrderId) -> dict[str, int | None]:
     """Show an order's payment, which is null until it is charged."""
-    scheduler = client.singleton("scheduler")
-    return {"payment": await read(lambda: scheduler.ask(actors.GetPayment(order_id), TIMEOUT_S))}
+    return {"payment": await client.entities(Payment)[order_id].number()}
 
 
 @app.get("/ready")

@@ -7,69 +7,56 @@ from dataclasses import dataclass
 import aiohttp
 
 import node
-from node import Ask, DomainError, DurableActor, EntityType, JobEnded, Run, job, message, on
+from node import DomainError, Entity, JobEnded, Run, command, job, on
 
 BACKOFF_S = (5, 60, 600, 3600, 4 * 3600)
 BACKLOG_MAX = 100_000
 
 
-@message("hooks.configure")
-class Configure(Ask[None]):
+@dataclass
+class Config:
     url: str
-    per_second: int = 10
+    per_second: int
 
 
-@message("hooks.event")
+@dataclass
 class Event:
     id: str
     body: str
-
-
-@message("hooks.publish", idempotency_key="event_id")
-class Publish(Ask[None]):
-    event_id: str
-    body: str
-
-
-@message("hooks.replay")
-class Replay(Ask[bool]):
-    pass
 
 
 class RefusedError(DomainError, name="hooks.refused"):
     why: str
 
 
-ENDPOINT = EntityType[Configure | Publish | Event]("endpoint", shard_count=30)
-FAILURE = EntityType[Event | Replay]("failure", shard_count=30)  # its id is ENDPOINT/EVENT
 Post = Callable[[str, Event], Awaitable[None]]
 
 
-class Endpoint(DurableActor[Configure | None]):
+class Endpoint(Entity[Config | None], name="endpoint", shard_count=30):
     def __init__(self, endpoint_id: str, post: Post) -> None:
         self.state = None
         self.post = post
 
-    @on(Configure)
-    def configure(self, command: Configure) -> None:
-        if command.per_second < 1:
+    @command
+    def configure(self, url: str, per_second: int = 10) -> None:
+        if per_second < 1:
             raise RefusedError("per_second must be 1 or more")
-        self.state = command
+        self.state = Config(url, per_second)
 
-    @on(Publish)
-    def publish(self, command: Publish) -> None:
-        if "/" in command.event_id or len(f"{self.context.entity_id}/{command.event_id}") > 256:
+    @command(key="event_id")
+    def publish(self, event_id: str, body: str) -> None:
+        if "/" in event_id or len(f"{self.context.entity_id}/{event_id}") > 256:
             raise RefusedError("the event id is too long, or has a slash")
         if self.state is None or self.jobs.pending("deliveries") >= BACKLOG_MAX:
             raise RefusedError("the endpoint is not configured, or its backlog is full")
-        self.enqueue(Event(command.event_id, command.body))
+        self.enqueue.inline(Event(event_id, body))
 
-    @on(Event)
+    @command
     def enqueue(self, event: Event) -> None:
-        self.jobs.enqueue("deliveries", event)
+        self.deliver.enqueue("deliveries", event)
 
-    @job(Event, attempts=6, backoff_s=BACKOFF_S, timeout_s=30, running_max=100)
-    async def deliver(self, event: Event, run: Run) -> None:
+    @job(attempts=6, backoff_s=BACKOFF_S, timeout_s=30, running_max=100)
+    async def deliver(self, run: Run, event: Event) -> None:
         assert self.state is not None
         await asyncio.sleep(1 / self.state.per_second)  # a rate limit, as only one job runs
         await self.post(self.state.url, event)
@@ -77,8 +64,9 @@ class Endpoint(DurableActor[Configure | None]):
     @on(JobEnded)
     def ended(self, ended: JobEnded) -> None:
         if ended.outcome != "done":
-            failure_id = f"{self.context.entity_id}/{ended.request.id}"
-            self.outbox.send(self.context.entities(FAILURE)[failure_id], ended.request)
+            event = ended.request.event
+            failure = self.context.entities(Failure)[f"{self.context.entity_id}/{event.id}"]
+            self.outbox.send(failure, failure.keep.message(event))
 
 
 @dataclass
@@ -86,24 +74,25 @@ class Kept:
     event: Event | None = None
 
 
-class Failure(DurableActor[Kept]):
-    @on(Event)
+class Failure(Entity[Kept], name="failure", shard_count=30):  # its id is ENDPOINT/EVENT
+    @command
     def keep(self, event: Event) -> None:
         self.state.event = event
 
-    @on(Replay)
-    def replay(self, command: Replay) -> bool:
+    @command
+    def replay(self) -> bool:
         if self.state.event is None:
             return False
         endpoint_id = str(self.context.entity_id).rpartition("/")[0]
-        self.outbox.send(self.context.entities(ENDPOINT)[endpoint_id], self.state.event)
+        endpoint = self.context.entities(Endpoint)[endpoint_id]
+        self.outbox.send(endpoint, endpoint.enqueue.message(self.state.event))
         self.state.event = None
         return True
 
 
 def start(system: node.ActorSystem, post: Post) -> None:
-    system.cluster.sharding.start(ENDPOINT, actor=Endpoint, args=(post,))
-    system.cluster.sharding.start(FAILURE, actor=Failure)
+    system.host(Endpoint, post)
+    system.host(Failure)
 
 
 async def setup(system: node.ActorSystem) -> AsyncIterator[None]:

@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 
 from examples.bank import actors as bank
-from node import ActorSystem
+from node import ActorSystem, command, job
 from node.cli.journal_copy import copy
 from node.journal import errors
 from node.journal.conformance import NAME, RECEIPT, claim, read_all, write
@@ -152,7 +152,9 @@ async def test_bank_with_running_sagas_moves_from_sqlite_and_passes_its_audit(
     monkeypatch.setenv("BALANCES_URL", f"sqlite://{tmp_path}/balances.db")
     rng, opened_with = random.Random(1), dict.fromkeys("abcd", 100)
     sends = {
-        str(number): bank.Send(rng.choice("abcd"), rng.choice("abcdx"), rng.choice([3, 7, 900]))
+        str(number): bank.Transfer.send.message(
+            rng.choice("abcd"), rng.choice("abcdx"), rng.choice([3, 7, 900])
+        )
         for number in range(12)
     }
     debits, resets, mails = [], [], set()
@@ -160,19 +162,19 @@ async def test_bank_with_running_sagas_moves_from_sqlite_and_passes_its_audit(
     class Stuck(bank.Transfer):
         """Its sagas hang between the debit and the credit."""
 
-        @bank.job(bank.Send, attempts=None)
-        async def move(self, request: bank.Send, run: bank.Run) -> None:
-            source = self.context.entities(bank.ACCOUNT)[request.source]
+        @job(attempts=None)
+        async def move(self, run: bank.Run, source: str, target: str, cents: int) -> None:
+            post = self.context.entities(bank.Account)[source].post
             try:
-                await source.ask(bank.Post(-request.cents, f"{run.key}/debit"), PATIENCE_S)
+                await post.options(key=f"{run.key}/debit", timeout_s=PATIENCE_S)(-cents)
             finally:
                 debits.append(self.context.entity_id)
             await asyncio.Event().wait()
 
     class Mailer(bank.Mailer):
-        @bank.on(bank.Notify)
-        def notify(self, mail: bank.Notify) -> None:
-            mails.add(mail.text)
+        @command
+        def notify(self, customer: str, text: str) -> None:
+            mails.add(text)
 
     async def reset(database):
         resets.append(True)
@@ -188,28 +190,28 @@ async def test_bank_with_running_sagas_moves_from_sqlite_and_passes_its_audit(
         before_the_move.setattr(bank, "Transfer", Stuck)
         async with member(journal=file, lease=f"sqlite://{tmp_path}/leases.db") as system:
             bank.setup(system)
-            accounts, transfers = map(
-                system.cluster.sharding.start_proxy, (bank.ACCOUNT, bank.TRANSFER)
-            )
+            accounts, transfers = map(system.cluster.sharding.get, ("account", "transfer"))
             for name, cents in opened_with.items():
-                await accounts[name].ask(bank.Open(cents), PATIENCE_S)
+                await accounts[name].ask(bank.Account.open.message(cents), PATIENCE_S)
             await system.cluster.projections.get("balances").caught_up(PATIENCE_S)
-            await accounts["a"].ask(bank.Post(50, "bonus"), PATIENCE_S)
+            await accounts["a"].ask(bank.Account.post.options(key="bonus").message(50), PATIENCE_S)
             for key, send in sends.items():
                 await transfers[key].ask(send, PATIENCE_S)
             await until(lambda: set(debits) == set(sends))
-            in_accounts = [await accounts[n].ask(bank.GetBalance(), PATIENCE_S) for n in "abcd"]
+            in_accounts = [
+                await accounts[n].ask(bank.Account.balance.message(), PATIENCE_S) for n in "abcd"
+            ]
             assert sum(in_accounts) < 450  # money is on its way
 
     await copy(file, url)
 
     async with member(journal=url, lease=url) as system:
         bank.setup(system)
-        accounts, transfers = map(
-            system.cluster.sharding.start_proxy, (bank.ACCOUNT, bank.TRANSFER)
-        )
+        accounts, transfers = map(system.cluster.sharding.get, ("account", "transfer"))
         await until(lambda: len(mails) == len(sends))  # without any request
-        await accounts["a"].ask(bank.Post(50, "bonus"), PATIENCE_S)  # its key stays used
+        await accounts["a"].ask(
+            bank.Account.post.options(key="bonus").message(50), PATIENCE_S
+        )  # its key stays used
         expected = opened_with | {"a": 150}
         for key, send in sends.items():
             is_done = send.cents < 900 and send.target != "x"
@@ -217,7 +219,9 @@ async def test_bank_with_running_sagas_moves_from_sqlite_and_passes_its_audit(
             if is_done:
                 expected[send.source] -= send.cents
                 expected[send.target] += send.cents
-        assert {n: await accounts[n].ask(bank.GetBalance(), PATIENCE_S) for n in "abcd"} == expected
+        assert {
+            n: await accounts[n].ask(bank.Account.balance.message(), PATIENCE_S) for n in "abcd"
+        } == expected
         await system.cluster.projections.get("balances").caught_up(PATIENCE_S)
     with closing(sqlite3.connect(tmp_path / "balances.db")) as database:
         assert dict(database.execute("SELECT * FROM balances")) == expected

@@ -5,16 +5,16 @@ import contextlib
 import time
 
 from examples.bank import actors as bank
-from node import Actor, TenureError, on
+from node import Actor, TenureError, command
 
 ODD_IDS = ("x" * 255 + "y", "evil\u202egnp.exe", "<img src=x onerror=window.attacked=1>")
 
 
 class Account(bank.Account):
-    @on(bank.Post)
-    def post(self, request):
-        self.share = request.cents // self.state.cents
-        super().post(request)
+    @command
+    def post(self, cents: int) -> None:
+        self.share = cents // self.state.cents
+        super().post.inline(cents)
 
 
 class Auditor(Actor):
@@ -31,9 +31,9 @@ async def open_accounts(system):
     await system.cluster.up(timeout_s=300)
     for name, cents in {"alice": 500, "bob": 0, **dict.fromkeys(ODD_IDS, 0)}.items():
         with contextlib.suppress(TenureError):
-            await accounts[name].ask(bank.Open(cents), 300)
+            await accounts[name].ask(bank.Account.open.message(cents), 300)
     for number, target in enumerate(("bob", *ODD_IDS)):
-        await transfers[str(number)].ask(bank.Send("alice", target, 20), 300)
+        await transfers[str(number)].ask(bank.Transfer.send.message("alice", target, 20), 300)
 
 
 def setup(system):

@@ -158,7 +158,7 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
         page.call("Page.navigate", url=f"http://{server.http}/")
         shop.shows("#sharded .legend", server.address, other.address)
-        shop.shows("#failures tr", "ZeroDivisionError in Post", "/ min", "account/")
+        shop.shows("#failures tr", "ZeroDivisionError in Account.post", "/ min", "account/")
         shop.shows("#blocks tr", "start", "auditor", " s")
         shop.shows("#work", "4 jobs", "4 failing", "transfer/0", "job move")
         shop.shows("#projections tr", "balances of account")
@@ -182,10 +182,10 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         for text in ("bob", f"account/{buggy_bank.ODD_IDS[0]}", *buggy_bank.ODD_IDS[1:]):
             submit("search", text)
             name = text.removeprefix("account/").replace("\u202e", "\\u202e")
-            shop.shows("#page", f"account/{name}", "request.cents // self.state", '"cents": 0')
+            shop.shows("#page", f"account/{name}", "cents // self.state", '"cents": 0')
             assert_fits()
         submit("search", "transfer/0")
-        shop.shows("#page tr", "move", "banking.send", '"target":"bob"')
+        shop.shows("#page tr", "move", "transfer.move", '"target":"bob"')
         assert page.evaluate("'attacked' in window") is False
         assert page.seen("Runtime.exceptionThrown") == []
         assert [e for e in page.seen("Log.entryAdded") if e["entry"]["source"] != "network"] == []

@@ -53,7 +53,7 @@ def test_members_restart_after_a_change_and_wait_out_a_syntax_error(tmp_path, mo
     monkeypatch.chdir(tmp_path)
     app, log, ports = tmp_path / "app.py", tmp_path / "log", ports_in_a_row(6)
     app.write_text(APP)
-    command = [sys.executable, "-m", "node", "dev", "app:setup", "--port", str(ports[0])]
+    command = [sys.executable, "-m", "node", "dev", "app", "--port", str(ports[0])]
     command += ["--http", f"127.0.0.1:{ports[3]}"]
 
     def shows(text, times=1):

@@ -68,7 +68,7 @@ def submit(members, page, text):
 
 
 def test_the_chat_shows_every_line_once_although_its_room_is_killed(members, tmp_path):
-    site = served(members, tmp_path, "examples.chat.rooms:setup", "examples.chat.web:app", 2)
+    site = served(members, tmp_path, "examples.chat.rooms", "examples.chat.web:app", 2)
     with site as (started, address), chromium(tmp_path) as page:
 
         def shows(text, selector="main p"):

@@ -91,7 +91,7 @@ def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_pa
             )
 
         wait_for_orders()
-        members.host_of("scheduler").signal(signal.SIGKILL)
+        started[0].signal(signal.SIGKILL)  # the oldest, which also has the coordinators
         wait_for_orders()
         stop.set()
         for buyer in buyers:

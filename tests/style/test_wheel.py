@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -20,6 +21,23 @@ from lease.version import VERSION
 from tests.style.sources import ROOT, WHEEL_PACKAGES
 
 PLUGIN = "pytest_tenure.py"
+USES_THE_EXAMPLES = """
+import sys
+sys.modules["examples"] = None  # makes an import of it fail
+import bank.actors, cart, chat.rooms, shop.actors, webhooks.actors
+from node.testkit import World
+
+def show(app, cls, method, *arguments):
+    with World(1, "a", setup=app) as world:
+        entity = world.until_all_up().client("web").entities(cls)["x"]
+        print(world.run(getattr(entity, method)(*arguments), node="web"))
+
+show(cart, cart.Cart, "add", "tea", 2)
+show(bank.actors, bank.actors.Transfer, "outcome")
+show(chat.rooms, chat.rooms.Room, "who")
+show(shop.actors, shop.actors.Payment, "number")
+show(webhooks.actors.Failure, webhooks.actors.Failure, "replay")
+"""
 
 
 @pytest.fixture(scope="module")
@@ -73,6 +91,10 @@ def test_wheel_installs_and_runs_outside_the_checkout(wheel: Path, tmp_path: Pat
     assert_runs(python, tmp_path)
     assert "--tenure-seed" in run(python, "-m", "pytest", "--help", cwd=tmp_path)
     assert_demo_runs(python.with_name("tenure"), tmp_path)
+    copied = shutil.copytree(ROOT / "examples", tmp_path / "copied")
+    shown = run(python, "-c", USES_THE_EXAMPLES, cwd=copied)
+    assert shown.split() == ["2", "unknown", "[]", "None", "False"]
+    assert len((copied / "cart.py").read_text().splitlines()) <= 14
 
 
 def assert_demo_runs(tenure: Path, cwd: Path) -> None:

@@ -7,22 +7,22 @@ import logging
 import pytest
 
 from examples.bank import actors as bank
-from node import DurableActor, Feed, on
+from node import DurableActor, Feed, command, on
 from node.monitoring import backlog
 from node.testkit import World
 from tests.node.monitoring.test_inspection import Account, Add, Operator
 
 
 class BuggyAccount(bank.Account):
-    @on(bank.Post)
-    def post(self, request):
-        self.interest = request.cents // self.state.cents
-        super().post(request)
+    @command
+    def post(self, cents: int) -> None:
+        self.interest = cents // self.state.cents
+        super().post.inline(cents)
 
 
-class BrokenMailer(DurableActor[None]):
-    @on(bank.Notify)
-    def notify(self, mail):
+class BrokenMailer(bank.Mailer):
+    @command
+    def notify(self, customer: str, text: str) -> None:
         raise ConnectionError("private mail server")
 
 
@@ -50,14 +50,14 @@ def dashboard(operator, after_s=5):
 
 def open_accounts(operator, **cents):
     for name, amount in cents.items():
-        operator.ask(f"account/{name}", bank.Open(amount))
+        operator.ask(f"account/{name}", bank.Account.open.message(amount))
 
 
 def test_stuck_transfer_leads_to_the_account_and_the_line(start, monkeypatch):
     monkeypatch.setattr(bank, "Account", BuggyAccount)
     operator = start()
     open_accounts(operator, alice=500, bob=0)
-    operator.ask("transfer/1", bank.Send("alice", "bob", 200))
+    operator.ask("transfer/1", bank.Transfer.send.message("alice", "bob", 200))
     state = dashboard(operator)
     (job,) = state["failing_work"]
     assert (job["path"], job["kind"], job["key"]) == ("/sharding/transfer/1", "job", "move")
@@ -65,11 +65,11 @@ def test_stuck_transfer_leads_to_the_account_and_the_line(start, monkeypatch):
     culprits = {row["error"]: row["examples"][0]["path"] for row in state["failures"]}
     assert culprits["ZeroDivisionError"] == "/sharding/account/bob"
     text = operator.run("inspect", "transfer/1")
-    for part in ("jobs (1):", "move: due in", '"target": "bob"', "await target.ask(Post("):
+    for part in ("jobs (1):", "move: due in", '"target": "bob"', "await accounts[target].post"):
         assert part in text
     assert [row["id"] for row in operator.entities("account", "--failing")] == ["bob"]
     text = operator.run("inspect", "account/bob")
-    for part in ("request.cents // self.state.cents", '"cents": 0'):
+    for part in ("cents // self.state.cents", '"cents": 0'):
         assert part in text
 
 
@@ -80,7 +80,7 @@ def test_outbox_backlog_and_projection_lag_show_no_private_text(start, monkeypat
     operator = start()
     open_accounts(operator, alice=500, bob=0)
     for number in range(5):
-        operator.ask(f"transfer/{number}", bank.Send("alice", "bob", 1))
+        operator.ask(f"transfer/{number}", bank.Transfer.send.message("alice", "bob", 1))
     dashboard(operator, after_s=30)
     state = dashboard(operator, after_s=1)  # a long count arrives with the next report
     assert state["work"]["outbox"]["pending"] == 5
@@ -106,7 +106,7 @@ def test_stored_work_and_state_are_shown_when_no_member_runs_them(start, monkeyp
     operator = start()
     world = operator.world
     open_accounts(operator, alice=500, bob=0)
-    operator.ask("transfer/1", bank.Send("alice", "bob", 200))
+    operator.ask("transfer/1", bank.Transfer.send.message("alice", "bob", 200))
     world.run_for(s=5)
     for node in "ab":
         world[node].call(world.system(node).cluster.sharding.stop, type_name="transfer")

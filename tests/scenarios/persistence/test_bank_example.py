@@ -22,14 +22,16 @@ def test_money_is_conserved_and_each_fee_is_charged_once(seed, capsys, monkeypat
     monkeypatch.delenv("BALANCES_URL", raising=False)
     rng, names = random.Random(seed), [*OPENED, "nobody"]
     sends = {
-        str(number): bank.Send(rng.choice(names), rng.choice(names), rng.choice([7, 30, 900]))
+        str(number): bank.Transfer.send.message(
+            rng.choice(names), rng.choice(names), rng.choice([7, 30, 900])
+        )
         for number in range(30)
     }
     options = {"settings": Settings(protection="downing"), "setup": bank.setup, "one_host": True}
     start = NIGHT.astimezone(ZoneInfo("UTC")) - timedelta(seconds=40)
     with World(seed, "a b c", wall_time=start, **options) as world:
         client = world.until_all_up().client("web")
-        accounts, transfers = client.entities(bank.ACCOUNT), client.entities(bank.TRANSFER)
+        accounts, transfers = client.entities("account"), client.entities("transfer")
 
         def ask_all(entities, messages):
             async def gather():
@@ -39,10 +41,10 @@ def test_money_is_conserved_and_each_fee_is_charged_once(seed, capsys, monkeypat
             return world.run(gather(), node="web")
 
         def outcomes():
-            return ask_all(transfers, dict.fromkeys(sends, bank.GetOutcome()))
+            return ask_all(transfers, dict.fromkeys(sends, bank.Transfer.outcome.message()))
 
         def balances():
-            return ask_all(accounts, dict.fromkeys(OPENED, bank.GetBalance()))
+            return ask_all(accounts, dict.fromkeys(OPENED, bank.Account.balance.message()))
 
         def running(path):
             cells = {name: world.system(name).runtime.cell_at(path, 0) for name in "abc"}
@@ -57,7 +59,9 @@ def test_money_is_conserved_and_each_fee_is_charged_once(seed, capsys, monkeypat
             world.restart(name)
             world.until_all_up().run_for(s=10)
 
-        ask_all(accounts, {name: bank.Open(cents) for name, cents in OPENED.items()})
+        ask_all(
+            accounts, {name: bank.Account.open.message(cents) for name, cents in OPENED.items()}
+        )
         for name in "abc":
             world.journal_faults(name).delay_s = 0.05
         for key, send in sends.items():

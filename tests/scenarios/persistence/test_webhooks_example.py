@@ -32,15 +32,14 @@ class Service:
             raise ConnectionRefusedError
         self.received.append(event.id)
 
-    def ask(self, entity_type, entity_id, command):
-        a = self.world["a"]
-        ref = a.call(lambda: a.system.cluster.sharding.get(entity_type)[entity_id])
-        return self.world.run(ref.ask(command, 30.0), node="a")
+    def entity(self, cls, entity_id):
+        return self.world.system("a").entities(cls)[entity_id]
 
-    def publish(self, endpoint, event_ids, per_second=10):
-        self.ask(hooks.ENDPOINT, endpoint, hooks.Configure(endpoint, per_second))
+    def publish(self, url, event_ids, per_second=10):
+        endpoint = self.entity(hooks.Endpoint, url)
+        self.world.run(endpoint.configure(url, per_second))
         for event_id in event_ids:
-            self.ask(hooks.ENDPOINT, endpoint, hooks.Publish(event_id, "{}"))
+            self.world.run(endpoint.publish(event_id, "{}"))
 
     def times(self, event_id):
         return [at for _, each, at in self.calls if each == event_id]
@@ -87,7 +86,7 @@ def test_an_event_that_keeps_failing_is_set_aside_and_can_be_replayed_once(servi
         assert 0.75 * delay_s <= gap_s <= delay_s + 2  # the poller starts it
     assert service.received == ["b"]
     service.down.clear()
-    replays = [service.ask(hooks.FAILURE, f"shop/{each}", hooks.Replay()) for each in "aab"]
+    replays = [world.run(service.entity(hooks.Failure, f"shop/{each}").replay()) for each in "aab"]
     world.run_for(s=2.0)
     assert (replays, service.received) == ([True, False, False], ["b", "a"])
 
@@ -97,15 +96,16 @@ def test_bad_requests_and_a_full_backlog_are_refused(service, monkeypatch):
     service.down.add("full")
     service.publish("full", "ab")
     service.publish("shop", "")
-    for endpoint, command in [
-        ("full", hooks.Publish("c", "")),
-        ("new", hooks.Publish("c", "")),
-        ("shop", hooks.Publish("c/d", "")),
-        ("shop", hooks.Publish("c" * 252, "")),
-        ("shop", hooks.Configure("url", 0)),
+    full, new, shop = (service.entity(hooks.Endpoint, each) for each in ("full", "new", "shop"))
+    for method, *arguments in [
+        (full.publish, "c", ""),
+        (new.publish, "c", ""),
+        (shop.publish, "c/d", ""),
+        (shop.publish, "c" * 252, ""),
+        (shop.configure, "url", 0),
     ]:
         with pytest.raises(hooks.RefusedError):
-            service.ask(hooks.ENDPOINT, endpoint, command)
+            service.world.run(method(*arguments))
 
 
 async def test_it_posts_to_a_real_server_and_keeps_no_cookie_and_follows_no_redirect(tmp_path):
@@ -126,10 +126,10 @@ async def test_it_posts_to_a_real_server_and_keeps_no_cookie_and_follows_no_redi
         contextlib.asynccontextmanager(hooks.setup)(system),
         asyncio.timeout(60),
     ):
-        shop = system.cluster.sharding.get(hooks.ENDPOINT)["shop"]
-        await shop.ask(hooks.Configure(f"http://localhost:{server.port}/"), 60)
-        await shop.ask(hooks.Publish("a", "{}"), 60)
-        await shop.ask(hooks.Publish("b", "{}"), 60)
+        shop = system.entities(hooks.Endpoint)["shop"]
+        await shop.configure(f"http://localhost:{server.port}/")
+        await shop.publish("a", "{}")
+        await shop.publish("b", "{}")
         await until(lambda: len(received) > 2 or system.counters().get("actor failures: resume"))
         assert received[:2] == [("POST", "a", "{}", {}), ("POST", "b", "{}", {})]
         assert {method for method, *_ in received} == {"POST"}
