@@ -3,22 +3,20 @@
 import contextlib
 import json
 import pathlib
-import uuid
 from collections.abc import AsyncIterator
 from typing import Annotated
 
-from fastapi import Body, FastAPI, Header, HTTPException, Path
+from fastapi import Body, FastAPI, Header, HTTPException, Path, Query
 from fastapi.responses import FileResponse, StreamingResponse
 
 from node import Client, FeedGapError
 
-from .sessions import SESSION, BusyError, Cancel, Prompt, Session, Status, Transcript
+from .sessions import BusyError, Session, Transcript
 
-TIMEOUT_S = 60.0  # longer than a failover
 Id = Annotated[str, Path(max_length=64)]
 
 client = Client.from_environment()
-sessions = client.entities(SESSION)
+sessions = client.entities(Session)
 
 
 @contextlib.asynccontextmanager
@@ -39,9 +37,11 @@ async def page() -> FileResponse:
 
 
 @app.get("/sessions/{session}")
-async def status(session: Id) -> Transcript:
-    """Return the conversation, and the cursor from which its steps continue."""
-    return await sessions[session].ask(Status(), TIMEOUT_S)
+async def status(
+    session: Id, before: Annotated[int | None, Query(ge=1, le=2**31)] = None
+) -> Transcript:
+    """Return the last turns before a number, and the cursor from which the steps continue."""
+    return await sessions[session].status(before)
 
 
 @app.post("/sessions/{session}/prompt", status_code=202)
@@ -50,7 +50,7 @@ async def prompt(
 ) -> None:
     """Start an answer, which goes on if the browser disconnects."""
     try:
-        await sessions[session].ask(Prompt(text, uuid.uuid4().hex), TIMEOUT_S)
+        await sessions[session].prompt(text)
     except BusyError:
         raise HTTPException(409, "wait for the answer, or cancel it") from None
 
@@ -58,7 +58,7 @@ async def prompt(
 @app.post("/sessions/{session}/cancel")
 async def cancel(session: Id) -> bool:
     """Stop the answer."""
-    return await sessions[session].ask(Cancel(uuid.uuid4().hex), TIMEOUT_S)
+    return await sessions[session].cancel()
 
 
 @app.get("/sessions/{session}/steps")

@@ -117,7 +117,7 @@ def test_the_agents_answer_survives_a_reload_and_a_crash(members, tmp_path):
         page.call("Page.navigate", url=f"http://{address}/#one")
         submit(members, page, MARKUP)
         answer_has(" 3 ")
-        host_of(started, "session/one").signal(signal.SIGKILL)
+        host_of(started, "conversation/one").signal(signal.SIGKILL)
         answer_has(" 20 ")
         for url in ("about:blank", f"http://{address}/#one"):  # `Page.reload` would not wait
             page.call("Page.navigate", url=url)

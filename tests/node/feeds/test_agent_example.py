@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 
 import pytest
@@ -9,7 +10,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer as Server
 
 from examples.agent.models import OpenAiCompatible, StandIn
-from examples.agent.sessions import SESSION, BusyError, Cancel, Prompt, Session, Status
+from examples.agent.sessions import PAGE_TURNS, BusyError, Session
 from node import Settings
 from node.testkit import World
 
@@ -18,13 +19,13 @@ ANSWER = f"You asked: why? I can only count: {' '.join(map(str, range(1, 21)))} 
 
 def talk(world, at_token, action):
     """Ask a question, call `action` after some tokens, and return the steps and the last turn."""
-    session, steps = world.until_all_up().client().entities(SESSION)["one"], []
+    session, steps = world.until_all_up().client().entities(Session)["one"], []
 
     async def follow():
-        await session.ask(Prompt("why?", "1"), 60)
+        await session.prompt("why?")
         with pytest.raises(BusyError):
-            await session.ask(Prompt("again?", "2"))
-        before = await session.ask(Status())
+            await session.prompt("again?")
+        before = await session.status()
         async with session.subscribe(Session.steps, timeout_s=60) as feed:
             async for offset, step in feed:
                 steps.append(step)
@@ -33,7 +34,7 @@ def talk(world, at_token, action):
                 if step.kind == "ended":
                     break
         assert before.turns[0].answer == "".join(step.text for step in steps[1 : before.offset])
-        after = await session.ask(Status(), 60)
+        after = await session.status()
         assert after.offset == len(steps)
         return after.turns[0]
 
@@ -47,7 +48,7 @@ def cluster(can_continue, hosts):
             return super().stream(messages)
 
     def setup(system):
-        system.cluster.sharding.start(SESSION, actor=Session, args=(Traced(can_continue, 20),))
+        system.host(Session, Traced(can_continue, 20))
 
     world = World(1, "a b c", setup=setup, settings=Settings(protection="downing"))
     return world
@@ -83,11 +84,28 @@ def test_a_rolling_update_lets_the_answer_finish():
 
 def test_no_token_follows_a_cancellation():
     async def cancel(session):
-        assert await session.ask(Cancel("3"))
+        assert await session.cancel()
 
     with cluster(True, []) as world:
         steps, turn = talk(world, 10, cancel)
     assert (len(steps), turn.outcome) == (11, "cancelled")
+
+
+def test_a_history_grows_past_the_limit_of_a_state_and_is_read_in_pages():
+    async def converse():
+        for question in questions:
+            await session.prompt(question)
+            await session.cancel()
+            await asyncio.sleep(0.05)
+        last = await session.status()
+        return (await session.status(last.first)).turns, last.turns
+
+    questions = [f"{number:020000}" for number in range(PAGE_TURNS + 5)]
+    with cluster(True, []) as world:
+        session = world.until_all_up().client().entities(Session)["long"]
+        earlier, last = world.run(converse(), node="client")
+    assert [turn.question for turn in earlier + last] == questions
+    assert len(last) == PAGE_TURNS
 
 
 @pytest.mark.parametrize("is_complete", [True, False])

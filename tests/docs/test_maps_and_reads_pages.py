@@ -1,0 +1,55 @@
+"""The examples of docs/maps.md and docs/reads.md run, and their limits are those of the code."""
+
+import re
+
+import pytest
+
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX
+from node.persistence.memory_reads import CHECK_EVERY_S
+from node.persistence.state.maps import contents, keys
+from node.testkit import World
+from tests.docs.pages import load, markers, section
+
+MAPS, READS = "docs/maps.md", "docs/reads.md"
+
+
+def test_every_example_is_covered():
+    assert (markers(MAPS, "python"), markers(READS, "python")) == (["board"], ["stock"])
+
+
+def test_the_board_keeps_its_lines_and_likes():
+    async def use():
+        for text in "abc":
+            await board.say(text)
+        await board.like(2)
+        return await board.latest(2)
+
+    page = load(MAPS)
+    with World(1, "a b", setup=page.Board) as world:
+        board = world.until_all_up().client().entities(page.Board)["news"]
+        assert world.run(use(), node="client") == [(3, page.Line("c")), (2, page.Line("b", 1))]
+        with pytest.raises(AttributeError, match="lines"):
+            _ = board.lines
+
+
+def test_the_stock_is_read_during_an_outage(expect_warning):
+    expect_warning("a journal request failed")
+    page = load(READS)
+    with World(1, "a b", setup=page.Stock) as world:
+        stock = world.until_all_up().client().entities(page.Stock)["tea"]
+        world.run(stock.add(3), node="client")
+        for name in "ab":
+            world.journal_faults(name).unavailable = True
+        with pytest.raises(TimeoutError):
+            world.run(stock.add.options(timeout_s=1)(4), node="client")
+        assert world.run(stock.available(), node="client") == 3
+
+
+def test_the_limits_are_those_of_the_code():
+    assert re.findall(r"(?m)^\| [^|]+ \| (\d[^|]*) \|", section(MAPS, "Limits")) == [
+        f"{contents.ENTRIES_MAX:,}",
+        f"{contents.BYTES_MAX >> 20} MiB",
+        f"{COMMIT_BYTES_MAX >> 20} MiB",
+        f"{keys.KEY_BYTES_MAX:,} bytes",
+    ]
+    assert f"period of {CHECK_EVERY_S:g} s" in section(READS, "When it can be stale")
