@@ -325,7 +325,8 @@ class PersistentExecutor:
         self._is_unreliable = False
         self._state = found.state
         self.sequence_number = found.head.seq
-        if has_memory_reads(self.cell.cls):
+        cls: type = self.cell.cls
+        if has_memory_reads(cls):
             self._reads = MemoryReads(self, found.state)
         self.cell.runtime.count("journal: recoveries")
         commands = self._persistence.commands.get(self.name)
