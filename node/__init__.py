@@ -79,7 +79,7 @@ if TYPE_CHECKING:
     from node.feeds.events import Left as Left
     from node.feeds.events import Reset as Reset
     from node.feeds.feed import Feed as Feed
-    from node.feeds.feed import Publisher as Publisher
+    from node.feeds.host.publisher import Publisher as Publisher
     from node.feeds.topics import Topic as Topic
     from node.journal.errors import JournalError as JournalError
     from node.journal.errors import JournalUnavailableError as JournalUnavailableError
@@ -97,7 +97,6 @@ if TYPE_CHECKING:
     from node.methods.proxies import ref_of as ref_of
     from node.persistence.actor import DurableActor as DurableActor
     from node.persistence.actor import PersistentActor as PersistentActor
-    from node.persistence.actor import Reminders as Reminders
     from node.persistence.errors import IdempotencyKeyError as IdempotencyKeyError
     from node.persistence.errors import PersistError as PersistError
     from node.persistence.errors import RecoveryError as RecoveryError
@@ -106,6 +105,7 @@ if TYPE_CHECKING:
     from node.persistence.state_forms import Changed as Changed
     from node.persistence.work.handles import Jobs as Jobs
     from node.persistence.work.handles import Outbox as Outbox
+    from node.persistence.work.handles import Reminders as Reminders
     from node.persistence.work.outbox import Undeliverable as Undeliverable
     from node.persistence.work.runs import JobEnded as JobEnded
     from node.persistence.work.runs import Run as Run
@@ -160,7 +160,8 @@ _HOMES = {
     "node.actors.subscribing": ("Subscription",),
     "node.feeds.errors": ("FeedError", "FeedGapError", "FeedTimeoutError"),
     "node.feeds.events": ("Joined", "Left", "Reset"),
-    "node.feeds.feed": ("Feed", "Publisher"),
+    "node.feeds.feed": ("Feed",),
+    "node.feeds.host.publisher": ("Publisher",),
     "node.feeds.topics": ("Topic",),
     "node.journal.errors": ("JournalError", "JournalUnavailableError"),
     "node.journal.store": ("Journal",),
@@ -169,13 +170,13 @@ _HOMES = {
     "node.methods.actors": ("Entity", "PersistentEntity", "PersistentSingleton", "Singleton"),
     "node.methods.decorators": ("command", "job", "query"),
     "node.methods.proxies": ("Proxies", "ref_of"),
-    "node.persistence.actor": ("DurableActor", "PersistentActor", "Reminders"),
+    "node.persistence.actor": ("DurableActor", "PersistentActor"),
     "node.persistence.state.maps.declaration": ("DurableMap",),
     "node.persistence.state.maps.entries": ("MapEntries",),
     "node.persistence.state_forms": ("Changed",),
     "node.persistence.work.runs": ("JobEnded", "Run"),
     "node.persistence.work.outbox": ("Undeliverable",),
-    "node.persistence.work.handles": ("Jobs", "Outbox"),
+    "node.persistence.work.handles": ("Jobs", "Outbox", "Reminders"),
     "node.persistence.errors": ("IdempotencyKeyError", "PersistError", "RecoveryError"),
     "node.serialization.messages": ("Ask", "message"),
     "node.projections.errors": ("ProjectionError",),

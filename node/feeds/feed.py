@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING, Any, Self, TypeVar, overload
 from node.actors.actor import Actor
 from node.actors.spawning import is_persistent
 from node.feeds.declaration import NAME_MAX, Declaration, not_persistent
-from node.feeds.host.publisher import Publisher as Publisher
+
+if TYPE_CHECKING:
+    from node.feeds.host.publisher import Publisher
 
 T = TypeVar("T")
 
@@ -49,6 +51,8 @@ class Feed(Declaration[T]):
     def __get__(self, actor: Any, owner: type[Any]) -> Self | Publisher[T]:
         if actor is None:
             return self
+        from node.feeds.host.publisher import Publisher  # a client only declares its feeds
+
         publisher = vars(actor)[self.name] = Publisher(self, actor.context._cell)
         return publisher
 

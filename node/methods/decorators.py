@@ -26,7 +26,7 @@ from node.actors.actor import Actor, on
 from node.actors.delays import Delay
 from node.actors.signatures import Async
 from node.methods.calls import BoundJob, BoundMethod
-from node.methods.messages import Generated, Options, parameters_of
+from node.methods.messages import Generated, Options, is_async, parameters_of
 from node.persistence.work import runs
 from node.persistence.work.runs import Run
 
@@ -49,6 +49,11 @@ class Marked:
         inner = inspect.unwrap(function)
         if inspect.isgeneratorfunction(inner) or inspect.isasyncgenfunction(inner):
             raise TypeError(f"{function.__qualname__} is a generator: return a list, or use a Feed")
+        if options.kind == "query" and is_async(function):
+            raise TypeError(
+                f"{function.__qualname__} is a query, so it must be a plain def that only reads: "
+                f"remove async, or make it a @command"
+            )
         self.function = function
         self.options = options
         self.register = register

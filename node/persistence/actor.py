@@ -1,25 +1,24 @@
-"""The API for writing persistent actors: `DurableActor`, `PersistentActor` and `Reminders`."""
+"""The API for writing persistent actors: `DurableActor` and `PersistentActor`."""
 
 from __future__ import annotations
 
+import functools
 import inspect
-from datetime import datetime, timedelta, tzinfo
-from typing import Any, ClassVar, Generic, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
-from node.actors.delays import seconds
-from node.persistence.executor import PersistentExecutor
-from node.persistence.queries import ASYNC_QUERY
+from node.persistence.errors import ASYNC_QUERY
 from node.persistence.state.maps.declaration import collect_map
 from node.persistence.state_forms import DURABLE_CLASSES
-from node.persistence.work import schedules
-from node.persistence.work.handles import Handle, Jobs, Outbox
-from node.persistence.work.pending import encode_key
-from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
 from node.persistence.work.runs import Declared, collect_jobs
 from node.serialization.messages import READ_ONLY
 
+if TYPE_CHECKING:
+    from node.persistence.executor import PersistentExecutor
+    from node.persistence.work.handles import Jobs, Outbox, Reminders
+
 S = TypeVar("S")
+T = TypeVar("T")
 E = TypeVar("E")
 E_contra = TypeVar("E_contra", contravariant=True)
 
@@ -30,13 +29,44 @@ class _Applies(Protocol[E_contra]):
     def apply(self, event: E_contra, /) -> None: ...
 
 
+@functools.cache
+def _handle_class(name: str) -> Any:
+    """Loaded late: a client imports actor classes for their methods, and runs none of them."""
+    from node.persistence.work import handles
+
+    return getattr(handles, name)
+
+
+class _Handle(Generic[T]):
+    """A property that gives way to an attribute of the same name, which an actor written for
+    release 0.2 may have, also in a mixin."""
+
+    def __init__(self, class_name: str) -> None:
+        self._class_name = class_name
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        self._owner = owner
+        self._name = name
+
+    def __get__(self, actor: Any, cls: type[Any]) -> T:
+        inherited = super(self._owner, cls if actor is None else actor)
+        own: Any = getattr(inherited, self._name, self)
+        if own is not self:
+            found: T = own
+            return found
+        if actor is None:
+            raise AttributeError(f"{self._name} belongs to an instance of {cls.__qualname__}")
+        handle: T = _handle_class(self._class_name)(actor.context._cell.executor)
+        return handle
+
+
 class StoredActor(Actor, Generic[S]):
     """What `DurableActor` and `PersistentActor` share. Derive from one of those."""
 
     state: S
-    jobs = Handle(Jobs)
+    jobs = cast("_Handle[Jobs]", _Handle("Jobs"))
     """This actor's jobs."""
-    outbox = Handle(Outbox)
+    outbox = cast("_Handle[Outbox]", _Handle("Outbox"))
     """This actor's outbox."""
     stand_in: ClassVar[bool] = False
     """Let another member answer keyed asks and queries as soon as the host is silent. Two instances
@@ -65,7 +95,7 @@ class StoredActor(Actor, Generic[S]):
     @property
     def reminders(self) -> Reminders:
         """This actor's durable timers."""
-        return Reminders(self._tenure_executor)
+        return cast("Reminders", _handle_class("Reminders")(self._tenure_executor))
 
     @property
     def sequence_number(self) -> int:
@@ -74,7 +104,7 @@ class StoredActor(Actor, Generic[S]):
 
     @property
     def _tenure_executor(self) -> PersistentExecutor:
-        return cast(PersistentExecutor, self.context._cell.executor)
+        return cast("PersistentExecutor", self.context._cell.executor)
 
 
 class DurableActor(StoredActor[S]):
@@ -162,69 +192,3 @@ class PersistentActor(StoredActor[S]):
         """
         actor: Any = self
         actor.context._cell.executor.persist(self, events)
-
-
-class Reminders:
-    """Timers that are stored in the journal, so they survive crashes, moves and passivation.
-
-    A change is part of the current message's commit, and has the same rules as `persist`. A
-    reminder is delivered until its handler returns and that commit succeeds, so the handler's
-    external effects may happen more than once.
-    """
-
-    __slots__ = ("_executor",)
-
-    def __init__(self, executor: PersistentExecutor) -> None:
-        self._executor = executor
-
-    def once(self, key: str, delay_s: float | timedelta, message: object) -> None:
-        """Deliver `message` after `delay_s` seconds, replacing the reminder under `key`."""
-        self._set(key, seconds(delay_s), None, message)
-
-    def every(self, key: str, interval_s: float | timedelta, message: object) -> None:
-        """Deliver `message` every `interval_s` seconds. Runs missed during downtime become one.
-
-        Setting the same interval and message again keeps the schedule. In `pre_start`, other
-        arguments keep the time that has passed. A run that is due takes place in any case.
-        """
-        self._set(key, seconds(interval_s), seconds(interval_s), message)
-
-    def at(self, key: str, when: datetime, message: object) -> None:
-        """Deliver `message` at `when`, which needs a time zone. A time in the past is due now."""
-        self._schedule(key, schedules.single(when), message)
-
-    def cron(
-        self, key: str, expression: str, message: object, *, zone: str | tzinfo = "UTC"
-    ) -> None:
-        """Deliver `message` whenever the local time in `zone` matches a cron expression.
-
-        As with `every`, the same arguments keep the schedule, and missed runs become one. A time
-        that the clocks skip runs when they resume, and one that they repeat runs once.
-        """
-        now = self._executor.cell.runtime.wall_clock()
-        self._schedule(key, schedules.recurring(expression, zone, now), message)
-
-    @property
-    def due_at(self) -> datetime:
-        """When the current reminder of `at` or `cron` was due, in its zone. All deliveries of one
-        run have the same. Raises `PersistError` anywhere but in such a reminder's handler."""
-        return due_at(self._executor.transaction)
-
-    def _schedule(self, key: str, schedule: schedules.Schedule, message: object) -> None:
-        transaction = self._executor.writable("set a reminder")
-        schedule_reminder(self._executor.work, transaction, encode_key(key), schedule, message)
-
-    def _set(self, key: str, delay_s: float, interval_s: float | None, message: object) -> None:
-        transaction = self._executor.writable("set a reminder")
-        set_reminder(
-            self._executor.work, transaction, encode_key(key), delay_s, interval_s, message
-        )
-
-    def cancel(self, key: str) -> None:
-        """Cancel a reminder, even if it is already due. An unknown key is ignored."""
-        transaction = self._executor.writable("cancel a reminder")
-        cancel_reminder(self._executor.work, transaction, encode_key(key))
-
-    def is_active(self, key: str) -> bool:
-        """Return whether the reminder under `key` will be delivered again."""
-        return self._executor.work.get(encode_key(key), self._executor.transaction) is not None

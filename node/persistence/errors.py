@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from node.errors import TenureError
 
+ASYNC_QUERY = (
+    "handles a message with read_only=True, so it must be a plain def that only reads self.state"
+)
+
 
 class PersistError(TenureError):
     """A persistent actor broke a rule or exceeded a limit, such as awaiting after `persist`."""

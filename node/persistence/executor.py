@@ -47,9 +47,9 @@ from node.persistence.commits.transaction import (
     Transaction,
 )
 from node.persistence.commits.writer import StreamWriter
-from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.errors import ASYNC_QUERY, PersistError, RecoveryError
 from node.persistence.memory_reads import NO_WORK, MemoryReads, has_memory_reads
-from node.persistence.queries import ASYNC_QUERY, QueryLane
+from node.persistence.queries import QueryLane
 from node.persistence.receipts.keys import Receipts
 from node.persistence.records import encode_event
 from node.persistence.state.event_sourced import EventSourced

@@ -20,9 +20,6 @@ from node.persistence.state.policies import CHANGED_ELSEWHERE
 from node.serialization.messages import FROM_MEMORY, READ_ONLY
 
 FULL_S = 0.01  # the pause while too many commits are unconfirmed
-ASYNC_QUERY = (
-    "handles a message with read_only=True, so it must be a plain def that only reads self.state"
-)
 
 
 class Runner(Protocol):

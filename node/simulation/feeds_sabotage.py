@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from node.feeds.feed import Publisher
 from node.feeds.host.markers import Markers
+from node.feeds.host.publisher import Publisher
 from node.feeds.protocol import Attached
 from node.feeds.subscriber.pages import DecodedPage
 from node.feeds.subscriber.reader import Reader

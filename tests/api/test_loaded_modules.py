@@ -78,3 +78,11 @@ def test_member_without_persistent_actors_loads_neither_them_nor_the_command_lin
 
     assert "gossip.machine" in loaded
     assert not loaded & set(OPTIONAL)
+
+
+def test_declaring_methods_loads_nothing_that_runs_them():
+    names = "Client, Entity, Feed, JobEnded, Run, command, job"
+    [loaded] = printed_modules(f"import sys; from node import {names}; print(*sys.modules)")
+
+    stored_form = {"node.journal.store", "node.persistence"}  # a class statement checks its own
+    assert not loaded & {*OPTIONAL, *OF_MEMBERS, "node.persistence.work.pending"} - stored_form

@@ -1,17 +1,19 @@
-"""`self.jobs` and `self.outbox` of a persistent actor."""
+"""`self.jobs`, `self.outbox` and `self.reminders` of a persistent actor."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any, Generic, Protocol, TypeVar
+from datetime import datetime, timedelta, tzinfo
+from typing import Any, Protocol, TypeVar
 
+from node.actors.cell import Cell
+from node.actors.delays import seconds
 from node.actors.ref import ActorRef
 from node.persistence.commits.transaction import Transaction
-from node.persistence.work import job_queues, jobs, outbox
-from node.persistence.work.pending import PendingWork
+from node.persistence.work import job_queues, jobs, outbox, schedules
+from node.persistence.work.pending import PendingWork, encode_key
+from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
 
 M = TypeVar("M")
-T = TypeVar("T")
 
 
 class WorkOwner(Protocol):
@@ -19,6 +21,8 @@ class WorkOwner(Protocol):
 
     transaction: Transaction | None
 
+    @property
+    def cell(self) -> Cell: ...
     @property
     def work(self) -> PendingWork: ...
     def writable(self, what: str) -> Transaction: ...
@@ -121,24 +125,67 @@ def _ref(recipient: object) -> Any:
     return getattr(recipient, "_tenure_ref", recipient)
 
 
-class Handle(Generic[T]):
-    """A property that gives way to an attribute of the same name, which an actor written for
-    release 0.2 may have, also in a mixin."""
+class Reminders:
+    """Timers that are stored in the journal, so they survive crashes, moves and passivation.
 
-    def __init__(self, build: Callable[[WorkOwner], T]) -> None:
-        self._build = build
+    A change is part of the current message's commit, and has the same rules as `persist`. A
+    reminder is delivered until its handler returns and that commit succeeds, so the handler's
+    external effects may happen more than once.
+    """
 
-    def __set_name__(self, owner: type, name: str) -> None:
-        self._owner = owner
-        self._name = name
+    __slots__ = ("_executor",)
 
-    def __get__(self, actor: Any, cls: type[Any]) -> T:
-        inherited = super(self._owner, cls if actor is None else actor)
-        own: Any = getattr(inherited, self._name, self)
-        if own is not self:
-            found: T = own
-            return found
-        if actor is None:
-            raise AttributeError(f"{self._name} belongs to an instance of {cls.__qualname__}")
-        handle: T = self._build(actor.context._cell.executor)
-        return handle
+    def __init__(self, executor: WorkOwner) -> None:
+        self._executor = executor
+
+    def once(self, key: str, delay_s: float | timedelta, message: object) -> None:
+        """Deliver `message` after `delay_s` seconds, replacing the reminder under `key`."""
+        self._set(key, seconds(delay_s), None, message)
+
+    def every(self, key: str, interval_s: float | timedelta, message: object) -> None:
+        """Deliver `message` every `interval_s` seconds. Runs missed during downtime become one.
+
+        Setting the same interval and message again keeps the schedule. In `pre_start`, other
+        arguments keep the time that has passed. A run that is due takes place in any case.
+        """
+        self._set(key, seconds(interval_s), seconds(interval_s), message)
+
+    def at(self, key: str, when: datetime, message: object) -> None:
+        """Deliver `message` at `when`, which needs a time zone. A time in the past is due now."""
+        self._schedule(key, schedules.single(when), message)
+
+    def cron(
+        self, key: str, expression: str, message: object, *, zone: str | tzinfo = "UTC"
+    ) -> None:
+        """Deliver `message` whenever the local time in `zone` matches a cron expression.
+
+        As with `every`, the same arguments keep the schedule, and missed runs become one. A time
+        that the clocks skip runs when they resume, and one that they repeat runs once.
+        """
+        now = self._executor.cell.runtime.wall_clock()
+        self._schedule(key, schedules.recurring(expression, zone, now), message)
+
+    @property
+    def due_at(self) -> datetime:
+        """When the current reminder of `at` or `cron` was due, in its zone. All deliveries of one
+        run have the same. Raises `PersistError` anywhere but in such a reminder's handler."""
+        return due_at(self._executor.transaction)
+
+    def _schedule(self, key: str, schedule: schedules.Schedule, message: object) -> None:
+        transaction = self._executor.writable("set a reminder")
+        schedule_reminder(self._executor.work, transaction, encode_key(key), schedule, message)
+
+    def _set(self, key: str, delay_s: float, interval_s: float | None, message: object) -> None:
+        transaction = self._executor.writable("set a reminder")
+        set_reminder(
+            self._executor.work, transaction, encode_key(key), delay_s, interval_s, message
+        )
+
+    def cancel(self, key: str) -> None:
+        """Cancel a reminder, even if it is already due. An unknown key is ignored."""
+        transaction = self._executor.writable("cancel a reminder")
+        cancel_reminder(self._executor.work, transaction, encode_key(key))
+
+    def is_active(self, key: str) -> bool:
+        """Return whether the reminder under `key` will be delivered again."""
+        return self._executor.work.get(encode_key(key), self._executor.transaction) is not None

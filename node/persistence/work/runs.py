@@ -7,7 +7,7 @@ import inspect
 import math
 from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal, NamedTuple, Protocol, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Protocol, TypeVar, overload
 
 from node.actors.ask import LocalAsk
 from node.actors.delays import Delay, seconds
@@ -16,9 +16,11 @@ from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.work.life_cycle import DELAYS_S, Rules
-from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask
 from node.serialization.schema import ANSWERS, CHECKS
+
+if TYPE_CHECKING:
+    from node.persistence.work.pending import PendingWork
 
 A = TypeVar("A")
 M = TypeVar("M")
