@@ -22,6 +22,7 @@ from node.errors import (
     UnhandledMessageError,
 )
 from node.logs import show_fields
+from node.serialization.payloads import class_for_message
 
 _log = logging.getLogger(__name__)
 
@@ -87,6 +88,8 @@ class Diagnostics:
         finally:
             self._is_in_dead_letter = False
         tag = message.tag if isinstance(message, Unreadable) else type(message).__name__
+        if isinstance(message, type):
+            tag = f"the class {message.__name__}, in place of an instance"
         self.log(f"dead letter: {why}", path, type=tag)
 
     def actor_failed(self, path: str, error: BaseException, during: str, outcome: str) -> None:
@@ -161,6 +164,8 @@ def await_chain(coroutine: object) -> list[object]:
 def ask_error(message: object, path: str, why: Why, detail: str) -> TenureError:
     """Return the error of an ask that became a dead letter."""
     if why is Why.UNHANDLED:
+        if isinstance(message, type):
+            return UnhandledMessageError(f"{path}: {class_for_message(message.__name__)}")
         return UnhandledMessageError(
             f"{path} has no handler for {type(message).__name__}; mark one with "
             f"@on({type(message).__name__}) or override receive"

@@ -17,6 +17,7 @@ from node.cli.usage import Parser, fail, printable
 from node.cli.work import add_work_arguments, run_work
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, NOT_FOUND, NOT_REACHABLE, OUTPUT_CLOSED, USAGE
+from node.settings.loader import load_values
 from node.settings.spellings import duration_s
 
 TIMEOUT_S = 5.0
@@ -45,18 +46,22 @@ class RefusedError(Exception):
 def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run a command and return its exit code. argparse may raise `SystemExit`."""
     command, text = COMMANDS[name]
-    arguments = _parser(name, text).parse_in_any_order(argv)
-    address = arguments.http or environ.get("TENURE_HTTP")
-    token_file = environ.get("TENURE_HTTP_TOKEN_FILE") or None
-    if not address and (dev := running_dev()):
-        address, token_file = dev
-    if name in TOKEN_COMMANDS and arguments.token_file is None:
-        # The commands that only show more with the token also work for a user who cannot read it.
-        is_optional = name in EXPLAINING_COMMANDS and not os.access(token_file or "", os.R_OK)
-        arguments.token_file = None if is_optional else token_file
-    if not address:
-        return fail("no member specified: pass --http HOST:PORT or set TENURE_HTTP", USAGE)
+    return call_member(name, command, _parser(name, text).parse_in_any_order(argv), environ)
+
+
+def call_member(
+    name: str,
+    command: Callable[[argparse.Namespace, Connection], int],
+    arguments: argparse.Namespace,
+    environ: Mapping[str, str],
+) -> int:
+    """Run `command` against the member that the arguments name, and report its errors."""
     try:
+        address, token_file = _locate(arguments, environ)
+        if name in TOKEN_COMMANDS and arguments.token_file is None:
+            # Commands that only show more with the token also work for a user who cannot read it.
+            is_optional = name in EXPLAINING_COMMANDS and not os.access(token_file or "", os.R_OK)
+            arguments.token_file = None if is_optional else token_file
         host, port = parse_address("--http", address)
         return command(arguments, Connection(host, port, arguments.timeout_s))
     except SettingsError as error:
@@ -78,12 +83,38 @@ def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> i
         return INTERRUPTED
 
 
+def _locate(arguments: argparse.Namespace, environ: Mapping[str, str]) -> tuple[str, str | None]:
+    """Return the HTTP address and the token file, with a member's order of precedence."""
+    address = arguments.http or environ.get("TENURE_HTTP")
+    token_file = environ.get("TENURE_HTTP_TOKEN_FILE") or None
+    config = arguments.config or (None if address else environ.get("TENURE_CONFIG"))
+    if config:
+        values = load_values({}, {}, config)
+        address = address or values.get("http")
+        token_file = token_file or os.path.expanduser(values.get("http_token_file", "")) or None
+    if address:
+        return address, token_file
+    if not arguments.config and (dev := running_dev()):
+        return dev
+    if config:
+        raise SettingsError(
+            f"config={config!r} does not set http, the address that commands call: pass the "
+            "--http HOST:PORT that a member was started with"
+        )
+    raise SettingsError("no member specified: pass --http HOST:PORT or set TENURE_HTTP")
+
+
 def _parser(name: str, text: str) -> Parser:
     parser = Parser(prog=f"tenure {name}", description=f"{text}.", allow_abbrev=False)
     parser.add_argument(
         "--http",
         metavar="HOST:PORT",
         help="the member's HTTP address (default: $TENURE_HTTP, or `dev` in this directory)",
+    )
+    parser.add_argument(
+        "--config",
+        metavar="FILE",
+        help="take http and http_token_file from a member's TOML file (default: $TENURE_CONFIG)",
     )
     waits = "how long to wait for the member to start and respond"
     timeout_s = TIMEOUT_S
@@ -110,7 +141,7 @@ def _parser(name: str, text: str) -> Parser:
         _add_inspection_arguments(name, parser)
     parser.add_argument(
         "--timeout-s",
-        type=_timeout,
+        type=timeout,
         default=timeout_s,
         metavar="S",
         help=f"{waits} ({timeout_s:g})",
@@ -156,7 +187,8 @@ def _count(text: str) -> int:
     return int(text)
 
 
-def _timeout(text: str) -> float:
+def timeout(text: str) -> float:
+    """Read the value of `--timeout-s`."""
     try:
         timeout_s = duration_s(text)
     except ValueError:
@@ -368,18 +400,19 @@ def _projection(arguments: argparse.Namespace, member: Connection) -> int:
 
 
 def _entities(arguments: argparse.Namespace, member: Connection) -> int:
-    return list_entities(arguments, _getter(arguments, member))
+    return list_entities(arguments, getter(arguments, member))
 
 
 def _inspect(arguments: argparse.Namespace, member: Connection) -> int:
-    return inspect_actor(arguments, _getter(arguments, member))
+    return inspect_actor(arguments, getter(arguments, member))
 
 
 def _work(arguments: argparse.Namespace, member: Connection) -> int:
-    return run_work(arguments, _getter(arguments, member), _requester(arguments, member))
+    return run_work(arguments, getter(arguments, member), _requester(arguments, member))
 
 
-def _getter(arguments: argparse.Namespace, member: Connection) -> Get:
+def getter(arguments: argparse.Namespace, member: Connection) -> Get:
+    """Return a function that gets a path with the token, and recognizes an older release."""
     request = _requester(arguments, member)
     return lambda path, answer_s: request(path, None, answer_s)
 
@@ -397,7 +430,7 @@ def _requester(
         except RefusedError as error:
             # Released members tell a missing route from a missing actor only by this text.
             if error.status == 404 and str(error).startswith("unknown path"):
-                text = "it runs an older release, which cannot inspect: pass another's --http"
+                text = "it runs an older release, without this command: pass another's --http"
                 raise RefusedError(text) from None
             raise
 
@@ -416,7 +449,7 @@ DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
 PROJECTION = "projection"
 POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE, PROJECTION)
 ENTITIES, INSPECT, WORK = "entities", "inspect", "work"
-EXPLAINING_COMMANDS = ("status", "shards")
+EXPLAINING_COMMANDS = ("status", "shards", "check")
 TOKEN_COMMANDS = (*POST_COMMANDS, *EXPLAINING_COMMANDS, ENTITIES, INSPECT, WORK)
 
 COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]] = {

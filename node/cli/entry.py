@@ -9,13 +9,14 @@ import logging
 import os
 import sys
 from collections.abc import Sequence
-from dataclasses import replace
 
 from node.cli.admin import COMMANDS, run_command
 from node.cli.keygen import KEYGEN, make_keys
 from node.cli.member import loop_factory, run_process
+from node.cli.member_settings import member_settings
 from node.cli.parser import (
     ASK,
+    CHECK,
     DEMO,
     DEV,
     JOURNAL,
@@ -30,8 +31,6 @@ from node.exit_codes import (
     USAGE,
 )
 from node.logs import configure_logging
-from node.settings.loader import load_settings
-from node.settings.model import DEFAULT_PORT
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -45,6 +44,10 @@ def main(argv: Sequence[str] | None = None) -> int:
         from node.cli.ask import main as ask
 
         return ask(arguments[1:], os.environ)
+    if arguments and arguments[0] == CHECK:
+        from node.cli.check import main as check
+
+        return check(arguments[1:], os.environ)
     if arguments and arguments[0] == DEMO:
         from node.cli.demo import main as demo
 
@@ -66,26 +69,16 @@ def main(argv: Sequence[str] | None = None) -> int:
     parsed, unknown = member_parser().parse_known_args(arguments)
     if unknown:
         return unknown_flag(unknown[0])
-    flags = vars(parsed)
-    loop, config = flags.pop("loop"), flags.pop("config")
-    processes, restarts = flags.pop("processes"), not flags.pop("no_restart")
-    guard_fd = flags.pop("guard_fd")
     try:
-        defaults: dict[str, object] = {"port": DEFAULT_PORT}
-        if processes is not None:
-            from node.cli.supervisor import UNNAMED_SEEDS, check_processes, supervise_members
-
-            defaults["seeds"] = UNNAMED_SEEDS
-        settings = load_settings(flags, os.environ, config, defaults=defaults)
-        new_loop = loop_factory(loop)
-        if processes is not None:
-            if settings.discovery == "lease" and settings.seeds == UNNAMED_SEEDS:
-                settings = replace(settings, seeds=())  # the members need no default seeds
-            check_processes(processes, settings)
+        settings = member_settings(parsed, os.environ)
+        new_loop = loop_factory(parsed.loop)
     except SettingsError as error:
         return fail(error, USAGE)
     configure_logging(settings.log, settings.log_level)
     logging.captureWarnings(True)  # they would write to stderr directly
-    if processes is not None:
-        return supervise_members(arguments, settings, processes, restarts=restarts)
-    return run_process(settings, new_loop, guard_fd)
+    if parsed.processes is not None:
+        from node.cli.supervisor import supervise_members
+
+        restarts = not parsed.no_restart
+        return supervise_members(arguments, settings, parsed.processes, restarts=restarts)
+    return run_process(settings, new_loop, parsed.guard_fd)

@@ -20,6 +20,8 @@ from node.settings.model import DEFAULT_PORT, nearest, setting_types
 PROCESSES_FLAG, NO_RESTART_FLAG = "--processes", "--no-restart"
 ASK = "ask"
 ASK_TEXT = "send a JSON message to a singleton or an entity, and print the reply"
+CHECK = "check"
+CHECK_TEXT = "verify the production checklist against a configuration or a running cluster"
 DEMO = "demo"
 DEMO_TEXT = "run a small cluster on this host and show a failover"
 DEV = "dev"
@@ -28,6 +30,7 @@ JOURNAL = "journal"
 JOURNAL_TEXT = "list, print, erase or copy the streams of persistent actors"
 SIMULATE = "simulate"
 SIMULATE_TEXT = "inject random faults into a simulated cluster and check its guarantees"
+_COMMAND_NAMES = (*COMMANDS, ASK, CHECK, DEMO, DEV, JOURNAL, KEYGEN, SIMULATE)
 
 # Setting -> (metavar, help text). The default is in parentheses.
 HELP: dict[str, tuple[str, str]] = {
@@ -129,6 +132,7 @@ def member_parser() -> argparse.ArgumentParser:
     texts = {
         **{name: text for name, (_, text) in COMMANDS.items()},
         ASK: ASK_TEXT,
+        CHECK: CHECK_TEXT,
         DEMO: DEMO_TEXT,
         DEV: DEV_TEXT,
         JOURNAL: JOURNAL_TEXT,
@@ -201,17 +205,19 @@ def without_own_flags(arguments: Sequence[str]) -> list[str]:
 
 def unknown_command(word: str) -> int:
     """Report the error and return the exit code."""
-    known = [*COMMANDS, ASK, DEMO, DEV, JOURNAL, KEYGEN, SIMULATE]
-    guess = nearest(word, known)
-    hint = f"did you mean {guess}?" if guess else f"expected one of {', '.join(known)}"
+    guess = nearest(word, _COMMAND_NAMES)
+    hint = f"did you mean {guess}?" if guess else f"expected one of {', '.join(_COMMAND_NAMES)}"
     return fail(f"unknown command {word!r}: {hint}", USAGE)
 
 
-def unknown_flag(word: str) -> int:
-    """Report the error and return the exit code."""
+def unknown_flag(word: str, command: str = "", own_flags: Sequence[str] = ()) -> int:
+    """Report the error, for a member or a `command` that takes its flags. Return the exit code."""
+    if word in _COMMAND_NAMES and not command:
+        return fail(f"the command must come before its flags: write `tenure {word} …`", USAGE)
+    program = f"tenure {command}".strip()
     flags = [*(flag_name(name) for name in setting_types()), "--config", "--loop"]
-    flags += ["--help", "--version"]
+    flags += ["--help", "--version", *own_flags]
     bare = {flag.removeprefix("--"): flag for flag in flags}
     guess = nearest(word.partition("=")[0].lstrip("-"), bare)
-    hint = f"did you mean {bare[guess]}?" if guess else "see `tenure --help`"
+    hint = f"did you mean {bare[guess]}?" if guess else f"see `{program} --help`"
     return fail(f"unknown flag {word}: {hint}", USAGE)

@@ -7,6 +7,7 @@ import os
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self, TypeVar, cast, overload
 
+from node.actors.keywords import by_keyword
 from node.actors.ref import ActorRef
 from node.actors.routing import Remoting
 from node.actors.runtime import Runtime
@@ -55,6 +56,7 @@ class Client:
         SettingsError: A setting is unknown or invalid.
     """
 
+    @by_keyword('Client(seeds=["host:port"])')
     def __init__(self, **settings: Any) -> None:
         self.settings = client_settings(settings)
         self._runtime: Runtime | None = None

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast, overload
 
+from node.actors.keywords import by_keyword
 from node.actors.runtime import Runtime
 from node.actors.subscribing import TIMEOUT_S, After, Readable
 from node.client.api import Client
@@ -47,6 +48,7 @@ class BlockingClient:
     that forks its workers. It closes itself when the interpreter exits.
     """
 
+    @by_keyword('BlockingClient(seeds=["host:port"])')
     def __init__(self, **settings: Any) -> None:
         self.settings = client_settings(settings)
         self._locks: dict[int, threading.RLock] = {}  # reentrant, for signal handlers

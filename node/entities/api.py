@@ -18,6 +18,7 @@ from typing import (
 )
 
 from node.actors.actor import Actor, ActorClass
+from node.actors.keywords import by_keyword
 from node.actors.spawning import is_persistent
 from node.actors.supervision import Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore
@@ -162,6 +163,7 @@ class Sharding:
         role: str | None = None,
         **options: Unpack[_Options],
     ) -> Entities[Any]: ...
+    @by_keyword('start(TYPE, actor=Class, args=(…)), or type_name="name" in place of TYPE')
     def start(
         self,
         declared: EntityType[Any] | None = None,
@@ -269,6 +271,7 @@ class Sharding:
         role: str | None = None,
         **options: Unpack[_DaemonOptions],
     ) -> Entities[Any]: ...
+    @by_keyword("start_daemons(TYPE, actor=Class), or type_name= and count= in place of TYPE")
     def start_daemons(
         self,
         declared: EntityType[Any] | None = None,
@@ -317,6 +320,7 @@ class Sharding:
         role: str | None = None,
         daemons: bool = False,
     ) -> Entities[Any]: ...
+    @by_keyword('start_proxy(TYPE) or start_proxy(type_name="name", shard_count=…)')
     def start_proxy(
         self,
         declared: EntityType[Any] | None = None,
@@ -366,6 +370,7 @@ class Sharding:
             )
         return Entities(self._runtime, region)
 
+    @by_keyword('stop(type_name="name")')
     def stop(self, *, type_name: str) -> None:
         """Stop hosting a type: its shards move to other members, and this member can still send to
         it. An unknown name is ignored.
@@ -376,6 +381,7 @@ class Sharding:
                 self._runtime.persistence().withdraw(COORDINATOR_PREFIX + type_name)
             self._evacuate(type_name)
 
+    @by_keyword('rebalance(type_name="name")')
     def rebalance(self, *, type_name: str) -> str:
         """Request one rebalancing round, and return a description of the current allocation.
 

@@ -17,6 +17,7 @@ from node.actors.supervision import StopReason, Supervision
 from node.errors import MessageError
 from node.routing.hold_queue import Held
 from node.serialization.messages import entity_field
+from node.serialization.payloads import class_for_message
 
 if TYPE_CHECKING:
     from node.entities.lifecycle import EntityLifecycle
@@ -31,6 +32,8 @@ def entity_id_of(message: object) -> str:
     """Return the entity id in a message. Raises `MessageError` if its class declares none."""
     name = entity_field(type(message))
     if name is None:
+        if isinstance(message, type):
+            raise MessageError(class_for_message(message.__name__))
         raise MessageError(
             f"{type(message).__name__} does not name its entity; declare it with @message('…', "
             "entity_id='field'), or use entities[entity_id].tell(…)"

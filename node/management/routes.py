@@ -51,6 +51,7 @@ class Routes:
         self._system = system
         self._token_file = token_file
         self._views: tuple[Overview, Inspector, WorkDesk] | None = None
+        self._checking = asyncio.Lock()
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def call(self, handler: Handler, request: Request) -> Answer:
@@ -150,6 +151,26 @@ class Routes:
     def _journal(self, request: Request) -> Answer:
         return json_answer(self._system.journal_state())
 
+    async def _check(self, request: Request) -> Answer:
+        from node.management.checklist import report
+
+        query = parse_query(request, "grace_period_s", "ignore")
+        ignored = query["ignore"].split(",") if query["ignore"] else []
+        if not set(ignored) <= set(report.CHECKS):
+            hint = f"use some of {','.join(report.CHECKS)}"
+            raise RequestError(400, f"invalid ignore={query['ignore']!r:.80}", hint)
+        try:
+            text = query["grace_period_s"]
+            grace_period_s = report.parse_grace_period(text) if text else None
+        except ValueError as error:
+            raise RequestError(400, str(error), "correct it and retry") from error
+        # Each check connects to the database, whose connections callers must not use up.
+        if self._checking.locked():
+            raise RequestError(429, "another check is running", "retry in a few seconds")
+        async with self._checking:
+            deployment = report.running(self._system, grace_period_s)
+            return json_answer(await report.run_checks(deployment, ignored))
+
     def _leave(self, request: Request) -> Answer:
         logger.info("asked to leave over http", extra={"by": request.remote})
         task = asyncio.create_task(self._system.leave())
@@ -246,6 +267,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/work": ("GET", Routes._work),
     "/leases": ("GET", Routes._leases),
     "/journal": ("GET", Routes._journal),
+    "/check": ("GET", Routes._check),
     "/cluster/leave": ("POST", Routes._leave),
     "/cluster/bootstrap": ("POST", Routes._bootstrap),
     "/cluster/down": ("POST", Routes._down),

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
 from gossip.membership import Member, MembershipView, Status
+from node.actors.keywords import by_keyword
 from node.actors.spawning import is_persistent
 from node.control.core import COORDINATOR_PREFIX
 from node.entities.declaration import EntityType
@@ -61,6 +62,7 @@ class Projections:
         self._started: dict[str, tuple[Plan, Projection]] = {}
         self._running: dict[str, Runner] = {}
 
+    @by_keyword('start(name="name", source=TYPE, handler=function)')
     def start(
         self,
         *,
@@ -122,6 +124,7 @@ class Projections:
             raise LookupError(f"unknown projection {name!r}; start it on this member first")
         return self._started[name][1]
 
+    @by_keyword('stop(name="name")')
     def stop(self, *, name: str) -> None:
         """Stop offering to run a projection here. It keeps its position, and retention still waits
         for it. An unknown name is ignored."""
@@ -131,6 +134,7 @@ class Projections:
             self._persistence.followers[plan.source].remove(projection._nudge)
             self._singletons.stop(type_name=PREFIX + name)
 
+    @by_keyword('remove(name="name", source=TYPE)')
     async def remove(self, *, name: str, source: Source) -> bool:
         """Forget a projection that no member offers any more, so that retention stops waiting for
         it. Return whether the journal knew it. Its store is not changed.

@@ -12,12 +12,17 @@ from node.serialization.shapes import SHAPES, Shape
 PATH_MAX = 1_024
 
 
+def class_for_message(name: str) -> str:
+    """Describe the mistake of sending the class `name` itself."""
+    return f"expected a message, got a class: create an instance, as in {name}(…) instead of {name}"
+
+
 def require_wire_name(cls: type) -> str:
     """Return the wire name of a class. Raises `MessageError` if it is not registered."""
     name = wire_name(cls)
     if name is None:
         if issubclass(cls, type):
-            raise MessageError("expected a message, got a class: write Get() instead of Get")
+            raise MessageError(class_for_message("Name"))
         raise MessageError(
             f"{cls.__qualname__} is not a registered message and cannot leave the process; "
             f'decorate the class with @message("some.name")'

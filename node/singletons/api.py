@@ -23,6 +23,7 @@ from typing import (
 from gossip.membership import NodeId
 from node.actors.actor import Actor, ActorClass
 from node.actors.flow.limits import bounds_of
+from node.actors.keywords import by_keyword
 from node.actors.ref import ActorRef
 from node.actors.spawning import is_persistent
 from node.actors.supervision import Escalate, Restart, Resume, Stop, Supervision
@@ -111,6 +112,7 @@ class Singletons:
         role: str | None = None,
         **options: Unpack[_Options],
     ) -> ActorRef[Any]: ...
+    @by_keyword('start(TYPE, actor=Class, args=(…)), or type_name="name" in place of TYPE')
     def start(
         self,
         declared: SingletonType[Any] | None = None,
@@ -322,6 +324,7 @@ class Singletons:
     def start_proxy(self, declared: SingletonType[M], /) -> ActorRef[M]: ...
     @overload
     def start_proxy(self, /, *, type_name: str, role: str | None = None) -> ActorRef[Any]: ...
+    @by_keyword('start_proxy(TYPE) or start_proxy(type_name="name", role=…)')
     def start_proxy(
         self,
         declared: SingletonType[Any] | None = None,
@@ -338,6 +341,7 @@ class Singletons:
         self._feed(ProxyRequested(type_name, settings))
         return proxy.ref
 
+    @by_keyword('move(type_name="name", to="host:port")')
     async def move(self, *, type_name: str, to: str | None = None, timeout_s: float = 30.0) -> str:
         """Move the instance to the member at `host:port`, and return the new host's address.
 
@@ -411,6 +415,7 @@ class Singletons:
             unsubscribe()
         moved.result()
 
+    @by_keyword('stop(type_name="name")')
     def stop(self, *, type_name: str) -> None:
         """Withdraw this member as a candidate until the next `start`. A local instance stops, and
         another member takes over. An unknown name is ignored.

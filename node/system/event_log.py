@@ -13,6 +13,7 @@ from gossip.data_ports import blocked_text
 from gossip.membership import Cause, MembershipView, NodeId, Status
 from node.actors.runtime import Runtime
 from node.cluster.api import instance_id
+from node.cluster.hosts import spans_hosts
 from node.member_names import LOGGED
 from node.settings.model import Settings
 from node.system.delayed_warning import DelayedWarning
@@ -47,6 +48,8 @@ class EventLog:
         self._unsuitable = DelayedWarning(runtime.loop, UNSUITABLE_AFTER_S)
         self._agreed_digest = 0
         self._has_downing = settings.strategy() is not None
+        # Simulated members have a host each, and no test needs advice about deploying.
+        self._warns_of_hosts = is_real and not self._has_downing
         self._history: History | None = None
         if settings.history is not None:
             address = runtime.here.address
@@ -56,6 +59,8 @@ class EventLog:
         """Record an event, if it is of a kind that operators see."""
         if isinstance(event, gossip.MemberChanged) and event.before is None:
             _learn_name(event.member.id, event.member.name)
+        if self._warns_of_hosts and isinstance(event, MembershipView):
+            self._check_hosts(event)
         kinds = (self._membership, self._links, self._downing, self._singleton, self._sharding)
         for record in kinds:
             record(event)
@@ -82,6 +87,16 @@ class EventLog:
         self._unsuitable.end()
         if self._history is not None:
             self._history.close()
+
+    def _check_hosts(self, view: MembershipView) -> None:
+        if spans_hosts(view.members):
+            self._warns_of_hosts = False
+            _log(
+                WARNING,
+                "this cluster spans several hosts at protection level none, so both sides of a "
+                "partition would run its singletons and entities",
+                fix="set --protection downing or downing+lease everywhere; see `tenure check`",
+            )
 
     def _both(self, level: int, name: str, detail: str) -> None:
         _log(level, name.replace("_", " "), detail=detail)

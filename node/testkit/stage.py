@@ -16,6 +16,7 @@ from typing import Any, Self, TypeVar
 from gossip.membership import MembershipView
 from lease import LeaseStore
 from node.actors.delays import Delay, seconds
+from node.actors.keywords import by_keyword
 from node.environment.interface import ClientEnvironment, Environment
 from node.errors import TenureError
 from node.testkit.client_sockets import SimClientSockets
@@ -166,6 +167,7 @@ class Stage:
 
     # -- advancing time
 
+    @by_keyword("run_for(s=seconds)")
     def run_for(self, *, s: Delay) -> None:
         """Advance time by `s` virtual seconds, or by a `timedelta`."""
         self.timeline.run(self.now + seconds(s))

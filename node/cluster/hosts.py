@@ -1,0 +1,24 @@
+"""Tell which members share a host, and so fail together and cannot be partitioned by a network."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from gossip.membership import Member, Status
+from node.addresses import is_loopback
+
+
+def is_local(host: str) -> bool:
+    """Return whether only this machine can reach `host`. No name is resolved."""
+    return host.lower() == "localhost" or is_loopback(host)
+
+
+def host_of(member: Member) -> str:
+    """Identify a member's host by its kernel, which containers share, or else by its address."""
+    kernel = member.boot_id.partition("/")[0]  # the rest names a time namespace
+    return kernel or ("localhost" if is_local(member.id.host) else member.id.host)
+
+
+def spans_hosts(members: Iterable[Member]) -> bool:
+    """Return whether the members that are not down run on more than one host."""
+    return len({host_of(member) for member in members if member.status < Status.DOWN}) > 1

@@ -1,0 +1,1 @@
+"""The production checklist, which `tenure check` and `/check` verify."""

@@ -1,0 +1,73 @@
+"""Run the checklist against a configuration or a running member."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+from downing.strategies import KeepReferee, WitnessMajority
+from gossip.membership import Member, NodeId, Status
+from node.cluster.hosts import is_local, spans_hosts
+from node.management.checklist.replication import check_replication
+from node.management.checklist.rules import RULES, Deployment, Finding
+from node.settings.model import SECONDS_MAX, Settings, split_seed
+from node.settings.spellings import duration_s
+
+if TYPE_CHECKING:
+    from node.system.actor_system import ActorSystem
+
+REPLICATION = "replication"
+CHECKS = (*RULES, REPLICATION)
+IGNORED = Finding("skipped", "ignored on request")
+
+
+async def run_checks(deployment: Deployment, ignored: Collection[str] = ()) -> list[dict[str, str]]:
+    """Return the `check`, `status` and `explain` of each check."""
+    found = {name: IGNORED if name in ignored else rule(deployment) for name, rule in RULES.items()}
+    found[REPLICATION] = IGNORED if REPLICATION in ignored else await check_replication(deployment)
+    return [{"check": name, **finding._asdict()} for name, finding in found.items()]
+
+
+def parse_grace_period(text: str) -> float:
+    """Read a duration such as `30` or `2m`. Raises `ValueError`."""
+    with contextlib.suppress(ValueError):
+        if 0 < (seconds := duration_s(text)) <= SECONDS_MAX:
+            return seconds
+    raise ValueError(f"invalid grace period {text!r:.40}: expected seconds above 0, such as 30")
+
+
+def planned(
+    settings: Settings, count: int | None, per_host: int, grace_period_s: float | None
+) -> Deployment:
+    """Describe `count` members that all vote. An address outside loopback implies several hosts."""
+    hosts = (settings.host, *(split_seed(seed)[0] for seed in settings.seeds))
+    one_host = "pass the member's --host if there are more" if all(map(is_local, hosts)) else ""
+    if count is not None and count <= per_host:
+        one_host = "one host runs all members"
+    if count is None:
+        return Deployment(settings, one_host, None, grace_period_s)
+    strategy = settings.strategy()
+    ids = [NodeId(f"host-{n // per_host}", n + 1, 1) for n in range(count)]
+    if isinstance(strategy, KeepReferee):
+        ids[0] = NodeId(*split_seed(strategy.referee), 1)
+    roles = (getattr(strategy, "role", ""),)
+    types = (strategy.label,) if isinstance(strategy, WitnessMajority) else ()
+    members = tuple(
+        Member(node, roles=roles, types=types, status=Status.UP, up_number=number)
+        for number, node in enumerate(sorted(ids), 1)
+    )
+    return Deployment(settings, one_host, members, grace_period_s)
+
+
+def running(system: ActorSystem, grace_period_s: float | None) -> Deployment:
+    """Describe the cluster as one of its members sees it."""
+    view = system.cluster.view
+    members = view.members if view else ()
+    return Deployment(
+        system.settings,
+        "" if spans_hosts(members) else "no member is on another host now",
+        tuple(member for member in members if member.status is Status.UP),
+        grace_period_s,
+        uses_journal=system.journal_state() is not None and system._journal is None,
+    )
