@@ -6,13 +6,31 @@ import asyncio
 import contextlib
 import math
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol
 
 from lease import backoff
 from lease.errors import LeaseLostError, LeaseUnavailableError
 
 if TYPE_CHECKING:
-    from lease.lease import Lease
+    from lease.settings import LeaseSettings
+
+
+class _Lease(Protocol):
+    """`lease.lease` implements and documents it."""
+
+    settings: LeaseSettings
+
+    @property
+    def holder(self) -> str: ...
+    @property
+    def closed(self) -> bool: ...
+    @property
+    def token(self) -> int | None: ...
+    async def acquire(self) -> bool: ...
+    async def release(self) -> None: ...
+    async def wait_for_change(self, within_s: float) -> None: ...
+    def check_alive(self) -> bool: ...
+    def on_lost(self, handler: Callable[[object], object]) -> Callable[[], None]: ...
 
 
 class GuardedBlock:
@@ -30,7 +48,7 @@ class GuardedBlock:
         self._lost: str | None = None
         self._unsubscribe: Callable[[], object] = lambda: None
 
-    async def enter(self, lease: Lease) -> None:
+    async def enter(self, lease: _Lease) -> None:
         """Wait until `lease` is held."""
         task = asyncio.current_task()
         assert task is not None
@@ -51,7 +69,7 @@ class GuardedBlock:
         self._lost = None
         self._left.clear()
 
-    async def exit(self, lease: Lease, error: BaseException | None) -> None:
+    async def exit(self, lease: _Lease, error: BaseException | None) -> None:
         """Release `lease`. Raises `LeaseLostError` if it was lost and the block raised nothing."""
         task, self._task = self._task, None
         assert task is not None
@@ -100,7 +118,7 @@ class GuardedBlock:
             self._task.cancel()
 
 
-async def _hold(lease: Lease) -> None:
+async def _hold(lease: _Lease) -> None:
     settings, now = lease.settings, asyncio.get_running_loop().time
     interval_s = settings.acquire_retry_interval_s
     failures, give_up_at = 0, math.inf

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import AsyncIterator, Callable
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import (
     TYPE_CHECKING,
     Any,
-    Generic,
     Literal,
     TypedDict,
     TypeVar,
@@ -22,18 +21,16 @@ from node.actors.keywords import by_keyword
 from node.actors.spawning import is_persistent
 from node.actors.supervision import Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore
-from node.entities import listing
 from node.entities.declaration import EntityType, resolve_entities
-from node.entities.entity import Kind, entity_id_of
+from node.entities.entity import Kind
+from node.entities.handle import Entities as Entities
 from node.entities.hosted_types import hosted_type
 from node.entities.id_pages import list_ids
-from node.entities.ref import EntityRef
 from node.entities.region import Region
 from node.entities.router import Regions
 from node.environment.interface import Environment
 from node.errors import SettingsError
 from node.routing.stand_ins.refusals import check_stand_ins
-from node.serialization.messages import AskOf
 from node.singletons.api import (
     Singletons,
     check_actor,
@@ -52,8 +49,6 @@ if TYPE_CHECKING:
     from node.settings.model import Settings
 
 M = TypeVar("M")
-M_contra = TypeVar("M_contra", contravariant=True)
-T = TypeVar("T")
 Args = TypeVarTuple("Args")
 
 
@@ -71,51 +66,6 @@ class _Options(_DaemonOptions, total=False):
     buffer_size: int
     hand_off_timeout_s: float
     remember: str | EntityStore | None
-
-
-class Entities(Generic[M_contra]):
-    """All entities of one type. `entities["c-42"]` is the ref of one, wherever it runs."""
-
-    def __init__(self, runtime: Runtime, region: Region) -> None:
-        self._runtime = runtime
-        self._region = region
-
-    @property
-    def type_name(self) -> str:
-        """The name that the type was started with."""
-        return self._region.type_name
-
-    def __getitem__(self, entity_id: str) -> EntityRef[M_contra]:
-        """Return an entity's ref without starting it. Raises `ValueError` unless the id is a string
-        of 1 to 256 characters.
-        """
-        return EntityRef(self._runtime, self._region, entity_id)
-
-    def tell(self, message: M_contra) -> None:
-        """Send a message to the entity whose id it contains. Raises `MessageError` unless its class
-        was declared with `@message(…, entity_id="field")`.
-        """
-        self[entity_id_of(message)].tell(message)
-
-    async def send(self, message: M_contra, timeout_s: float | None = None) -> None:
-        """Send a message as `tell` does, but with backpressure; see `ActorRef.send`."""
-        await self[entity_id_of(message)].send(message, timeout_s=timeout_s)
-
-    async def ask(self, message: AskOf[M_contra, T], timeout_s: float = 5.0) -> T:
-        """Send a message as `tell` does, and return the reply; see `ActorRef.ask`."""
-        return await self[entity_id_of(message)].ask(message, timeout_s)
-
-    def ids(self, *, after: str = "", timeout_s: float = listing.TIMEOUT_S) -> AsyncIterator[str]:
-        """Yield the ids that have stored state, events or feeds, without starting their entities.
-
-        They come in the order of their UTF-8 bytes, and include every id that existed at the call
-        and has not been erased. Raises `JournalUnavailableError` if a page takes more than
-        `timeout_s`, and `JournalError` if the type is not persistent.
-        """
-        return listing.stored_ids(self._runtime.ref_at(None, self._region.prefix), after, timeout_s)
-
-    def __repr__(self) -> str:
-        return f"<Entities {self.type_name}>"
 
 
 @dataclass(eq=False, repr=False)

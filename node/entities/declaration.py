@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import KW_ONLY, dataclass
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
 
 from node.entities.entity import PREFIX
 from node.errors import SettingsError
@@ -11,10 +12,13 @@ from node.singletons.declaration import check_declared, check_name
 from sharding.settings import ShardingSettings
 
 if TYPE_CHECKING:
-    from node.entities.api import Entities
-    from node.entities.router import Regions
+    from node.entities.handle import Entities
 
 M_contra = TypeVar("M_contra", contravariant=True)
+
+
+class _Regions(Protocol):
+    reach: Callable[[Any], Any]
 
 
 @dataclass(frozen=True)
@@ -48,7 +52,7 @@ class EntityType(Generic[M_contra]):
         except ValueError as error:
             raise SettingsError(f"sharded type {self.name!r}: {error}") from error
 
-    def _tenure_handle(self, regions: Regions, /) -> Entities[M_contra]:
+    def _tenure_handle(self, regions: _Regions, /) -> Entities[M_contra]:
         handle: Entities[M_contra] = regions.reach(self)
         return handle
 

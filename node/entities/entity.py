@@ -6,8 +6,9 @@ An entity is an actor at `/sharding/<type>/<escaped id>`.
 from __future__ import annotations
 
 import asyncio
+from collections import OrderedDict
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from node.actors.actor import Actor
 from node.actors.cell import Cell
@@ -20,8 +21,6 @@ from node.serialization.messages import entity_field
 from node.serialization.payloads import class_for_message
 
 if TYPE_CHECKING:
-    from node.entities.lifecycle import EntityLifecycle
-    from node.entities.passivation import Passivation
     from node.entity_stores.store import EntityStore
 
 PREFIX = "/sharding/"
@@ -52,6 +51,17 @@ def escaped(entity_id: str) -> str:
 def unescaped(part: str) -> str:
     """Reverse `escaped`."""
     return part.replace("%2F", "/").replace("%25", "%") if "%" in part else part
+
+
+class _Lifecycle(Protocol):
+    def entity_ended(self, entity: Entity, reason: StopReason) -> None: ...
+
+
+class _Usage(Protocol):
+    """The part of `node.entities.passivation` that each message reads and updates."""
+
+    tick: int
+    lru: OrderedDict[Entity, None] | None
 
 
 class Entity:
@@ -109,8 +119,8 @@ class LocalShard:
     """A shard that this member hosts."""
 
     number: int
-    lifecycle: EntityLifecycle
-    passivation: Passivation
+    lifecycle: _Lifecycle
+    passivation: _Usage
     remembered: set[str]
     entities: dict[str, Entity] = field(default_factory=dict)
     closing: bool = False

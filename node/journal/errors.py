@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from node.errors import TenureError
 
 if TYPE_CHECKING:
-    from node.journal.store import Erasure, Name
+    from node.journal.streams import Erasure, Name
 
 
 class JournalError(TenureError):

@@ -19,6 +19,8 @@ from dataclasses import dataclass
 from typing import ClassVar, NamedTuple
 
 from node.journal.errors import JournalDamagedError, unsupported_error
+from node.journal.streams import Erasure as Erasure
+from node.journal.streams import Name as Name
 
 FORMAT = 1
 """The version of the stored format. A journal in any other format is refused."""
@@ -37,18 +39,6 @@ KEPT_PREFIX = b"#"
 """Values whose key starts with this survive an erasure. Use it for counters, not users' data."""
 RECEIPT_TTL_S = 24 * 3600.0
 REQUEST_TIMEOUT_S = 10.0
-
-
-class Name(NamedTuple):
-    """The name of a stream. `cluster` and `type_name` contain no NUL; any part may be empty."""
-
-    cluster: str
-    type_name: str
-    entity_id: bytes
-
-    def __str__(self) -> str:
-        entity_id = self.entity_id.decode("utf-8", "backslashreplace")
-        return f"{self.cluster}/{self.type_name}/{entity_id}"
 
 
 class Kind(NamedTuple):
@@ -226,14 +216,6 @@ class Entry(NamedTuple):
     seq: int
     kind: Kind
     data: bytes
-
-
-class Erasure(NamedTuple):
-    """The events of a stream up to `seq` were erased, at `position` among the type's events."""
-
-    position: int
-    entity_id: bytes
-    seq: int
 
 
 class _Page(NamedTuple):

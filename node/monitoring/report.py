@@ -15,7 +15,7 @@ from node.serialization.messages import message
 
 if TYPE_CHECKING:
     from node.monitoring.monitor import Monitor
-    from node.monitoring.reporter import Sources
+    from node.monitoring.sources import Sources
 
 ROWS_MAX = 250  # singletons, and sharded types
 ROW_BYTES = 8_192  # the share of a frame that each row gets, so that a report always fits

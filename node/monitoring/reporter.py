@@ -13,25 +13,18 @@ import json
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from gossip.frozen import frozen
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
+from node.monitoring.sources import Sources
 from node.serialization.messages import message
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
-    from node.actors.runtime import Runtime
-    from node.cluster.api import Cluster
-    from node.control.core import NodeCore
-    from node.entities.router import Regions
     from node.monitoring.backlog import BacklogCounter
     from node.monitoring.inspection.responder import Responder
     from node.monitoring.monitor import Monitor
     from node.monitoring.report import Report
-    from node.persistence.service import Persistence
-    from node.settings.model import Settings
-    from node.singletons.leases import SingletonLeases
 
 PATH = "/monitoring/reports"
 REUSE_S = 0.25  # a member builds at most one report in this time, however many members ask
@@ -57,21 +50,6 @@ class Finding:
 
     number: int
     text: str
-
-
-@frozen
-class Sources:
-    """The parts of a member that its report describes. `ready` is `ActorSystem.ready`."""
-
-    settings: Settings
-    runtime: Runtime
-    core: NodeCore
-    cluster: Cluster
-    leases: SingletonLeases
-    regions: Regions
-    ready: Callable[[], tuple[bool, str]]
-    lease_store_problem: Callable[[], str]
-    persistence: Callable[[], Persistence | None]  # it does not open the journal
 
 
 class Reporter(PathRouter):

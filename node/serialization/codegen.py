@@ -20,8 +20,8 @@ from node.serialization.fields import (
     wrong,
 )
 from node.serialization.instances import allocator
-from node.serialization.messages import Ask
 from node.serialization.numpy_scalars import replace_in_fields
+from node.serialization.registry import Ask
 from node.serialization.sent_values import KindsOf
 
 T = TypeVar("T")

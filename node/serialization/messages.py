@@ -1,4 +1,4 @@
-"""The `@message` decorator, its registry of wire names, and the `Ask` base class."""
+"""The `@message` decorator, and the class of each wire name."""
 
 from __future__ import annotations
 
@@ -9,24 +9,26 @@ import logging
 import re
 import sys
 import types
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection
 from typing import (
-    TYPE_CHECKING,
     Any,
-    Generic,
     Protocol,
-    Self,
     TypeVar,
     cast,
     dataclass_transform,
-    get_args,
-    get_origin,
 )
 
 from node.errors import MessageError, TenureError
 from node.serialization import definitions
 from node.serialization.definitions import qualified
 from node.serialization.models import is_model
+from node.serialization.registry import REGISTRATIONS, Registration
+from node.serialization.registry import Ask as Ask
+from node.serialization.registry import answer_annotation as answer_annotation
+from node.serialization.registry import defining_scope as defining_scope
+from node.serialization.registry import entity_field as entity_field
+from node.serialization.registry import wire_name as wire_name
+from node.serialization.schema import check_types
 from node.serialization.typed_dicts import is_typed_dict
 
 T = TypeVar("T")
@@ -38,31 +40,13 @@ logger = logging.getLogger(__name__)
 _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:/-]{0,127}")
 
 
-class Ask(Generic[T_co]):
-    """Base class of a message that expects a reply of type `T`: `class Add(Ask[int])`."""
-
-    __slots__ = ()
-
-    if TYPE_CHECKING:
-
-        def _tenure_ask(self) -> tuple[Self, T_co]: ...
-
-
 class AskOf(Protocol[M_co, T_co]):
     """For type checkers: a message that is both an `M_co` and an `Ask[T_co]`."""
 
     def _tenure_ask(self) -> tuple[M_co, T_co]: ...
 
 
-@dataclasses.dataclass(frozen=True, slots=True)
-class _Entry:
-    name: str
-    scope: Mapping[str, object] | None  # the locals of the function that defined the class
-    entity_id: str | None = None
-
-
 _by_name: dict[str, type] = {}
-_by_class: dict[type, _Entry] = {}
 _unchecked: list[type] = []
 KEYED: dict[type, str] = {}
 """The message classes that have an idempotency key, and the name of that field."""
@@ -132,8 +116,8 @@ def message(
             )
         definitions.register(_by_name, name, result)
         local = "<locals>" in result.__qualname__
-        entry = _Entry(name, {**scope, result.__name__: result} if local else None, entity_id)
-        _by_class[result] = entry
+        entry = Registration(name, {**scope, result.__name__: result} if local else None, entity_id)
+        REGISTRATIONS[result] = entry
         if idempotency_key is not None:
             KEYED[result] = REPEATED[result] = idempotency_key
         elif read_only:
@@ -203,8 +187,6 @@ def report_unsupported(only: type | None = None) -> None:
     With `only`, check that class, and leave it for later if it names a type that is not defined
     yet. This does not raise, because a program may define a class that it never sends.
     """
-    from node.serialization.schema import check_types  # it imports this module
-
     for cls in list(_unchecked) if only is None else [only]:
         try:
             check_types(cls)
@@ -221,30 +203,3 @@ def report_unsupported(only: type | None = None) -> None:
 def message_class(name: str) -> type | None:
     """Return the class registered under a wire name, or None."""
     return _by_name.get(name)
-
-
-def wire_name(cls: type) -> str | None:
-    """Return the wire name of a class, or None if it is not registered."""
-    entry = _by_class.get(cls)
-    return None if entry is None else entry.name
-
-
-def entity_field(cls: type) -> str | None:
-    """Return the `entity_id` that was passed to `@message`, if any."""
-    entry = _by_class.get(cls)
-    return None if entry is None else entry.entity_id
-
-
-def defining_scope(cls: type) -> Mapping[str, object] | None:
-    """Return the names visible to a message class defined in a function, otherwise None."""
-    entry = _by_class.get(cls)
-    return None if entry is None else entry.scope
-
-
-def answer_annotation(cls: type) -> Any:
-    """Return the unresolved `T` of the class's `Ask[T]` base, or None if it has none."""
-    for base in cls.__mro__:
-        for generic in base.__dict__.get("__orig_bases__", ()):
-            if get_origin(generic) is Ask:
-                return get_args(generic)[0]
-    return None

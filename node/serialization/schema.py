@@ -47,10 +47,10 @@ from node.serialization.fields import (
     FieldKind,
     Large,
 )
-from node.serialization.messages import Ask, answer_annotation, defining_scope, wire_name
 from node.serialization.models import holds_enum_values, is_model, model_annotations
 from node.serialization.numpy_kinds import numpy_kind
 from node.serialization.numpy_scalars import without_numpy
+from node.serialization.registry import Ask, answer_annotation, defining_scope, wire_name
 from node.serialization.scalars import SCALARS, enum_kind, literal_kind, text_kind
 from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
 from node.serialization.unions import union_kind

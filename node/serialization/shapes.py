@@ -44,8 +44,8 @@ import msgpack
 from node.errors import MessageError
 from node.serialization import scalars
 from node.serialization.fields import ABSENT, DEPTH_MAX, TUPLE_MARK, Extension, FieldKind, too_deep
-from node.serialization.messages import wire_name
 from node.serialization.models import FIELDS_SET
+from node.serialization.registry import wire_name
 from node.serialization.schema import ValueSchema, schema_of
 from node.serialization.shape_notes import split_note, with_note
 

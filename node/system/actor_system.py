@@ -28,7 +28,8 @@ from node.leases.registry import Leases
 from node.logs import dropped_lines, prints_fields
 from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.monitoring.monitor import Monitor
-from node.monitoring.reporter import Reporter, Sources
+from node.monitoring.reporter import Reporter
+from node.monitoring.sources import Sources
 from node.serialization.messages import report_unsupported
 from node.settings.loader import ignored_variables
 from node.settings.model import Settings, settings_from

@@ -9,9 +9,11 @@ from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from node.testkit.network import SimNetwork
 from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO, ClientSession
 
 if TYPE_CHECKING:
+    from node.testkit.link import Endpoint
     from node.testkit.transport import SimTransport
     from node.transport.shared_keys import DialKeys
 
@@ -40,10 +42,14 @@ class _Direction:
     """The frames from one process to another. None ends the connection."""
 
     def __init__(
-        self, source: SimTransport, target: SimTransport, deliver: Callable[[bytes | None], None]
+        self,
+        network: SimNetwork,
+        source: Endpoint,
+        target: Endpoint,
+        deliver: Callable[[bytes | None], None],
     ) -> None:
-        self._network = source.network
-        self._path = source.network.path(source.place.name, target.place.name)
+        self._network = network
+        self._path = network.path(source.place.name, target.place.name)
         self._target = target
         self._deliver = deliver
         self._frames: deque[tuple[float, bytes | None]] = deque()  # with their times of arrival
@@ -92,7 +98,7 @@ class SimClientSocket:
         is_silent = path.is_cut or not network.is_powered(number, port)
         if member is not None and not path.rejects and port not in path.blocked_ports:
             link = _MemberEnd(member, own, port, self._deliver)
-            self._up = _Direction(own, member, link.deliver)
+            self._up = _Direction(network, own, member, link.deliver)
             own.when_ended[self] = self.close
         elif path.rejects or (member is None and not is_silent):
             at = network.timeline.now + network.delay(path)
@@ -125,14 +131,14 @@ class _MemberEnd:
 
     def __init__(
         self,
-        member: SimTransport,
+        member: Endpoint,
         client: SimTransport,
         port: int,
         deliver: Callable[[bytes | None], None],
     ) -> None:
         self.is_data_lane = port == member.data_port
         self._member = member
-        self._down = _Direction(member, client, deliver)
+        self._down = _Direction(client.network, member, client, deliver)
         self._session: ClientSession | None = None
         self._is_closed = False
         member.when_ended[self] = self.close

@@ -6,10 +6,7 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from node.testkit.sim_node import SimNode
-    from node.testkit.stage import Where
-
-DOMAIN = "test"
+    from node.testkit.sim_node import SimNode, Where
 
 
 class SimDns:

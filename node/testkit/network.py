@@ -9,64 +9,24 @@ from __future__ import annotations
 import math
 import random
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
 from functools import partial
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from gossip.events import DialOutcome
 from node.errors import AddressInUseError
+from node.testkit.link import DELAY_S as DELAY_S
+from node.testkit.link import Endpoint, Link
+from node.testkit.link import Path as Path
+from node.testkit.link import Place as Place
 from node.testkit.timeline import Timeline
 from node.transport.interface import Lane
 
-if TYPE_CHECKING:
-    from node.testkit.link import Link
-    from node.testkit.transport import SimTransport
-
 IntoCut = Literal["held", "lost"]
 
-DELAY_S = (0.0002, 0.001)
 LINK_LOST_AFTER_S = 0.0005
 HEARTBEAT_S = (3.0, 4.0)
 UNACKED_S = 10.0
 _FIRST_CHOSEN_PORT = 40_000
-
-
-@dataclass(slots=True, eq=False)
-class Path:
-    """One direction between two nodes. It carries the links that `source` dials to `target`.
-
-    `delay_s` is a frame's minimum and maximum delay. `loss` and `duplicate` are probabilities per
-    frame. `reorder` lets frames overtake each other. A cut blocks frames and dials, but does not
-    affect links in the other direction.
-    """
-
-    source: str
-    target: str
-    delay_s: tuple[float, float] = DELAY_S
-    loss: float = 0.0
-    duplicate: float = 0.0
-    reorder: bool = False
-    cut_at: float = math.inf
-    is_severed: bool = False  # the cut also catches frames in flight
-    rejects: bool = False  # the cut resets links and refuses dials, as the port of a dead process
-    blocked_ports: set[int] = field(default_factory=set)  # see `SimNetwork.block_port`
-    links: dict[Link, None] = field(default_factory=dict)
-    dialling: dict[Link, None] = field(default_factory=dict)
-    held: list[tuple[Link, bytes]] = field(default_factory=list)
-
-    @property
-    def is_cut(self) -> bool:
-        """Whether the path is cut."""
-        return self.cut_at < math.inf
-
-
-@dataclass(slots=True, eq=False)
-class Place:
-    """A node's network endpoint, which survives restarts."""
-
-    name: str
-    host: str
-    powered: bool = True
 
 
 class SimNetwork:
@@ -90,7 +50,7 @@ class SimNetwork:
         self._trace_frame = timeline.trace.frame
         self._places: dict[str, Place] = {}
         self._addresses: dict[tuple[str, int], Place] = {}
-        self._listeners: dict[tuple[str, int], SimTransport] = {}
+        self._listeners: dict[tuple[str, int], Endpoint] = {}
         self._paths: dict[tuple[str, str], Path] = {}
         self._next_port = _FIRST_CHOSEN_PORT
 
@@ -183,7 +143,7 @@ class SimNetwork:
         for path in list(self._paths.values()):
             self.heal(path.source, path.target)
 
-    def process_paused(self, transport: SimTransport, until: float) -> None:
+    def process_paused(self, transport: Endpoint, until: float) -> None:
         """Let heartbeats to a paused process time out."""
         self._after_heartbeat(self._lose_links_to, transport, until)
 
@@ -196,7 +156,7 @@ class SimNetwork:
         if path.cut_at == cut_at:
             self._lose_heartbeat_links(path.links)
 
-    def _lose_links_to(self, transport: SimTransport, until: float) -> None:
+    def _lose_links_to(self, transport: Endpoint, until: float) -> None:
         if self.timeline.now < until and not transport.ended:
             self._lose_heartbeat_links(transport.incoming)
 
@@ -207,7 +167,7 @@ class SimNetwork:
 
     # -- listeners
 
-    def bind(self, transport: SimTransport, port: int) -> int:
+    def bind(self, transport: Endpoint, port: int) -> int:
         """Bind a port, or a free one for 0. Raises `AddressInUseError`."""
         host = transport.place.host
         if port == 0:
@@ -223,7 +183,7 @@ class SimNetwork:
         self._addresses[host, port] = transport.place
         return port
 
-    def listener_at(self, host: str, port: int) -> SimTransport | None:
+    def listener_at(self, host: str, port: int) -> Endpoint | None:
         """Return the process that listens at an address."""
         return self._listeners.get((host, port))
 
@@ -231,7 +191,7 @@ class SimNetwork:
         """Return whether a kernel responds at an address."""
         return self._at_address(host, port).powered
 
-    def end_process(self, transport: SimTransport, *, silent: bool = False) -> None:
+    def end_process(self, transport: Endpoint, *, silent: bool = False) -> None:
         """Close an ended process's listeners and links. Frames that it sent still arrive.
 
         With `silent` the host is lost: peers are not notified and held frames are dropped.
@@ -376,7 +336,7 @@ class SimNetwork:
     # -- connection probes
 
     def probe(
-        self, transport: SimTransport, host: str, port: int, answer: Callable[[DialOutcome], None]
+        self, transport: Endpoint, host: str, port: int, answer: Callable[[DialOutcome], None]
     ) -> None:
         """Dial and close at once. `answer` is not called if there is no response."""
         path = self.path_to(transport.place, host, port)
@@ -389,7 +349,7 @@ class SimNetwork:
 
     def _answer_probe(
         self,
-        transport: SimTransport,
+        transport: Endpoint,
         path: Path,
         address: tuple[str, int],
         answer: Callable[[DialOutcome], None],

@@ -5,15 +5,13 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NoReturn, TypeVar, overload
+from typing import Any, NoReturn, Protocol, TypeVar, overload
 
 from node.actors.actor import Actor, on
+from node.actors.events import ActorFailed, DeadLetter
 from node.actors.ref import ActorRef
 from node.serialization.messages import Ask
-from node.testkit.timeline import WorldError
-
-if TYPE_CHECKING:
-    from node.testkit.world import World
+from node.testkit.timeline import Timeline, Trace, WorldError
 
 T = TypeVar("T")
 
@@ -67,13 +65,23 @@ class ProbeActor(Actor):
         self._keep(message, self.context.sender, answer)
 
 
+class _World(Protocol):
+    timeline: Timeline
+    trace: Trace
+    dead_letters: list[DeadLetter]
+    failures: list[ActorFailed]
+
+    @property
+    def now(self) -> float: ...
+
+
 class Probe:
     """Created by `World.probe`. Pass `ref` to the actors under test.
 
     `messages` lists everything received, in command. Each `expect` consumes one message.
     """
 
-    def __init__(self, world: World, spawn: Callable[..., ActorRef[Any]]) -> None:
+    def __init__(self, world: _World, spawn: Callable[..., ActorRef[Any]]) -> None:
         self.messages: list[Any] = []
         self._world = world
         self._got: list[_Received] = []

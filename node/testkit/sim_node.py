@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from gossip.membership import MembershipView
 from node.environment.interface import Environment
 from node.errors import TenureError
-from node.testkit.dns import DOMAIN
 from node.testkit.host import SimHost, SimStateStore
 from node.testkit.loop import SimLoop
 from node.testkit.timeline import WorldError
@@ -18,6 +17,8 @@ if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem, Terminated
 
 _T = TypeVar("_T")
+
+DOMAIN = "test"
 
 
 class SimNode:
@@ -80,3 +81,6 @@ class SimNode:
     def __repr__(self) -> str:
         state = "paused" if self.paused else "running" if self.running else "not running"
         return f"<SimNode {self.name} {self.address} {state}>"
+
+
+Where = str | int | SimNode

@@ -14,12 +14,12 @@ import asyncio
 import enum
 import functools
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from node.entities.passivation import Passivation
 from node.journal import rows
-from node.journal.memory import Faults, MemoryDatabase, MemoryJournal
+from node.journal.memory import MemoryDatabase, MemoryJournal
 from node.projections.runner import Runner
 from node.testkit.loop import SimLoop
 from singleton.state import State
@@ -27,7 +27,7 @@ from singleton.state import State
 if TYPE_CHECKING:
     from node.persistence.service import Persistence
     from node.system.actor_system import ActorSystem
-    from node.testkit.world import World
+    from node.testkit.stage import Stage
 
 SETTLE_S = 30.0  # after a change of membership; longer than a failover that waits for a lease
 PATIENCE_S = 3.0  # for stored work or a message that waits for its actor, and makes no progress
@@ -72,7 +72,8 @@ _LIBRARIES = ("asyncio.", "contextlib.", "lease.", "node.")
 class Skipper:
     """Advances the time of one world."""
 
-    def __init__(self, world: World) -> None:
+    def __init__(self, world: Stage, has_store_fault: Callable[[], bool]) -> None:
+        self._has_store_fault = has_store_fault
         self._world = world
         self._waiting: object = None  # what waited for an actor at the last check
         self._waiting_since = 0.0
@@ -144,13 +145,10 @@ class Skipper:
 
     def _has_fault(self) -> bool:
         world = self._world
-        stores = world._lease_stores.values()
         return (
             world.network.has_fault
             or any(loop.paused for loop in self._loops())
-            or any(each.down or each.cut_off or each.loses or each.is_late for each in stores)
-            or any(each.is_down for each in world._entity_stores.values())
-            or any(_is_failing(each) for each in world._journal_faults.values())
+            or self._has_store_fault()
             or not all(system.runtime.gate.is_open_now for system in self._systems())
             or self._is_restarting()
         )
@@ -202,10 +200,6 @@ class Skipper:
         names = (name for each in self._persistences() for name in each.executors)
         running = {(rows.type_id(*name[:2]), name.entity_id) for name in names}
         return {row for row in due if row[:2] not in running}
-
-
-def _is_failing(faults: Faults) -> bool:
-    return faults.unavailable or faults.full or bool(faults.busy)
 
 
 def _latest(timer: asyncio.TimerHandle, kind: Timer) -> float:

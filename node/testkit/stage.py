@@ -26,6 +26,7 @@ from node.testkit.loop import SimClock, SimLoop
 from node.testkit.network import IntoCut, SimNetwork
 from node.testkit.processor import CpuLimit, Processor
 from node.testkit.sim_node import SimNode
+from node.testkit.sim_node import Where as Where
 from node.testkit.timeline import Timeline, Trace, WorldError
 from node.testkit.transport import SimTransport
 
@@ -39,7 +40,6 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 # A node, its name or its index. For a group, a string may list names separated by spaces.
-Where = str | int | SimNode
 Boot = Callable[[SimNode], Coroutine[Any, Any, object]]
 
 

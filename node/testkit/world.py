@@ -200,7 +200,15 @@ class World(Stage):
         seconds = s.total_seconds() if isinstance(s, timedelta) else s
         if type(seconds) not in (int, float) or not 0 <= seconds < math.inf:
             raise WorldError(f"invalid s={s!r}: expected 0 or more seconds, or such a timedelta")
-        Skipper(self).skip(seconds)
+        Skipper(self, self._has_store_fault).skip(seconds)
+
+    def _has_store_fault(self) -> bool:
+        stores = self._lease_stores.values()
+        return (
+            any(each.down or each.cut_off or each.loses or each.is_late for each in stores)
+            or any(each.is_down for each in self._entity_stores.values())
+            or any(_is_failing(each) for each in self._journal_faults.values())
+        )
 
     def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
         """Kill the processes, like `Stage.crash`. A lost host takes its supervisor with it."""
@@ -420,3 +428,7 @@ class World(Stage):
         self.run_until(lambda: node.ended is not None and not node.running, within_s=within_s)
         assert node.ended is not None
         return node.ended
+
+
+def _is_failing(faults: Faults) -> bool:
+    return faults.unavailable or faults.full or bool(faults.busy)

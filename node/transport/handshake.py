@@ -7,7 +7,7 @@ from typing import NamedTuple
 import msgpack
 
 from gossip.membership import NodeId
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 
 # No msgpack value begins with 0xc1, and neither does the head of a frame.
 MAGIC = b"\xc1tenure"

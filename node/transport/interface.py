@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import enum
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -12,16 +11,10 @@ from node.serialization.shape_tables import ReceivedShapes
 from node.transport.chunking import Piece, Streams
 from node.transport.client_links import AcceptClient
 from node.transport.interning import Names
+from node.transport.lanes import Lane as Lane
 
 if TYPE_CHECKING:
     from gossip.events import DialOutcome
-
-
-class Lane(enum.Enum):
-    """A member's two sets of connections. Bulk data never delays a control message."""
-
-    CONTROL = "control"
-    DATA = "data"
 
 
 class LinkMemory:

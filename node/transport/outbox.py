@@ -197,7 +197,7 @@ class DataOutbox:
         self.is_dirty = False
         self.takes_short = version >= 2
         self.urgent_count = 0
-        self._is_barred = False
+        self._is_barred = False  # it counts as full, but can be reopened, unlike an ended one
         self._head = head
         self._wake = wake
         self._pending_bytes_max = pending_bytes_max
@@ -208,8 +208,8 @@ class DataOutbox:
         self._frames: deque[tuple[list[bytes] | Piece, Sequence[object], int]] = deque()
         self._mixed: deque[_Waiting] = deque()  # while streaming: everything, in order
         self._active: dict[str, _Stream] = {}  # recipient -> large message in progress
-        self._takes_piece = True
-        self._number = 0
+        self._takes_piece = True  # chunks and other frames alternate, so that neither starves
+        self._number = 0  # of the latest large message
         self._sent_cost = 0  # total since the start
         self._room_waiters: deque[_Waiter] = deque()
 

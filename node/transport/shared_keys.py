@@ -24,9 +24,9 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 from gossip.membership import NodeId
 from node.transport.cluster_key import SharedKey
 from node.transport.handshake import Hello, HelloRefusal
-from node.transport.interface import Lane
 from node.transport.key_book import KEY_BYTES, REVOKED_KEY, WRONG_KEY
 from node.transport.keys import KeyPair
+from node.transport.lanes import Lane
 
 if TYPE_CHECKING:
     from gossip.events import Address

@@ -63,6 +63,17 @@ HEAVY_MODULES = {
     "node.management.app": Path("node/management/app.py"),
 }
 """Modules that import a heavy package at load time, and so must be imported lazily themselves."""
+BACK_REFERENCES = (
+    # The stored form of a pydantic field contains a shape, and a shape describes fields.
+    ("node.serialization.adapted", "node.serialization.schema"),
+    ("node.serialization.adapted", "node.serialization.shapes"),
+    # For types only. These use so much of their world that a protocol would repeat the class.
+    ("node.simulation.liveness", "node.simulation.partition"),
+    ("node.simulation.scenarios", "node.simulation.partition"),
+    ("node.simulation.store_scenarios", "node.simulation.partition"),
+    ("node.simulation.sharded_scenarios", "node.simulation.sharded"),
+)
+"""The only imports that may close a cycle."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
 
 
@@ -138,14 +149,22 @@ def test_public_definitions_have_docstrings() -> None:
     assert_none(missing)
 
 
-def test_actor_modules_import_no_cycle_even_for_types() -> None:
-    modules = {".".join(path.with_suffix("").parts): path for path in files("node/actors")}
+def test_modules_import_no_cycle_even_for_types() -> None:
+    modules = {
+        ".".join(path.with_suffix("").parts).removesuffix(".__init__"): path
+        for path in files(*WHEEL_PACKAGES)
+    }
     graph = {}
     for name, path in modules.items():
-        graph[name] = {each for each, _ in imported(tree(path))}
+        graph[name] = set()
         for node in ast.walk(tree(path)):
-            if isinstance(node, ast.ImportFrom):  # it may name modules of a package
-                graph[name].update(f"{node.module}.{alias.name}" for alias in node.names)
+            if isinstance(node, ast.Import):
+                graph[name].update(alias.name for alias in node.names)
+            elif isinstance(node, ast.ImportFrom):  # it may name modules of a package
+                named = (f"{node.module}.{alias.name}" for alias in node.names)
+                graph[name].update(each if each in modules else node.module for each in named)
+    for importer, target in BACK_REFERENCES:
+        graph[importer].remove(target)  # fails for an entry that is no longer needed
     assert "node.actors.cell" in graph["node.actors.runtime"]
     graphlib.TopologicalSorter(graph).prepare()  # its error lists the cycle
 

@@ -68,7 +68,7 @@ class HostedFeed:
     def __init__(self, owner: FeedOwner, path: str, name: str, position: Position) -> None:
         self.path = path
         self.name = name
-        self.position = position
+        self.position = position  # never ahead of what has been committed
         self.stored: Storage | None = None
         self.subscriptions: list[HostedSubscription] = []
         self.presence = Presence()

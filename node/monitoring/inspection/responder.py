@@ -33,7 +33,7 @@ from node.serialization.instances import attributes
 if TYPE_CHECKING:
     from node.actors.cell import Cell
     from node.monitoring.monitor import Monitor
-    from node.monitoring.reporter import Sources
+    from node.monitoring.sources import Sources
     from node.singletons.host import SingletonKind
 
 CONCURRENT_MAX = 16

@@ -1,0 +1,12 @@
+"""The two lanes, which the handshake, the keys and every transport distinguish."""
+
+from __future__ import annotations
+
+import enum
+
+
+class Lane(enum.Enum):
+    """A member's two sets of connections. Bulk data never delays a control message."""
+
+    CONTROL = "control"
+    DATA = "data"
