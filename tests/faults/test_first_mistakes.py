@@ -15,7 +15,7 @@ class Add(Ask[int]):
 
 
 class Adder(Actor):
-    def __init__(self, name=""):
+    def __init__(self, name):
         pass
 
     @on(Add)
@@ -30,7 +30,7 @@ async def start(system):
 def test_a_class_in_place_of_a_message(caplog):
     with World(nodes="a") as world:
         world.until_all_up()
-        local, entities = world.spawn(Adder), world.run(start(world.system()))
+        local, entities = world.spawn(Adder, "a"), world.run(start(world.system()))
         with pytest.raises(UnhandledMessageError, match=r"Add\(…\) instead of Add"):
             world.run(local.ask(Add))
         assert "the class Add" in caplog.records[-1].type
@@ -62,7 +62,7 @@ def test_positional_arguments_get_their_keywords():
 
 @pytest.mark.parametrize(
     ("python", "protection", "warnings"),
-    [("cpython 3.99", "downing", 1), ("cpython 3.99", "none", 0), ("cpython 3.11", "downing", 0)],
+    [("cpython 3.99", "downing", 1), ("cpython 3.99", "none", 1), ("cpython 3.11", "downing", 0)],
 )
 def test_gating_warns_once_on_an_untested_python(python, protection, warnings, monkeypatch, caplog):
     monkeypatch.setattr(versions, "RUNNING", python)

@@ -79,7 +79,7 @@ def _store(deployment: Deployment, flag: str, url: str, or_else: str = "") -> Fi
         return Finding(
             "failed",
             f"the path {path} is relative, so a member that starts in another directory gets an "
-            f"empty file: set {flag} sqlite:////absolute/path{or_else}",
+            f"empty file: set {flag} sqlite:///absolute/path{or_else}",
         )
     consequence = f"each has its own file, or shares one without reliable locks: {shared}"
     return _across_hosts(deployment, "SQLite", consequence)

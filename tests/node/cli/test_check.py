@@ -36,11 +36,11 @@ def having(status, rows):
         ("--seed other.invalid", "protection key"),
         (f"{HOSTS} --ignore key", "protection"),
         ("--insecure", "key"),
-        (f"{GOOD} --journal sqlite:////data/j.db", "journal"),
-        (f"{GOOD} --journal sqlite:////data/j.db --processes 3", ""),
-        (f"{GOOD} --store sqlite:////data/l.db", "lease-store"),
+        (f"{GOOD} --journal sqlite://DIR/j.db", "journal"),
+        (f"{GOOD} --journal sqlite://DIR/j.db --processes 3", ""),
+        (f"{GOOD} --store sqlite://DIR/l.db", "lease-store"),
         ("--journal sqlite:j.db --lease sqlite:l.db", "journal lease-store"),
-        ("--journal sqlite:~/j.db --lease sqlite:////data/l.db", ""),
+        ("--journal sqlite:~/j.db --lease sqlite://DIR/l.db", ""),
         ("--journal memory:", "journal"),
         (f"{GOOD} --shutdown-timeout-s 50", "grace-period"),
         (f"{GOOD} --shutdown-timeout-s 50 --grace-period-s 1m", ""),
@@ -59,8 +59,8 @@ def having(status, rows):
         (f"{GOOD} --downing static-quorum:quorum_size=2 --members 4", "members"),
     ],
 )
-def test_a_configuration_fails_exactly_these_checks(flags, failed, capsys):
-    code = main(f"check --json {BASE} {flags}".split())
+def test_a_configuration_fails_exactly_these_checks(flags, failed, capsys, tmp_path):
+    code = main(f"check --json {BASE} {flags}".replace("DIR", str(tmp_path)).split())
     assert having("failed", json.loads(capsys.readouterr().out)) == failed
     assert code == bool(failed)
 
