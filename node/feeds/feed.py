@@ -21,7 +21,7 @@ class Feed(Declaration[T]):
 
     Declare it in the class, as `lines = Feed[Line](keep=200)`. Then `self.lines` is a `Publisher`,
     and `ref.subscribe(Room.lines)` reads it. The attribute's name identifies the feed, also in the
-    journal. docs/feeds.md has the guarantees and limits.
+    journal. docs/feeds-reference.md has the exact rules.
 
     Args:
         keep: The number of the latest items that a subscriber can get.

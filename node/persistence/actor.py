@@ -115,7 +115,7 @@ class DurableActor(StoredActor[S]):
     state returns to its last committed value.
 
     Start it as a singleton or sharded type, or spawn it with `persistence_id=`. The initial state
-    is `S()`, unless the constructor sets `self.state`. docs/state.md has the guarantees and limits.
+    is `S()`, unless the constructor sets `self.state`. docs/state-reference.md has the exact rules.
     """
 
     _tenure_map: ClassVar[object] = None

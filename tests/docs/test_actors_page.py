@@ -59,14 +59,6 @@ def test_shipper_uses_its_carrier_and_closes_it(examples) -> None:
     assert log == ["tea", "milk", "closed"]
 
 
-def test_biller_sends_each_item(examples) -> None:
-    with World(seed=1) as world:
-        probe = world.probe()
-        world.spawn(examples.Biller, probe.ref).tell(examples.Bill(["tea", "milk"]))
-        world.run_for(s=1.0)
-        assert probe.messages == [examples.Order("tea", 1), examples.Order("milk", 1)]
-
-
 def test_exporter_passes_its_fencing_token() -> None:
     example, tokens = load(AUTHORITY), {}
 

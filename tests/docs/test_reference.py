@@ -5,7 +5,6 @@ from __future__ import annotations
 import dataclasses
 import json
 import re
-import sys
 from pathlib import Path
 
 import pytest
@@ -22,8 +21,8 @@ from tests.style.sources import FOLDERS, ROOT
 
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
-    "README.md": ["actor", "cluster"],
-    "docs/getting-started.md": ["counter", "app", "client"],
+    "README.md": ["actor"],
+    "docs/getting-started.md": ["app", "client"],
     "docs/observability.md": ["registry", "events"],
     "docs/tracing.md": ["tracing"],
 }
@@ -126,12 +125,6 @@ def test_every_python_block_has_a_test() -> None:
     assert {path: markers(path, "python") for path in PYTHON_BLOCKS} == PYTHON_BLOCKS
 
 
-def test_the_program_prints_what_is_shown(tmp_path) -> None:
-    program = block("README.md", "actor")
-    assert output_of(program, tmp_path).splitlines() == re.findall(r"# prints (.+)", program)
-    assert output_of(program, tmp_path) == "4\n"
-
-
 def test_the_event_example_prints_what_is_shown() -> None:
     path = "docs/observability.md"
     assert output_of(block(path, "events"), warns="dead letter") == block(path, "events-output")
@@ -152,35 +145,33 @@ def test_the_embedding_example_configures_the_process() -> None:
     )
 
 
-def test_the_cluster_example_shares_its_actors() -> None:
-    example = load("README.md", "actor", "cluster")
-    with World(seed=1, nodes="a b") as world:
-        world.until_all_up()
-        assert world.run(example.count(world.system("a")), node="a") == (1, 1)
-        assert world.run(example.count(world.system("b")), node="b") == (2, 2)
+def test_the_readme_counts_votes_across_a_restart() -> None:
+    app = load("README.md", "actor")
+    with World(seed=1, nodes="a", setup=app) as world:
+        assert world.run(app.vote(world.until_all_up().client("web")), node="web") == 1
+        world.crash("web")
+        world.restart("a")
+        assert world.run(app.vote(world.until_all_up().client("next")), node="next") == 2
 
 
-def test_the_tutorial_counts_a_repeated_request_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    counter = load("docs/getting-started.md", "counter")
-    monkeypatch.setitem(sys.modules, "counter", counter)
+def test_the_tutorial_counts_a_repeated_request_once() -> None:
     app = load("docs/getting-started.md", "app")
-    with World(seed=1, nodes="a b", setup=app.setup) as world:
+    with World(seed=1, nodes="a b", setup=app) as world:
         world.until_all_up()
 
-        def visit(node: str, request_id: str) -> int:
-            home = world.system(node).cluster.sharding.get("page")["home"]
-            return world.run(home.ask(counter.Add(1, request_id)), node=node)
+        def visit(node: str, key: str) -> int:
+            home = world.system(node).entities(app.Page)["home"]
+            return world.run(home.visit.options(key=key)(), node=node)
 
         assert [visit("a", "first"), visit("b", "first"), visit("b", "second")] == [1, 1, 2]
+        assert world.run(world.system("a").entities(app.Page)["home"].visits(), node="a") == 2
 
 
 @pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path: Path) -> None:
     """Every Python block passes mypy --strict, with the project's configuration."""
-    (tmp_path / "counter.py").write_text(block("docs/getting-started.md", "counter"))
+    (tmp_path / "app.py").write_text(block("docs/getting-started.md", "app"))
     programs = [block(path, name) for path, names in PYTHON_BLOCKS.items() for name in names]
-    cluster = programs.index(block("README.md", "cluster"))
-    programs[cluster] = block("README.md", "actor") + programs[cluster]  # it continues that one
     type_check(tmp_path, *programs)
 
 
@@ -188,5 +179,5 @@ def test_no_two_pages_use_one_wire_name() -> None:
     """Their examples could not be loaded by one process, so tests would depend on their order."""
     texts = [path.read_text() for path in (ROOT / "README.md", *(ROOT / "docs").glob("*.md"))]
     names = [name for text in texts for name in set(re.findall(r'@message\(\s*"([^"]+)"', text))]
-    assert "readme.add" in names
+    assert "balance.deposit" in names
     assert {name for name in names if names.count(name) > 1} == set()

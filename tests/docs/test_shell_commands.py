@@ -19,8 +19,8 @@ from tests.support.waiting import PATIENCE_S, block_until
 
 GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/operations.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552")
-FILES = {"counter.py": "counter", "app.py": "app", "cluster.toml": "settings", "visit.py": "client"}
-STEPS = ("first-actor", "start", "visit", "grow", "kill", "restart", "stop")
+FILES = {"app.py": "app", "cluster.toml": "settings", "visit.py": "client"}
+STEPS = ("start", "visit", "grow", "kill", "restart", "stop")
 
 
 def test_every_command_is_covered() -> None:

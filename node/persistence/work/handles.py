@@ -39,7 +39,7 @@ class Jobs:
     """Stored work that runs beside the mailbox, and resumes on the actor's next host.
 
     Changes are part of the current message's commit. Each job ends once, with a
-    `JobEnded` message. docs/jobs.md has the guarantees and limits.
+    `JobEnded` message. docs/jobs-reference.md has the exact rules.
     """
 
     __slots__ = ("_executor",)
@@ -95,7 +95,7 @@ class Outbox:
     """Messages that are stored in the sender's commit, and sent until they have been handled.
 
     They arrive in order per sender and recipient. A persistent recipient handles each once, and any
-    other at least once. docs/jobs.md has the guarantees and limits.
+    other at least once. docs/jobs-reference.md has the exact rules.
     """
 
     __slots__ = ("_executor",)

@@ -1,25 +1,13 @@
-"""The examples of docs/state.md run, and its limits are those of the code."""
-
-from __future__ import annotations
-
-import re
+"""The examples of docs/message-classes.md run."""
 
 import pytest
 
-from node import Reminders, Settings
-from node.actors import outcomes
-from node.persistence import service
-from node.persistence.actor import StoredActor
-from node.persistence.commits import queue as commits
-from node.persistence.commits import transaction
-from node.persistence.receipts import keys as receipts
-from node.persistence.receipts import known_keys
-from node.persistence.work import reminders
+from node import Settings
 from node.testkit import World
-from tests.docs.pages import block, load, markers, output_of, section, type_check
+from tests.docs.pages import block, load, markers, output_of, type_check
 
-PAGE = "docs/state.md"
-ONE_PROGRAM = ("account", "cluster", "keys", "reminders", "world")
+PAGE = "docs/message-classes.md"
+ONE_PROGRAM = ("account", "cluster", "keys", "reminders", "progress", "world")
 DAY_S = 86_400
 
 
@@ -72,26 +60,21 @@ def test_the_test_example_passes(page, expect_warning):
     page.test_a_deposit_survives_a_lost_reply_and_a_crash()
 
 
-def test_the_limits_are_those_of_the_code():
-    tables = section(PAGE, "Limits") + section(
-        "docs/internals/persistence.md", "Limits of a member"
-    )
-    assert re.findall(r"(?m)^\| [^|]+ \| (\d[^|]*) \|", tables) == [
-        f"{transaction.COMMIT_BYTES_MAX >> 20} MiB",
-        f"{reminders.REMINDERS_MAX:,}",
-        *{f"{n} characters" for n in (receipts.KEY_MAX, reminders.KEY_MAX, service.ID_MAX)},
-        f"{commits.STREAM_CHANGES_MAX:,} messages or {commits.STREAM_BYTES_MAX >> 20} MiB",
-        f"{commits.PENDING_BYTES_MAX >> 20} MiB",
-        f"{outcomes.BYTES_MAX >> 20} MiB",
-        f"{known_keys.LOADED_MAX:,} and {known_keys.KEYS_MAX:,}",
-        f"{service.RECOVERIES_MAX}",
-    ]
+def test_a_report_goes_on_from_its_last_page(page):
+    def setup(system):
+        refs.append(system.cluster.singleton.start(type_name="report", actor=page.Report))
 
+    async def stored():
+        return (await world["a"].system.journal.read("report")).entries[-1].event.state
 
-@pytest.mark.parametrize(("cls", "heading"), [(StoredActor, "Reference"), (Reminders, "Reminders")])
-def test_every_public_member_is_listed(cls, heading):
-    listed = set(re.findall(r"(?m)^\| `(\w+)", section(PAGE, heading)))
-    assert {name for name in vars(cls) if name[0] != "_"} <= listed
+    refs = []
+    with World(1, "a", setup=setup) as world:
+        world.until_all_up()
+        world.run(refs[0].ask(page.Build(4)))
+        world.run_for(s=2.5)
+        world.restart("a")
+        world.run_for(s=10.0)
+        assert world.run(stored()) == [f"page {number}" for number in range(4)]
 
 
 @pytest.mark.slow

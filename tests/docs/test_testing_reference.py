@@ -1,4 +1,4 @@
-"""The examples in docs/testing.md run and are well typed, and its sample output is real."""
+"""The examples in docs/testing-reference.md run, are well typed and print what is shown."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 from node.testkit import World, WorldError
 from tests.docs.pages import blocks, load, type_check
 
-PAGE = "docs/testing.md"
+PAGE = "docs/testing-reference.md"
 BLOCKS = blocks(PAGE, "python")
 
 

@@ -1,4 +1,4 @@
-"""The examples of docs/feeds.md run."""
+"""The examples of docs/feeds-reference.md run."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from node import ActorSystem, BlockingClient, FeedGapError, on
 from tests.docs.pages import block, load, markers, output_of, type_check
 from tests.node.feeds.rooms import Line, Room, Say, chat
 
-PAGE = "docs/feeds.md"
-EXAMPLES = ["chat", "actor", "blocking", "closing", "topic"]
+PAGE = "docs/feeds-reference.md"
+EXAMPLES = ["actor", "blocking", "closing", "chat", "topic"]
 FORKING = """
 import os, sys
 from node import BlockingClient

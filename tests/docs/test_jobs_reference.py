@@ -1,0 +1,74 @@
+"""The examples of docs/jobs-reference.md run, and its limits are those of the code."""
+
+import pytest
+
+from node import Jobs, Outbox, Run
+from node.persistence.work import job_queues, jobs, outbox, threads
+from node.persistence.work import pending as work
+from node.testkit import World
+from tests.docs.pages import block, load, markers, section, type_check
+
+PAGE = "docs/jobs-reference.md"
+ONE_PROGRAM = ("queue", "approval")
+
+
+@pytest.fixture(scope="module")
+def page():
+    return load(PAGE, *ONE_PROGRAM)
+
+
+def test_every_example_is_covered():
+    assert markers(PAGE, "python") == list(ONE_PROGRAM)
+
+
+def test_a_newsletter_is_sent_in_order(page, capsys):
+    with World(1, "a", setup=[page.Newsletter]) as world:
+        weekly = world.until_all_up().system("a").entities(page.Newsletter)["weekly"]
+        for text in "abc":
+            world.run(weekly.add(text))
+        world.run_for(s=1.0)
+    assert capsys.readouterr().out.split()[1::2] == [*"abc"]
+
+
+@pytest.mark.parametrize(
+    ("steps", "builds"),
+    [
+        ("build 2 yes yes build 5", 1),
+        ("yes 9 build build 5", 1),
+        ("build 4 yes", 0),
+        ("no build yes", 0),
+    ],
+)
+def test_an_approval_waits_for_days_without_memory(page, capsys, steps, builds):
+    with World(1, "a", setup=[page.Approval]) as world:
+        case = world.until_all_up().system("a").entities(page.Approval)["x"]
+        for step in steps.split():
+            if step == "build":
+                world.run(case.request(7))
+            elif step in ("yes", "no"):
+                world.run(case.decide(step == "yes"))
+            else:
+                world.skip(s=int(step) * 86_400)
+                assert world.system("a").journal_state()["actors"] == 0
+        world.run_for(s=1.0)
+    assert capsys.readouterr().out == "building 7\n" * builds
+
+
+def test_the_limits_and_the_reference_are_those_of_the_code():
+    limits, reference = section(PAGE, "Limits"), section(PAGE, "Reference")
+    for value in (
+        f"{jobs.JOBS_MAX:,}",
+        f"{job_queues.WAITING_MAX:,} and {job_queues.WAITING_BYTES_MAX >> 30} GiB",
+        f"{work.KEY_MAX} characters",
+        threads.THREADS_MAX,
+        f"{outbox.QUEUE_MESSAGES_MAX:,} and {outbox.QUEUE_BYTES_MAX >> 20} MiB",
+        f"{outbox.MESSAGES_MAX:,} and {outbox.BYTES_MAX >> 20} MiB",
+    ):
+        assert f"| {value} |" in limits
+    for owner, cls in (("jobs", Jobs), ("outbox", Outbox), ("run", Run)):
+        assert [n for n in dir(cls) if n[0] != "_" and f"`{owner}.{n}" not in reference] == []
+
+
+@pytest.mark.slow
+def test_the_examples_are_well_typed(tmp_path):
+    type_check(tmp_path, "\n\n".join(block(PAGE, name) for name in ONE_PROGRAM))

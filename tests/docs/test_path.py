@@ -1,0 +1,158 @@
+"""The six pages of a new user's path stay short, and their examples run."""
+
+import asyncio
+import re
+import sys
+from contextlib import aclosing
+
+import pytest
+
+import node
+import node.testkit
+from node.testkit import World
+from tests.docs.pages import block, load, markers, page, section, type_check
+
+NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production")
+PATH = [f"docs/{name}.md" for name in NAMES]
+WORDS_MAX = 6000
+PUBLIC_NAMES_MAX = 20
+# The files that a reader saves, each with its page and blocks.
+FILES = {
+    "auctions": ("docs/state.md", "auction", "keys"),
+    "orders": ("docs/jobs.md", "order", "outbox", "saga"),
+    "boards": ("docs/feeds.md", "board"),
+    "web": ("docs/feeds.md", "web"),
+    "test_app": ("docs/testing.md", "auction", "board", "order"),
+}
+WARNINGS = {
+    "test_an_auction_closes_despite_crashes": "unreachable",
+    "test_a_charge_is_repeated_with_the_same_key": "ConnectionError",
+}
+
+
+@pytest.fixture
+def save(monkeypatch):
+    """Load one of `FILES`, and let the others import it."""
+
+    def save(name):
+        monkeypatch.setitem(sys.modules, name, load(*FILES[name]))
+        return sys.modules[name]
+
+    return save
+
+
+def test_the_path_fits_its_budget_of_words():
+    assert sum(len(page(path).split()) for path in PATH) <= WORDS_MAX
+
+
+def test_the_path_fits_its_budget_of_public_names():
+    """Count each exported name in code or backticks, unless it is an attribute or a parameter."""
+    code = "\n".join(re.findall(r"(?s)```.*?```|`[^`]+`", "".join(map(page, PATH))))
+    code = re.sub(r"\.\w+\(|, message\b", "", code)
+    used = set(re.findall(r"(?<![.\w])\w+", code)) & {*node.__all__, *node.testkit.__all__}
+    assert {"Entity", "command", "World", "AskTimeoutError"} <= used
+    assert len(used) <= PUBLIC_NAMES_MAX, sorted(used)
+
+
+def test_the_readme_and_each_page_lead_along_the_path():
+    required = section("README.md", "Documentation").partition("optional")[0]
+    assert re.findall(r"\]\((.+?)\)", required) == PATH
+    assert re.findall(r"(?m)^Next: .*\((.+)\.md\)", "".join(map(page, PATH))) == [*NAMES[1:]]
+
+
+def test_every_example_is_covered():
+    saved = [(path, marker) for path, *names in FILES.values() for marker in names]
+    assert [(path, marker) for path in PATH[1:-1] for marker in markers(path, "python")] == saved
+
+
+@pytest.mark.parametrize("name", re.findall(r"(?m)^def (test_\w+)", page("docs/testing.md")))
+def test_the_shown_tests_pass(save, name, expect_warning):
+    expect_warning(WARNINGS.get(name, ""))
+    for module in ("auctions", "orders", "boards"):
+        save(module)
+    getattr(save("test_app"), name)()
+
+
+def test_each_bid_extends_the_auction_and_a_repeated_form_is_accepted(save):
+    app = save("auctions")
+    with World(1, "a", setup=app) as world:
+        client = world.until_all_up().client("web")
+        for _ in range(2):
+            world.run(app.submit(client, "form-1"), node="web")
+        replies = []
+        for wait_s, cents in ((1, 500), (590, 600), (590, 700), (610, 800)):
+            world.skip(s=wait_s)
+            replies.append(world.run(app.offer(client, "bob", cents), node="web"))
+    assert replies == ["too low", "accepted", "accepted", "sold"]
+
+
+def test_an_order_is_paid_after_a_restart(save):
+    app = save("orders")
+    with World(1, "a", setup=app) as world:
+        order = world.until_all_up().system("a").entities(app.Order)["7"]
+        world.run(order.pay(500))
+        assert world.run(order.status()) == "paying"
+        world.restart("a")
+        world.run_for(s=10)
+        assert world.run(world.system("a").entities(app.Order)["7"].status()) == "paid"
+
+
+@pytest.mark.parametrize("means", ["outbox", "saga"])
+def test_refused_points_return(save, means):
+    app = save("orders")
+    with World(1, "a", setup=[app.Card, app.Exchange]) as world:
+        system = world.until_all_up().system("a")
+        cards = system.entities(app.Card)
+        world.run(cards["ann"].add(100))
+        world.run(cards["full"].add(1000))
+        for target in ("full", "bob"):
+            if means == "outbox":
+                world.run(cards["ann"].give(target, 30))
+            else:
+                world.run(system.entities(app.Exchange)["x"].begin("ann", target, 30))
+        world.run_for(s=2)
+        assert [world.run(cards[name].add(0)) for name in ("ann", "bob", "full")] == [70, 30, 1000]
+
+
+def test_a_viewer_that_falls_behind_reloads_the_board(save):
+    async def fall_behind(board):
+        async with aclosing(app.watch(board)) as views:
+            assert await anext(views) == {}
+            await asyncio.gather(*(board.score("red") for _ in range(1001)))
+            return await anext(views)
+
+    app = save("boards")
+    with World(1, "a", setup=app) as world:
+        board = world.until_all_up().system("a").entities(app.Board)["final"]
+        assert world.run(fall_behind(board)) == {"red": 1001}
+
+
+@pytest.mark.dev_extra
+def test_a_websocket_gets_the_scores_until_it_closes(save):
+    async def browse():
+        incoming = asyncio.Queue()
+        outgoing = asyncio.Queue()
+        scope = {"type": "websocket", "path": "/boards/final", "headers": [], "query_string": b""}
+        async with web.lifespan(web.app):
+            incoming.put_nowait({"type": "websocket.connect"})
+            serving = asyncio.create_task(web.app(scope, incoming.get, outgoing.put))
+            assert (await outgoing.get())["type"] == "websocket.accept"
+            assert (await outgoing.get())["text"] == "{}"
+            await web.score("final", "red")
+            assert (await outgoing.get())["text"] == '{"red":1}'
+            incoming.put_nowait({"type": "websocket.disconnect", "code": 1001})
+            await serving
+
+    with World(1, "a", setup=save("boards")) as world:
+        world.until_all_up().add_process("web")
+        web = save("web")
+        web.client = node.Client(seeds=world.addresses)
+        web.boards = web.client.entities(web.Board)
+        world.run(browse(), node="web")
+
+
+@pytest.mark.slow
+def test_the_examples_are_well_typed(tmp_path):
+    for name, (path, *names) in FILES.items():
+        (tmp_path / f"{name}.py").write_text("\n\n".join(block(path, each) for each in names))
+    type_check(tmp_path, f"import {', '.join(FILES)}\n")
