@@ -46,9 +46,9 @@ def test_the_path_fits_its_budget_of_words():
 
 
 def test_the_path_fits_its_budget_of_public_names():
-    """Count each exported name in code or backticks, unless it is an attribute or a parameter."""
+    """Count each exported name in code or backticks, unless it is an attribute."""
     code = "\n".join(re.findall(r"(?s)```.*?```|`[^`]+`", "".join(map(page, PATH))))
-    code = re.sub(r"\.\w+\(|, message\b", "", code)
+    code = code.replace("`Restart=", "").replace(", message", "")  # of systemd; a parameter
     used = set(re.findall(r"(?<![.\w])\w+", code)) & {*node.__all__, *node.testkit.__all__}
     assert {"Entity", "command", "World", "AskTimeoutError"} <= used
     assert len(used) <= PUBLIC_NAMES_MAX, sorted(used)

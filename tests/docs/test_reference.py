@@ -160,11 +160,11 @@ def test_the_tutorial_counts_a_repeated_request_once() -> None:
         world.until_all_up()
 
         def visit(node: str, key: str) -> int:
-            home = world.system(node).entities(app.Page)["home"]
+            home = world.system(node).entities(app.Counter)["home"]
             return world.run(home.visit.options(key=key)(), node=node)
 
         assert [visit("a", "first"), visit("b", "first"), visit("b", "second")] == [1, 1, 2]
-        assert world.run(world.system("a").entities(app.Page)["home"].visits(), node="a") == 2
+        assert world.run(world.system("a").entities(app.Counter)["home"].visits(), node="a") == 2
 
 
 @pytest.mark.slow

@@ -56,6 +56,8 @@ def build(folder: Path, *applications: Path) -> Image:
     _python("venv", "--without-pip", prefix)
     (wheel,) = folder.glob("*.whl")
     _python("pip", "--python", prefix / "bin/python", "install", "--no-deps", "--no-index", wheel)
+    script = prefix / "bin/tenure"  # it names its interpreter, which a container sees under PREFIX
+    script.write_text(script.read_text().replace(str(prefix), PREFIX))
     dependencies = sysconfig.get_path("purelib")
     (site_packages,) = prefix.glob("lib/*/site-packages")
     (site_packages / "dependencies.pth").write_text(f"{dependencies}\n")
