@@ -154,7 +154,7 @@ class Routes:
     async def _check(self, request: Request) -> Answer:
         from node.management.checklist import report
 
-        query = parse_query(request, "grace_period_s", "ignore")
+        query = parse_query(request, None, "grace_period_s", "ignore")
         ignored = query["ignore"].split(",") if query["ignore"] else []
         if not set(ignored) <= set(report.CHECKS):
             hint = f"use some of {','.join(report.CHECKS)}"

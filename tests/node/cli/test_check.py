@@ -1,5 +1,6 @@
 """`tenure check` against configurations and running members, and the warning about level none."""
 
+import asyncio
 import contextlib
 import itertools
 import json
@@ -12,6 +13,9 @@ from node import ActorSystem, DurableActor, Settings
 from node.cli import main
 from node.environment import real
 from node.management.checklist.report import CHECKS, run_checks, running
+from node.management.messages import Request
+from node.management.routes import Routes
+from node.management.server import reserve, start_management
 from node.testkit import World
 from tests.docs.pages import section
 from tests.support.waiting import PATIENCE_S
@@ -140,3 +144,18 @@ async def test_each_member_warns_once_of_hosts_at_level_none(
         for system in systems:
             await system.cluster.up(3, timeout_s=PATIENCE_S)
     assert caplog.text.count("spans several hosts") == warnings
+
+
+async def test_a_member_is_checked_with_only_its_address(capsys):
+    async with ActorSystem(port=0, found=True) as system:
+        await system.cluster.up(timeout_s=PATIENCE_S)
+        server = await start_management(system, reserve("127.0.0.1", 0))
+        command = f"check --json --http {server.address} --timeout-s {PATIENCE_S}"
+        try:
+            assert await asyncio.to_thread(main, command.split()) == 1
+        finally:
+            await server.close()
+        assert having("failed", json.loads(capsys.readouterr().out)) == "members"
+        for query in ({"ignore": "keys"}, {"grace_period_s": "-1"}):
+            request = Request("GET", "/check", "127.0.0.1", {}, b"", query)
+            assert (await Routes(system, None).answer(request)).status == 400
