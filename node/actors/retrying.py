@@ -346,3 +346,19 @@ def start_ask(
     except TenureError as error:
         ask.fail(error)
     return ask
+
+
+def send_again(copy: LocalAsk | None, why: str) -> None:
+    """Send the next copy of an ask without waiting for this one, which may still be answered."""
+    if isinstance(copy, _Copy) and copy is copy.of.latest and not copy.of.future.done():
+        copy.of._back_off(AuthorityLostError(why))
+
+
+def silent_members(copy: LocalAsk | None) -> set[NodeId]:
+    """Return the members that had a copy of the same ask, and are silent but not yet removed."""
+    if not isinstance(copy, _Copy):
+        return set()
+    ask, presence = copy.of, copy.of.runtime.remote.presence
+    members = [each.member for each in ask.lost if not each.is_confirmed]
+    members += [each.node for each in ask.pending]
+    return {each for each in members if each and presence(each) is Presence.SILENT}

@@ -5,7 +5,8 @@ carries messages only if the data port is out of reach, as it is behind some loa
 name the recipient's host, which the client dials next, so that later messages take one hop.
 
 A connection is usable while a ping that was sent in the last `FRESH_S` has its pong. That excludes
-a paused member, and also a session that expired while this process was paused.
+a paused member, and also a session that expired while this process was paused. Asks that a
+stand-in can answer leave a silent connection much sooner; see `node.client.watch`.
 """
 
 from __future__ import annotations
@@ -13,13 +14,14 @@ from __future__ import annotations
 import math
 import random
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from gossip.frozen import frozen
 from gossip.membership import NodeId
 from lease.backoff import doubled_s
 from node.client.directory import Directory, Listed, described
+from node.client.watch import Watch, Watched
 from sharding.settings import shard_of
 
 PING_S = 1.0
@@ -30,6 +32,9 @@ DIRECT_S = 0.5  # how long a seed's connection waits for the one to the data por
 SEARCH_S = 0.1  # the interval between rounds of dials, while messages have no connection
 REDIAL_S = 1.0  # a silent seed is dialled again, as a load balancer may pick another member
 BACKOFF_MIN_S, BACKOFF_SEED_MAX_S, BACKOFF_MAX_S = 0.05, 0.5, 10.0
+# The open connections get `DETOUR_S` to replace a late one. Then others are dialled, and for
+# `HURRY_S` a seed is dialled in every round, as a load balancer may still pick the lost member.
+DETOUR_S, HURRY_S = 0.03, 0.5
 DIALS_PER_ROUND, DIALS_MAX = 2, 32
 PINS_MAX = 16_384
 _SHOWN_MAX = 5
@@ -121,6 +126,14 @@ class Ping:
 
 
 @frozen
+class SendAgain:
+    """Send another copy of the ask with this number: its connection is late, and another is not."""
+
+    request: int
+    address: str
+
+
+@frozen
 class Close:
     """Close a connection. The machine has already forgotten it."""
 
@@ -156,6 +169,7 @@ class Channel:
     has_contact: bool = True
     is_going: bool = False
     was_used: bool = False
+    watch: Watch = field(default_factory=Watch)
 
     @property
     def uid(self) -> int:
@@ -173,6 +187,11 @@ class Channel:
         is_served = directory is not None and kind in directory.served
         return is_served and self.usable_from <= now and self.is_live(now)
 
+    def covers(self, kind: str) -> bool:
+        """Return whether its member can find a stand-in for this kind. An older release cannot."""
+        directory = self.directory
+        return directory is not None and kind in directory.covered and kind in directory.served
+
 
 @dataclass(slots=True)
 class _Attempts:
@@ -186,10 +205,11 @@ class _Attempts:
 
 
 class Channels:
-    """A client's state machine. Messages bypass it, apart from `choose` and `learn`."""
+    """A client's state machine. Messages bypass it, apart from the first group of methods."""
 
     def __init__(self, rng: random.Random) -> None:
         self.deadline = -math.inf
+        self.covered: frozenset[str] = frozenset()  # the kinds that have stand-ins
         self._rng = rng
         self._channels: dict[int, Channel] = {}
         self._direct: dict[int, Channel] = {}  # open connections to data ports, by uid
@@ -217,7 +237,39 @@ class Channels:
         if channel is not None and channel.has_contact and channel.serves(kind, now):
             return channel
         able = (each for each in self._channels.values() if each.serves(kind, now))
+        return max(able, key=lambda each: _preference(each, kind), default=None)
+
+    def choose_for_copy(self, kind: str, path: str, now: float) -> Channel | None:
+        """Like `choose` for a keyed ask or a query, which avoids a late connection if it can."""
+        channel = self.choose(kind, path, now)
+        if channel is None or channel.watch.late_at is None:
+            return channel
+        return self._detour(channel, kind, now) or channel
+
+    def _detour(self, late: Channel, kind: str, now: float) -> Channel | None:
+        """Return a connection that has answered a ping since `late` became late.
+
+        Its member was not lost at the same time, and the silence was not a pause of this process.
+        """
+        assert late.watch.late_at is not None
+        able = (
+            each
+            for each in self._channels.values()
+            if each.confirmed_at >= late.watch.late_at
+            and each.uid != late.uid
+            and each.covers(kind)
+            and each.is_live(now)
+            and not each.watch.is_late
+        )
         return max(able, key=_preference, default=None)
+
+    def watch(self, channel: Channel, kind: str, number: int, now: float) -> Watch:
+        """Watch a copy of a `covered` kind, until the caller removes it from `asks`."""
+        watch = channel.watch
+        watch.asks[number] = Watched(kind, now)
+        if len(watch.asks) == 1:
+            self.deadline = min(self.deadline, now if watch.is_late else watch.deadline)
+        return watch
 
     def sent(self, channel: Channel, path: str, number: int, *, is_tell: bool) -> None:
         """Record a message. Later ones follow a tell on its connection, so that none overtakes."""
@@ -227,6 +279,11 @@ class Channels:
             self._pins[path] = (channel, number)
             if len(self._pins) > PINS_MAX:
                 del self._pins[next(iter(self._pins))]
+
+    def follows_tells(self, number: int, path: str) -> bool:
+        """Return whether the connection `number` is the one that carries the tells to `path`."""
+        pin = self._pins.get(path)
+        return pin is None or pin[0].number == number or pin[0].is_going
 
     def learn(self, kind: str, path: str, host: int, replied: int) -> None:
         """Record the host that a reply names. `replied` is the number of an ask that reached the
@@ -261,7 +318,7 @@ class Channels:
     def responds(self, uid: int, now: float) -> bool:
         """Return whether a member replies to pings, or is leaving gracefully."""
         own = (each for each in self._channels.values() if each.uid == uid)
-        return any(each.is_going or each.is_live(now) for each in own)
+        return any(each.is_going or (each.is_live(now) and not each.watch.is_late) for each in own)
 
     def is_gone(self, uid: int, now: float) -> bool:
         """Return whether the members that respond have all removed this one."""
@@ -311,6 +368,7 @@ class Channels:
             case Confirmed() if channel is not None:
                 channel.confirmed_at = event.sent_at
                 channel.has_contact = event.has_contact
+                channel.watch.confirmed(event.sent_at, now)
             case Going() if channel is not None:
                 channel.is_going = True
             case Ended() if channel is not None:
@@ -322,7 +380,7 @@ class Channels:
         if now - self._stepped_at > FRESH_S:
             self._awake_at = now  # this process was paused, so a silence proves nothing yet
         self._stepped_at = now
-        effects = [*self._watch(now), *self._unknown()]
+        effects = [*self._supervise(now), *self._unknown(), *self._avoid_late(now)]
         for uid in sorted(self._wanted):
             effects += self._dial(self._due([_target(self._members[uid])], now), now)
         live = [channel for channel in self._channels.values() if channel.is_live(now)]
@@ -334,7 +392,24 @@ class Channels:
             effects += self._search(now, missing)
         is_busy = not live or self._waiting or any(each.usable_from > now for each in live)
         self.deadline = now + (SEARCH_S if is_busy else PING_S / 2)
+        for watch in (each.watch for each in live if each.watch.asks):
+            self.deadline = min(self.deadline, now + DETOUR_S if watch.is_late else watch.deadline)
         return effects
+
+    def _avoid_late(self, now: float) -> Iterable[object]:
+        """Move the asks of the late connections, and look for members if some have to stay."""
+        for channel in list(self._channels.values()):
+            asks, late_at = channel.watch.asks, channel.watch.late_at
+            if late_at is None or not channel.is_live(now):
+                continue
+            kinds = {each.kind for each in asks.values()}
+            stranded = {kind for kind in kinds if self._detour(channel, kind, now) is None}
+            for number in [number for number, each in asks.items() if each.kind not in stranded]:
+                del asks[number]
+                yield SendAgain(number, channel.target.address)
+            if stranded and now >= late_at + DETOUR_S and len(self._members) > 1:
+                redial_s = 0.0 if now < late_at + HURRY_S else REDIAL_S
+                yield from self._search(now, stranded, redial_s)
 
     def _listed(self, channel: Channel, event: Listing, now: float) -> None:
         directory, uid = event.directory, event.directory.self_id.uid
@@ -344,7 +419,9 @@ class Channels:
         known = [each.directory for each in self._channels.values() if each.directory]
         self._members = {member.id.uid: member for each in known for member in each.members}
         self._shards = dict.fromkeys(directory.hosted, 0) | self._shards | directory.served
+        self.covered = frozenset(kind for each in known for kind in each.covered)
         if is_welcome:
+            channel.watch.confirmed(channel.dialled_at, now)
             self._attempts[channel.target] = _Attempts(channel.dialled_at, now + REDIAL_S)
             channel.is_data_lane = event.is_data_lane
             channel.usable_from = now if event.is_data_lane else now + DIRECT_S
@@ -378,11 +455,14 @@ class Channels:
             if channel.target.uid and other.uid == channel.target.uid and other.directory:
                 other.usable_from = min(other.usable_from, now)
 
-    def _watch(self, now: float) -> Iterable[object]:
+    def _supervise(self, now: float) -> Iterable[object]:
         """Ping the open connections, and close those that are silent or superfluous."""
         unknown = [since for kind, since in self._waiting.items() if kind not in self._shards]
-        unknown_at = max(unknown, default=-math.inf)
-        for channel in list(self._channels.values()):
+        channels = list(self._channels.values())
+        overdue = [each for each in channels if each.watch.tick(now)]
+        late = [each.watch.late_at for each in channels if each.watch.late_at is not None]
+        doubted_at = max(unknown + late, default=-math.inf)  # only a later pong settles these
+        for channel in channels:
             silent_s = now - max(channel.confirmed_at, self._awake_at)
             if silent_s > (HANDSHAKE_S if channel.directory is None else SILENCE_S):
                 why = _NO_WELCOME if channel.directory is None else "it stopped replying"
@@ -392,9 +472,12 @@ class Channels:
                 self._forget(channel)
                 yield Close(channel.number, "it is not needed")
             elif channel.directory and (
-                now - channel.pinged_at >= PING_S or channel.pinged_at < unknown_at
+                now - channel.pinged_at >= PING_S
+                or channel.pinged_at < doubted_at
+                or channel in overdue
             ):
                 channel.pinged_at = now
+                channel.watch.pinged(now)
                 yield Ping(channel.number)
 
     def _is_superfluous(self, channel: Channel, now: float) -> bool:
@@ -409,6 +492,7 @@ class Channels:
         return any(
             other.directory is not None
             and other.is_live(now)
+            and not other.watch.is_late
             and kinds <= other.directory.served.keys()
             and _preference(other) > _preference(channel)
             for other in self._channels.values()
@@ -423,7 +507,9 @@ class Channels:
                 del self._waiting[kind]
                 yield Unknown(kind, tuple(sorted(self._shards)))
 
-    def _search(self, now: float, kinds: set[str] | None) -> list[object]:
+    def _search(
+        self, now: float, kinds: set[str] | None, redial_s: float = REDIAL_S
+    ) -> list[object]:
         """Dial seeds, and the members that offer one of `kinds`, or any member."""
         effects: list[object] = []
         if now >= self._lookup_at:
@@ -432,19 +518,19 @@ class Channels:
         if now < self._search_at:
             return effects
         members = [m for m in self._members.values() if kinds is None or kinds & set(m.kinds)]
-        due = self._due([*self._seeds, *map(_target, members)], now)
+        due = self._due([*self._seeds, *map(_target, members)], now, redial_s)
         self._rng.shuffle(due)
         due.sort(key=lambda target: self._attempts.get(target, _Attempts()).dialled_at)
         if due:
             self._search_at = now + SEARCH_S
         return effects + self._dial(due[:DIALS_PER_ROUND], now)
 
-    def _due(self, targets: list[Target], now: float) -> list[Target]:
+    def _due(self, targets: list[Target], now: float, redial_s: float = REDIAL_S) -> list[Target]:
         """Return those that may be dialled now. Only a seed can have several connections."""
         busy = {
             channel.target
             for channel in self._channels.values()
-            if channel.target.uid or now - channel.dialled_at < REDIAL_S
+            if channel.target.uid or now - channel.dialled_at < redial_s
         }
         return [
             target
@@ -474,5 +560,5 @@ def _target(member: Listed) -> Target:
     return Target(member.id.host, member.data_port, member.id.uid, member.public_key)
 
 
-def _preference(channel: Channel) -> tuple[bool, bool, int]:
-    return channel.has_contact, channel.is_data_lane, -channel.number
+def _preference(channel: Channel, kind: str = "") -> tuple[bool, bool, bool, int]:
+    return channel.has_contact, channel.covers(kind), channel.is_data_lane, -channel.number

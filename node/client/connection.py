@@ -12,6 +12,7 @@ from node.actors.ask import LocalAsk
 from node.client import protocol
 from node.client.channels import Confirmed, Ended, Going, Listing
 from node.client.directory import Directory
+from node.client.watch import Watch
 from node.errors import MessageError
 from node.feeds.protocol import PREFIX as FEEDS
 from node.remote.codec import Codec
@@ -38,11 +39,17 @@ class Request:
     queue: dict[Request, None] | None = None
     connection: Connection | None = None  # set once it is sent
     explanation: str | None = None  # from the member, shortly before a timeout
+    watch: Watch | None = None  # of its connection, if a stand-in can answer it
 
     @property
     def can_be_lost(self) -> bool:
         """Whether it is a tell of the application. A subscriber repeats its own tells."""
         return self.ask is None and not self.path.startswith(FEEDS)
+
+    def unwatch(self) -> None:
+        """Stop expecting its connection to reply."""
+        if self.watch is not None:
+            self.watch.asks.pop(self.number, None)
 
 
 class Owner(Protocol):

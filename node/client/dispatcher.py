@@ -17,10 +17,21 @@ from gossip.membership import NodeId
 from node.actors.ask import WITHDRAWN, LocalAsk, request_id
 from node.actors.carrier import Presence
 from node.actors.mailbox import Delivery
+from node.actors.retrying import send_again, silent_members
 from node.actors.runtime import Runtime
 from node.addresses import resolve
 from node.client import protocol
-from node.client.channels import Channels, Close, Dial, LookUp, Ping, Target, Unknown, Waiting
+from node.client.channels import (
+    Channels,
+    Close,
+    Dial,
+    LookUp,
+    Ping,
+    SendAgain,
+    Target,
+    Unknown,
+    Waiting,
+)
 from node.client.connection import Connection, Request
 from node.client.directory import SHARDED, described, kind_of
 from node.client.locator import Locator
@@ -28,6 +39,7 @@ from node.client.payloads import complete_ask, encode_request, read_error, reque
 from node.client.settings import ClientSettings
 from node.errors import (
     RETRY_ADVICE,
+    AuthorityLostError,
     ConnectError,
     DeadActorError,
     HostLostError,
@@ -172,6 +184,9 @@ class Dispatcher:
                     self._dial(effect)
                 case Ping() if effect.number in self._connections:
                     self._connections[effect.number].ping()
+                case SendAgain() if effect.request in self._asks:
+                    why = f"{effect.address} does not reply to pings"
+                    send_again(self._asks[effect.request].ask, why)
                 case Close() if effect.number in self._connections:
                     connection = self._connections[effect.number]
                     connection.close()
@@ -180,11 +195,14 @@ class Dispatcher:
                     self._lookup = self._spawn(self._look_up())
                 case Unknown():
                     self._refuse_kind(effect)
+        self._arm()
+        self._changed.set()
+        self._route_waiting()
+
+    def _arm(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
         self._timer = self._loop.call_later(self._channels.deadline - self._clock(), self._tick)
-        self._changed.set()
-        self._route_waiting()
 
     def _spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         task = self._loop.create_task(work)
@@ -296,7 +314,10 @@ class Dispatcher:
 
     def _route(self, request: Request, now: float) -> bool:
         """Give a request to a connection, or return False if there is none for it."""
-        channel = self._channels.choose(request.kind, request.path, now)
+        channels, ask = self._channels, request.ask
+        is_covered = request.kind in channels.covered and bool(ask and ask.request)
+        choose = channels.choose_for_copy if is_covered else channels.choose
+        channel = choose(request.kind, request.path, now)
         connection = None if channel is None else self._connections.get(channel.number)
         if channel is None or channel.directory is None or connection is None:
             return False
@@ -305,9 +326,14 @@ class Dispatcher:
             limit = f"frame_bytes_max={connection.frame_bytes_max}"
             self._fail(request, MessageError(f"{request.path}: the message exceeds {limit}"))
             return True
-        self._channels.sent(channel, request.path, request.number, is_tell=request.is_tell)
-        if request.ask is not None:
-            request.ask.node = channel.directory.self_id
+        channels.sent(channel, request.path, request.number, is_tell=request.is_tell)
+        if ask is not None:
+            ask.node = channel.directory.self_id
+        if is_covered:
+            deadline = channels.deadline
+            request.watch = channels.watch(channel, request.kind, request.number, now)
+            if channels.deadline < deadline:
+                self._arm()
         if connection.queue or not connection.has_room:
             self._enqueue(request, connection.queue)
         else:
@@ -347,6 +373,7 @@ class Dispatcher:
         kinds = {request.kind for request in requests}
         waiting = [request for kind in kinds for request in self._unrouted.get(kind, ())]
         for request in sorted([*requests, *waiting], key=lambda request: request.number):
+            request.unwatch()
             self.dequeue(request)
             self._enqueue(request, self._unrouted.setdefault(request.kind, {}))
 
@@ -354,6 +381,7 @@ class Dispatcher:
         """Stop waiting for the reply to an ask, and do not send it if it is still queued."""
         request = self._asks.pop(ask.corr, None)
         if request is not None:
+            request.unwatch()
             self.dequeue(request)
             if request.connection is not None:
                 if ask.late_at == WITHDRAWN:
@@ -361,8 +389,8 @@ class Dispatcher:
                 request.connection.forget(request)
 
     def member_for(self, path: str) -> NodeId | None:
-        """Return the member that a message to `path` would be sent to now."""
-        channel = self._channels.choose(kind_of(path), path, self._clock())
+        """Return the member that a keyed ask to `path` would be sent to now."""
+        channel = self._channels.choose_for_copy(kind_of(path), path, self._clock())
         return None if channel is None or channel.directory is None else channel.directory.self_id
 
     def presence(self, node: NodeId) -> Presence:
@@ -395,13 +423,13 @@ class Dispatcher:
             case [[protocol.REPLY, int(host), *_], raw] if envelope := envelope_of(raw):
                 if request := connection.asks.get(envelope.corr):
                     assert request.ask is not None
-                    self._learn(request, host, 0 if request.is_tell else request.number)
+                    self._replied(connection, request, host)
                     self.forget(request.ask)
                     complete_ask(request.ask, envelope, raw[8] if len(raw) > 8 else None)
             case [[protocol.FAILED, int(host), int(corr), str(name), list(body), *_]]:
                 if request := connection.asks.get(corr):
                     self._learn(request, host, 0)
-                    self._fail(request, read_error(name, body))
+                    self._fail(request, _counted_once(request, host, read_error(name, body)))
             case [[protocol.WAITING, int(corr), str(why), *_]]:
                 if request := connection.asks.get(corr):
                     request.explanation = why
@@ -412,6 +440,16 @@ class Dispatcher:
                     self._route_waiting()
             case _:
                 raise MessageError("a malformed reply")
+
+    def _replied(self, connection: Connection, request: Request, host: int) -> None:
+        is_in_order = not request.is_tell
+        if request.watch is not None:
+            request.watch.heard_at = self._clock()
+            # A detour overtakes earlier tells, and so does a stand-in, whose reply names no host.
+            is_in_order = host != 0 and self._channels.follows_tells(
+                connection.number, request.path
+            )
+        self._learn(request, host, request.number if is_in_order else 0)
 
     def _learn(self, request: Request, host: int, replied: int) -> None:
         was_due = self._channels.deadline == -math.inf
@@ -462,3 +500,16 @@ class Dispatcher:
     def _report_tells(self, count: int, why: str) -> None:
         if count:
             logger.warning("tells may have been lost", extra={"count": count, "why": why})
+
+
+def _counted_once(request: Request, host: int, error: TenureError) -> TenureError:
+    """Count a gateway and the host behind it as one lost member, if they fell silent together.
+
+    A message that ends members ends its host first. So a member that fell silent before, and has
+    not been replaced, was not ended by it as well.
+    """
+    if isinstance(error, HostLostError) and error.member and not error.is_confirmed:
+        others = silent_members(request.ask) - {error.member}
+        if error.member.uid == host and others:
+            return AuthorityLostError(str(error))
+    return error

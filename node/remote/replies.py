@@ -146,7 +146,7 @@ def failure_body(error: TenureError) -> list[Any]:
     if isinstance(error, ActorFailedError):
         return [_FAILED, printable(error.type_name), printable(error.text)]
     if isinstance(error, HostLostError) and error.member is not None:
-        return [_DEAD, "", printable(str(error)), *error.member]
+        return [_DEAD, "", printable(str(error)), *error.member, error.is_confirmed]
     code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
     if isinstance(error, MailboxFullError):
         code = _MAILBOX_FULL
@@ -171,5 +171,5 @@ def read_failure(body: list[Any]) -> TenureError:
     if code == _INVALID:
         return MessageError(text)
     if code == _DEAD and [type(value) for value in body[3:6]] == [str, int, int]:
-        return HostLostError.of(NodeId(*body[3:6]), text)
+        return HostLostError.of(NodeId(*body[3:6]), text, is_confirmed=body[6:7] != [False])
     return UnhandledMessageError(text) if code == _UNHANDLED else DeadActorError(text)

@@ -24,6 +24,7 @@ PURE = (
     "sharding",
     "singleton",
     "node/client/channels.py",
+    "node/client/watch.py",
     "node/control/core.py",
     "node/discovery/machine.py",
     "node/discovery/record.py",

@@ -7,6 +7,7 @@ import random
 from gossip.membership import NodeId
 from node.client import channels as c
 from node.client.directory import Directory, Listed
+from node.client.watch import LATE_S, OVERDUE_S
 
 KIND, TILL = "/singleton/counter", "/sharding/till"
 SEED = c.Target("seed", 1)
@@ -15,17 +16,19 @@ SEED = c.Target("seed", 1)
 class Driver:
     """Members 1 to 3 behind one seed. Those in `silent` reply to nothing."""
 
-    def __init__(self, *, reachable=True, seed_uid=1):
+    def __init__(self, *, reachable=True, seed_uid=1, covering=()):
         self.machine = c.Channels(random.Random(1))
         self.now = 100.0
         self.reachable, self.seed_uid = reachable, seed_uid
         self.silent, self.isolated = set(), set()
         self.open, self.dials, self.unknown = {}, [], []
+        self.covering, self.pings, self.sent_again = covering, [], []
         self.feed(c.SeedsFound((SEED[:2],)))
 
     def directory(self, uid):
         members = tuple(Listed(NodeId("m", n, n), 100 + n, b"", (KIND, TILL)) for n in (1, 2, 3))
-        return Directory(NodeId("m", uid, uid), members, {KIND: 0, TILL: 2}, (KIND, TILL))
+        covered = (KIND,) if uid in self.covering else ()
+        return Directory(NodeId("m", uid, uid), members, {KIND: 0, TILL: 2}, (KIND, TILL), covered)
 
     def feed(self, event):
         self.perform(self.machine.handle(event, self.now))
@@ -40,7 +43,10 @@ class Driver:
                     if uid not in self.silent and (self.reachable or not target.uid):
                         self.feed(c.Listing(number, self.directory(uid), bool(target.uid)))
                 case c.Ping(number) if self.open.get(number) not in self.silent:
+                    self.pings.append(number)
                     self.feed(c.Confirmed(number, self.now, self.open[number] not in self.isolated))
+                case c.SendAgain(request):
+                    self.sent_again.append(request)
                 case c.Close(number):
                     del self.open[number]
                 case c.Unknown(kind):
@@ -58,6 +64,13 @@ class Driver:
     def chosen(self, path=KIND, kind=KIND):
         channel = self.machine.choose(kind, path, self.now)
         return channel and (channel.uid, channel.is_data_lane)
+
+    def ask(self, number):
+        """Send a query to the kind that has stand-ins, and return its connection."""
+        channel = self.machine.choose_for_copy(KIND, KIND, self.now)
+        self.machine.sent(channel, KIND, number, is_tell=False)
+        self.machine.watch(channel, KIND, number, self.now)
+        return channel
 
     def learn(self, host, path=KIND, kind=KIND, replied=0):
         self.machine.learn(kind, path, host, replied)
@@ -171,3 +184,77 @@ def test_a_new_dial_is_not_explained_as_a_fault():
     machine.handle(c.SeedsFound((SEED[:2],)), 100.0)
     assert machine.explain(100.0) == "seed:1: no reply yet"
     assert "unreachable or paused" in machine.explain(101.0)
+
+
+def with_stand_ins(covering=(1, 2, 3), **options):
+    driver = Driver(covering=covering, **options)
+    driver.run(2.1)
+    return driver
+
+
+def test_prompt_replies_cause_no_pings_and_a_slow_handler_no_detour():
+    driver = with_stand_ins()
+    driver.pings.clear()
+    for number in range(100):
+        watch = driver.ask(number).watch
+        driver.run(0.05)
+        del watch.asks[number]
+    assert len(driver.pings) <= 5
+    driver.ask(100)
+    driver.run(5)
+    assert (driver.sent_again, len(driver.dials)) == ([], 2)
+
+
+def test_only_asks_with_stand_ins_leave_a_late_connection_and_they_return_with_its_pong():
+    driver = with_stand_ins()
+    driver.silent.add(1)
+    late = driver.ask(7)
+    driver.run(OVERDUE_S + LATE_S + c.DETOUR_S + 0.01)
+    assert driver.sent_again == [7]
+    assert driver.ask(8).uid != 1
+    assert driver.chosen() == (1, True)
+    assert driver.machine.choose_for_copy(TILL, f"{TILL}/0", driver.now) is late
+    driver.feed(c.Confirmed(late.number, driver.now, True))
+    assert driver.ask(9) is late
+
+
+def test_a_detour_avoids_a_member_that_was_lost_too():
+    driver = with_stand_ins()
+    driver.learn(2)
+    driver.silent |= {1, 2}
+    driver.ask(7)
+    driver.run(0.3)
+    assert driver.sent_again == [7]
+    assert driver.ask(8).uid == 3
+
+
+def test_a_detour_avoids_a_member_of_an_older_release_also_once_the_host_is_stale():
+    driver = with_stand_ins(covering=(2, 3))
+    driver.learn(2)
+    driver.silent.add(2)
+    driver.ask(7)
+    for number in range(8, 20):
+        driver.run(0.5)
+        assert driver.ask(number).uid == 3
+
+
+def test_a_balancer_that_picks_the_lost_member_is_dialled_again_at_once():
+    driver = with_stand_ins(reachable=False)
+    driver.silent.add(1)
+    driver.ask(7)
+    driver.run(0.4)
+    assert driver.dials.count(SEED) > 1
+    driver.seed_uid = 2
+    driver.run(0.15)
+    assert driver.sent_again == [7]
+    assert driver.ask(8).uid == 2
+
+
+def test_the_search_for_a_detour_is_bounded():
+    driver = with_stand_ins(reachable=False)
+    driver.silent |= {1, 2, 3}
+    before = len(driver.dials)
+    driver.ask(7)
+    driver.run(c.FRESH_S)
+    assert len(driver.dials) - before <= 10
+    assert driver.sent_again == []
