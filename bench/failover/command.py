@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from bench.failover import comparison, hosts, pages
+from bench.failover import callers, comparison, hosts, pages
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, CellSamples, Picture, metrics_of
@@ -63,9 +63,23 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help=", ".join(hosts.PRESETS))  # fmt: skip
     add("--soak-s", type=flags.above(0, float), metavar="S",
         help="count false downings under load, at the last preset and level")  # fmt: skip
+    group = parser.add_argument_group(
+        "callers of persistent actors with stand-ins",
+        f"Needs --separate-hosts and PostgreSQL. The experiment wait has {callers.ROUNDS} rounds "
+        f"and {callers.JOBS} jobs; calm and cost use the last level.",
+    )
+    known = tuple(callers.EXPERIMENTS)
+    group.add_argument("--callers", nargs="?", type=flags.names(known), const=known,
+        metavar="NAME,…", help=f"{', '.join(known)} (all)")  # fmt: skip
+    flags.add_table(group, callers.SIZES)
 
 
 def run(arguments: argparse.Namespace) -> int:
+    if arguments.separate_hosts and arguments.callers:
+        return callers.run(arguments)
+    if misplaced := flags.spelled(arguments, "callers", *callers.SIZES):
+        print(f"{misplaced.strip()}: pass both --separate-hosts and --callers", file=sys.stderr)
+        return 2
     if arguments.separate_hosts:
         return hosts.run(arguments)
     if arguments.soak_s or arguments.presets is not hosts.PRESETS:

@@ -85,10 +85,10 @@ class Site:
     def __init__(self, directory: Path, hosts: Hosts, nodes: int, store: str) -> None:
         self.quiet = threading.Lock()  # held while a cluster starts
         self._directory = directory
-        self._hosts = hosts
+        self.hosts = hosts
         self._store = store
-        self._key = directory / "cluster.key"
-        generate_file(self._key)
+        self.key = directory / "cluster.key"
+        generate_file(self.key)
         self._free: queue.SimpleQueue[range] = queue.SimpleQueue()
         for first in range(1, len(hosts.addresses), nodes):  # host 0 has the store
             self._free.put(range(first, first + nodes))
@@ -99,19 +99,19 @@ class Site:
         numbers = self._free.get_nowait()
         directory = Path(tempfile.mkdtemp(prefix="c", dir=self._directory))
         try:
-            with HostedCluster(directory, self._hosts, numbers) as cluster:
+            with HostedCluster(directory, self.hosts, numbers) as cluster:
                 yield cluster
         finally:
             self._free.put(numbers)
 
-    def flags(self, preset: str, level: str) -> list[str]:
+    def flags(self, preset: str, level: str, lease: str = "") -> list[str]:
         flags = ["--preset", preset, "--protection", LEVELS[level]]
-        flags += ["--cluster-key", str(self._key)]
-        return flags + (["--lease", self._store] if level == "lease" else [])
+        flags += ["--cluster-key", str(self.key)]
+        return flags + (["--lease", lease or self._store] if level == "lease" else [])
 
 
 @contextlib.contextmanager
-def open_site(jobs: int, nodes: int, store: str) -> Iterator[Site]:
+def open_site(jobs: int, nodes: int, store: str = "sqlite") -> Iterator[Site]:
     """Create the hosts and start the store. Raises `NotPossibleError`."""
     if not can_make_networks():
         raise NotPossibleError("separate hosts need root, iproute2 and util-linux")

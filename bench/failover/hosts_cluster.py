@@ -36,32 +36,38 @@ class HostedCluster(ProcessGroup):
     def __init__(self, directory: Path, hosts: Hosts, numbers: Sequence[int]) -> None:
         super().__init__(directory)
         self.steps = StepsFile(directory / "steps")
+        self.seed = f"{hosts.addresses[numbers[0]]}:{PORT}"
         self._hosts = hosts
         self._numbers = numbers
         self._is_unplugged = False
 
-    def start(self, flags: Sequence[str], *, asks: int = 1, awaits: bool = False) -> None:
-        """Start the members, and wait until the singleton and all entities run."""
-        addresses = [self._hosts.addresses[number] for number in self._numbers]
-        environment = {
-            STEPS: str(self.directory / "steps"),
-            hosts_app.MEMBERS: str(len(addresses)),
-            hosts_app.ASKS: str(asks),
-            hosts_app.AWAITS: "1" if awaits else "",
-        }
-        for index, (number, address) in enumerate(zip(self._numbers, addresses, strict=True)):
+    def commands(self, app: str, flags: Sequence[str]) -> dict[str, tuple[str, ...]]:
+        """Return the command of each member by its name. `app` is a module with a `setup`."""
+        found = {}
+        for index, number in enumerate(self._numbers):
             name = f"m{index}"
             boot_id = self.directory / f"{name}.boot"
             boot_id.write_text(f"{uuid.uuid4()}\n")
-            command = (
+            found[name] = (
                 *(*self._hosts.prefix(number), *_CONTAINER, *_OWN_BOOT_ID, str(boot_id)),
-                *(sys.executable, "-m", "node", "--app", f"{hosts_app.__name__}:setup"),
-                *("--cluster-name", self.directory.name, "--name", name),
-                *("--host", address, "--port", str(PORT), "--seed", f"{addresses[0]}:{PORT}"),
+                *(sys.executable, "-m", "node", "--app", f"{app}:setup"),
+                *("--cluster-name", self.directory.name, "--name", name, "--seed", self.seed),
+                *("--host", self._hosts.addresses[number], "--port", str(PORT)),
                 *("--history", str(self.directory / f"{name}.history"), *flags),
             )
+        return found
+
+    def start(self, flags: Sequence[str], *, asks: int = 1, awaits: bool = False) -> None:
+        """Start the members, and wait until the singleton and all entities run."""
+        environment = {
+            STEPS: str(self.directory / "steps"),
+            hosts_app.MEMBERS: str(len(self._numbers)),
+            hosts_app.ASKS: str(asks),
+            hosts_app.AWAITS: "1" if awaits else "",
+        }
+        for name, command in self.commands(hosts_app.__name__, flags).items():
             self.spawn(name, command, **environment)
-        subjects = len(addresses) + 1
+        subjects = len(self._numbers) + 1
         self.wait("all actors run", lambda: len(self.latest()) == subjects, START_TIMEOUT_S)
 
     def poll(self) -> None:

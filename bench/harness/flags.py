@@ -26,9 +26,13 @@ def add_quick(parser: argparse._ActionsContainer) -> None:
 
 def add_sizes(parser: argparse.ArgumentParser, table: Sizes) -> None:
     """Add the flags of `table`, and `--quick`."""
+    add_table(parser, table)
+    add_quick(parser)
+
+
+def add_table(parser: argparse._ActionsContainer, table: Sizes) -> None:
     for flag, (default, _, text) in table.items():
         parser.add_argument(f"--{flag}", type=above(0, type(default)), help=f"{text} ({default})")
-    add_quick(parser)
 
 
 def chosen_sizes(arguments: argparse.Namespace, table: Sizes) -> dict[str, Any]:

@@ -17,6 +17,8 @@ from typing import Any
 
 from bench.harness.driver import Figures, RefusedError, shown
 
+REQUEST_BYTES_MAX = 1 << 24
+
 Perform = Callable[[str, float], Awaitable[Figures]]
 
 
@@ -41,7 +43,7 @@ def resident_bytes() -> int:
 
 async def requests() -> AsyncIterator[dict[str, Any]]:
     """Yield the benchmark's requests until stdin closes."""
-    lines = asyncio.StreamReader()
+    lines = asyncio.StreamReader(REQUEST_BYTES_MAX)
     loop = asyncio.get_running_loop()
     await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
     while line := await lines.readline():
