@@ -19,7 +19,7 @@ From the member:
 - `[WELCOME, version, is data lane, frame_bytes_max, directory]` or `[REFUSED, why, is final]`.
 - `[DIRECTORY, directory]`, before a pong if it has changed, and `[PONG, has contact]`.
 - `[REPLY, host uid]` and `[FAILED, host uid, corr, error class or "", failure]`. The host is 0 if
-  it is unknown.
+  it is unknown, or if the ask went to a stand-in.
 - `[WAITING, corr, why]`: the explanation of an ask that is about to time out.
 - `[RETURNED, corr]`: the ask was not handled, and another member should take it.
 - `[GOING, count]`: the member has accepted this many requests, and ignores all later ones.

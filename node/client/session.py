@@ -70,6 +70,7 @@ class ClientAsk(LocalAsk):
 
     __slots__ = (
         "began_at",
+        "is_diverted",
         "is_explained",
         "is_json",
         "is_query",
@@ -91,6 +92,7 @@ class ClientAsk(LocalAsk):
         self.path = of.path
         self.size = 0  # what it takes of the client's budget
         self.is_json = self.is_explained = self.is_query = False
+        self.is_diverted = False  # to a stand-in
         self.began_at: float | None = None  # of an ask
         self.task: asyncio.Task[None] | None = None  # of a `send`
 
@@ -324,7 +326,8 @@ class Session:
         diversion = self._runtime.diversion
         if diversion is None or ask.request is None or not ask.path.startswith(diversion.prefixes):
             return False
-        return diversion.cover(ask, ask.path, delivery.message, delivery.original)
+        ask.is_diverted = diversion.cover(ask, ask.path, delivery.message, delivery.original)
+        return ask.is_diverted
 
     async def _relay_send(self, delivery: Delivery, ask: ClientAsk, timeout_s: float) -> None:
         ref = self._runtime.ref_at(None, delivery.path)
@@ -410,7 +413,7 @@ class Session:
     def _host_of(self, ask: ClientAsk) -> int:
         router = self._runtime.router(ask.path, 0)
         host = None if router is None else router.host_of(ask.path)
-        return 0 if host is None else host.uid
+        return 0 if host is None or ask.is_diverted else host.uid
 
     def _give_up(self, ask: ClientAsk) -> None:
         """Forget an ask that the client no longer waits for. A command still runs."""

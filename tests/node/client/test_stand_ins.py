@@ -1,0 +1,198 @@
+"""A client's asks to a type with stand-ins, in virtual time and with the default timings."""
+
+import asyncio
+import contextlib
+import itertools
+import logging
+from dataclasses import dataclass, field
+
+import pytest
+
+from node import Ask, DurableActor, HostLostError, Settings, message, on
+from node.client.channels import FRESH_S
+from node.client.connection import Connection
+from node.testkit import World
+
+HOOKS = {}  # by key, what its handler does first
+
+
+@message("client-stand-ins.add", idempotency_key="key")
+class Add(Ask[int]):
+    key: str
+
+
+@message("client-stand-ins.note")
+class Note:
+    number: int
+
+
+@message("client-stand-ins.notes", read_only=True)
+class Notes(Ask[list[int]]):
+    pass
+
+
+@dataclass
+class Totals:
+    count: int = 0
+    notes: list[int] = field(default_factory=list)
+
+
+class Plain(DurableActor[Totals]):
+    @on(Add)
+    def add(self, add):
+        HOOKS.get(add.key, int)()
+        self.state.count += 1
+        return self.state.count
+
+    @on(Note)
+    def note(self, note):
+        self.state.notes.append(note.number)
+
+    @on(Notes)
+    def notes(self, _):
+        return self.state.notes
+
+
+class Covered(Plain):
+    stand_in = True
+
+
+def setup(system):
+    system.cluster.singleton.start(type_name="one", actor=Covered)
+    for name, actor in (("covered", Covered), ("plain", Plain)):
+        system.cluster.sharding.start(type_name=name, actor=actor, shard_count=10)
+
+
+class Site:
+    """The leader `a` hosts the singleton and the coordinators."""
+
+    def __init__(self, world):
+        self.world, self.keys = world, map(str, itertools.count())
+        world.until_all_up().run_for(s=2)
+
+    def entity_on(self, name, kind="covered"):
+        system = self.world.system(name)
+        for ref in (system.cluster.sharding.get(kind)[str(n)] for n in range(100)):
+            self.world.run(ref.ask(Notes()), node=name)
+            if system.runtime.cell_at(ref.path, 0):
+                return ref.path.rpartition("/")[2]
+        raise AssertionError(f"{name} hosts no entity")
+
+    def client(self, seed):
+        client = self.world.client(seeds=[self.world[seed].address])
+        self.world.run_for(s=1.3)
+        return client
+
+    def add(self, *refs):
+        """Return the counts, and how long the slowest took."""
+
+        async def add():
+            return await asyncio.gather(*(ref.ask(Add(next(self.keys)), 40) for ref in refs))
+
+        began = self.world.now
+        return self.world.run(add(), node="client"), self.world.now - began
+
+    def stand_ins(self):
+        return sum(n.system.counters().get("stand-ins: started", 0) for n in self.world.running)
+
+
+@pytest.fixture
+def start(caplog):
+    caplog.set_level(logging.CRITICAL)
+    HOOKS.clear()
+    with contextlib.ExitStack() as stack:
+
+        def start(nodes="a b c", level="downing"):
+            lease = {"lease": "sqlite:leases.db"} if "lease" in level else {}
+            settings = Settings(protection=level, **lease)
+            return Site(stack.enter_context(World(1, nodes, setup=setup, settings=settings)))
+
+        yield start
+
+
+@pytest.mark.parametrize("level", ["none", "downing", "downing+lease"])
+def test_no_ask_waits_a_second_when_the_only_connection_is_lost_with_the_leader(start, level):
+    site = start(level=level)
+    client = site.client("a")
+    refs = client.singleton("one"), client.entities("covered")[site.entity_on("a")]
+    site.add(*refs)
+    site.world.crash("a", silent=True)
+    for count in range(2, 40):  # until well after the successors have started
+        counts, took_s = site.add(*refs)
+        assert counts == [count, count]
+        assert took_s < 1
+        site.world.run_for(s=0.45)
+    assert site.stand_ins() >= 2
+
+
+def test_a_gateway_and_the_host_behind_it_are_lost_together(start):
+    site = start("a b c d e")
+    client = site.client("b")
+    refs = client.singleton("one"), client.entities("covered")[site.entity_on("a")]
+    site.world.crash(["a", "b"], silent=True)
+    counts, took_s = site.add(*refs)
+    assert counts == [1, 1]
+    assert took_s < 1
+
+
+def test_both_hosts_of_a_client_are_lost_together_under_a_backlog(start):
+    site = start("a b c d e")
+    entities = site.client("a").entities("covered")
+    refs = [entities[site.entity_on(name)] for name in "ab"]
+    site.add(*refs)
+    site.world.run_for(s=1)
+    site.world.crash(["a", "b"], silent=True)
+    counts, took_s = site.add(*refs * 50)
+    assert sorted(counts) == sorted([*range(2, 52)] * 2)
+    assert took_s < 1
+
+
+@pytest.mark.parametrize("seed", "ab")
+@pytest.mark.parametrize("is_silent", [True, False])
+def test_a_message_that_ends_its_host_still_ends_only_two(start, seed, is_silent):
+    site = start("a b c d e")
+    world, ref = site.world, site.client(seed).singleton("one")
+    for node in world.nodes:
+        world.journal_faults(node).delay_s = 0.01
+
+    def end_host():
+        here = world.here()
+        world.after(0, lambda: here in world.running and world.crash(here, silent=is_silent))
+
+    HOOKS["0"] = end_host
+    with pytest.raises(HostLostError):
+        site.add(ref)
+    assert len(world.running) == 3
+
+
+def test_a_client_that_cannot_reach_the_host_takes_a_detour_without_a_stand_in(start):
+    site = start()
+    ref = site.client("a").singleton("one")
+    site.world.cut("client", to="a")
+    counts, took_s = site.add(ref)
+    assert (counts, site.stand_ins()) == ([1], 0)
+    assert took_s < 1
+
+
+@pytest.mark.parametrize("paused", ["a", "b"], ids=["the host", "the gateway"])
+def test_tells_keep_their_order_when_an_ask_overtakes_them(start, paused):
+    site = start()
+    world, ref = site.world, site.client("b").singleton("one")
+    world.pause(paused, s=1.5)
+    for number in range(10):
+        world["client"].call(ref.tell, Note(number))
+        assert site.add(ref)[1] < 1
+        world.run_for(s=0.2)
+    world.run_for(s=3)
+    assert world.run(ref.ask(Notes()), node="client") == list(range(10))
+
+
+def test_another_type_keeps_its_timing_and_its_pings(start, monkeypatch):
+    site = start()
+    ref = site.client("b").entities("plain")[site.entity_on("a", "plain")]
+    pings, ping = [], Connection.ping
+    monkeypatch.setattr(Connection, "ping", lambda self: (pings.append(self), ping(self)))
+    site.world.crash("b", silent=True)
+    _, took_s = site.add(ref)
+    assert took_s > FRESH_S - 1
+    assert len(pings) <= took_s + 1
