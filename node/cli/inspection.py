@@ -99,6 +99,7 @@ def _describe(found: Json) -> Iterator[str]:
     facts = {
         "status": "; ".join(filter(None, (found["status"], found.get("explain")))),
         "member": found["member"],
+        "silent host": found.get("stands_in_for"),
         "shard": None if found["shard"] is None else f"{found['shard']}{home or ''}",
         "class": found.get("actor"),
         "handling": found.get("handling"),

@@ -46,6 +46,7 @@ def families(system: ActorSystem) -> list[Metric]:
     """Read the metrics of a cluster member or a local system, on its event loop's thread."""
     found = [*_counters(system.counters()), *_messages(system), *_leases(system), *_own(system)]
     found += _feeds(system)
+    found += _stand_ins(system)
     if system.reporter is not None:
         found += (*_cluster(system), *_sharding(system), *_projections(system), _failovers(system))
     return found
@@ -134,6 +135,13 @@ def _failovers(system: ActorSystem) -> Metric:
     text = "time from the first sign of a host's loss until this member took over"
     durations = system.monitor.failovers.durations
     return _histogram("failover_duration_seconds", text, ["kind", "cause"], durations)
+
+
+def _stand_ins(system: ActorSystem) -> Iterable[Metric]:
+    if (stand_ins := system.runtime.stand_ins) is not None:
+        yield _gauge("stand_ins_running", "stand-ins on this member", len(stand_ins.running()))
+        text = "members whose asks this member sends to stand-ins"
+        yield _gauge("stand_ins_silent_hosts", text, len(stand_ins.silent()))
 
 
 def _own(system: ActorSystem) -> Iterable[Metric]:

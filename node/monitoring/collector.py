@@ -100,7 +100,8 @@ class Collector:
         peer.received_at = now
         peer.is_asked = False
         for row in report.failovers:
-            self.failovers.setdefault((node, row.number), (now - row.ago_s, row))
+            at, _ = self.failovers.get((node, row.number), (now - row.ago_s, row))
+            self.failovers[node, row.number] = at, row  # a count of stand-ins may have grown
         if len(self.failovers) > FAILOVERS_MAX:
             by_time = sorted(self.failovers.items(), key=lambda item: item[1][0])
             self.failovers = dict(by_time[-FAILOVERS_MAX:])

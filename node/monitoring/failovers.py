@@ -14,6 +14,7 @@ from gossip.events import MemberChanged, MemberRemoved
 from gossip.membership import Cause, MembershipView, NodeId, Status
 from node.actors.events import EventStream
 from node.actors.meters import Histogram
+from node.routing.stand_ins.events import StandInStarted
 from sharding.events import ShardsFreed
 from singleton.events import SingletonStateChanged
 from singleton.state import State
@@ -21,11 +22,15 @@ from singleton.state import State
 BOUNDS_S = (0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0)
 RECENT_MAX = 30
 DEPARTED_MAX = 256
-HANDED_OVER, UNREACHABLE = "handed over", "unreachable"
+SAME_SILENCE_S = 60.0  # the stand-ins of one type for one host share an entry for this long
+HANDED_OVER, UNREACHABLE, STAND_IN = "handed over", "unreachable", "stand-in"
 
 
 class Failover(NamedTuple):
-    """A singleton or some shards that another member had. `at` is when the failover ended."""
+    """A singleton or some shards that another member had. `at` is when the failover ended.
+
+    With the cause `STAND_IN`, nothing has moved, and `at` is when the first stand-in started.
+    """
 
     number: int
     at: float
@@ -34,6 +39,7 @@ class Failover(NamedTuple):
     former: str
     cause: str
     took_s: float
+    entities: int = 0  # the stand-ins that have started for a sharded type
 
 
 class Failovers:
@@ -60,6 +66,7 @@ class Failovers:
         events.subscribe(MemberRemoved, lambda event: self._depart(event.id, event.cause))
         events.subscribe(SingletonStateChanged, self._singleton_changed)
         events.subscribe(ShardsFreed, self._shards_freed)
+        events.subscribe(StandInStarted, self._stand_in_started)
 
     def _view_changed(self, view: MembershipView) -> None:
         troubled = view.suspects | view.unreachable
@@ -92,6 +99,17 @@ class Failovers:
 
     def _shards_freed(self, event: ShardsFreed) -> None:
         self._record(event.type_name, event.count, event.node, self._clock())
+
+    def _stand_in_started(self, event: StandInStarted) -> None:
+        _, _, name, *entity = event.path.split("/")
+        now, former = self._clock(), event.host.address
+        for index, each in enumerate(self.recent):
+            same = (each.cause, each.name, each.former, bool(each.entities))
+            if same == (STAND_IN, name, former, bool(entity)) and now - each.at < SAME_SILENCE_S:
+                self.recent[index] = each._replace(entities=each.entities + len(entity))
+                return
+        self._count += 1
+        self.recent.append(Failover(self._count, now, name, 0, former, STAND_IN, 0.0, len(entity)))
 
     def _record(self, name: str, shards: int, former: NodeId, since: float) -> None:
         now, cause = self._clock(), HANDED_OVER

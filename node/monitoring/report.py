@@ -85,6 +85,7 @@ class FailoverRow(NamedTuple):
     former: str
     cause: str
     took_s: float
+    entities: int = 0
 
 
 class FailureRow(NamedTuple):

@@ -192,7 +192,15 @@ function shardedType(type) {
     element("div", "stack", bar), element("div", "legend", legend), !isSettled && muted(type.explain));
 }
 
+function standIn(row) {
+  const what = row.entities ? [typeLink(row.name), muted(` ${plural(row.entities, "start")}`)] : subject(row.name);
+  const when = element("time", "", `${age(row.ago_s)} ago`);
+  const detail = element("div", "", member(row.member), " answered while ", member(row.former), " was silent");
+  return element("li", "warn", when, what, " ", badge(row.cause, "warn"), detail);
+}
+
 function failover(row) {
+  if (row.cause === "stand-in") return standIn(row);
   const what = row.shards ? [typeLink(row.name), muted(` ${plural(row.shards, "shard")}`)] : subject(row.name);
   const route = row.shards ? ["freed from ", member(row.former)] : ["moved from ", member(row.former), " to ", member(row.member)];
   const tone = row.cause === "handed over" ? "good" : "warn";

@@ -111,7 +111,7 @@ async function entityPage(name) {
   const { failure } = found;
   const [, type, id] = /^([^/]+)\/(.+)$/s.exec(found.name) ?? [];
   const facts = Object.entries({
-    Status: [status(found), found.explain && ` ${found.explain}`],
+    Status: [status(found), found.stands_in_for && [" for ", member(found.stands_in_for)], found.explain && ` ${found.explain}`],
     Member: found.member && member(found.member),
     Shard: found.shard == null ? null : [`${found.shard}`, found.home && [" on ", member(found.home)]],
     Class: found.actor && code(found.actor),

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId, Status
 from node.monitoring.collector import Collector, Peer, can_report
+from node.monitoring.failovers import STAND_IN
 from node.monitoring.inspection import replay
 from node.monitoring.inspection.responder import JOURNAL_TIMEOUT_S
 from node.monitoring.inspection.target import check_id, check_type, parse_target
@@ -26,7 +27,7 @@ REPORT_POLL_S = 0.05
 PAGE_MAX = 1_000
 _OLD_RELEASE = "it runs an older release, which cannot be inspected"
 _SILENT = "it does not reply"
-_LIVE = ("actor", "handling", "next", "explain")
+_LIVE = ("actor", "handling", "next", "explain", "stands_in_for")
 
 Json = dict[str, Any]
 
@@ -136,7 +137,7 @@ class Inspector:
         """Describe one actor. `member` selects among the actors that have the same path."""
         target, survey = parse_target(name), await self.survey(member)
         await survey.ask_all("actor", name=target.path, is_private=is_private)
-        host = survey.first(lambda reply: "status" in reply)
+        host = _shown(survey.replies)
         live = survey.replies[host] if host else {}
         stream = None
         if target.type_name and (reader := survey.journal_reader()):
@@ -150,9 +151,11 @@ class Inspector:
             self.check_known(survey, target.type_name)
         found = _merged(survey.replies, bool(stream), survey)
         home = survey.first(lambda reply: reply.get("is_home"))
-        hosts = [node.address for node, reply in survey.replies.items() if "status" in reply]
+        hosts = [node.address for node in hosts_among(survey.replies)]
         if target.type_name and len(hosts) > 1:
             live["explain"] = f"it runs on several members: {', '.join(hosts)}"
+        elif host and (other := survey.first(lambda r: r is not live and "stands_in_for" in r)):
+            live["explain"] = f"{other.address} runs a stand-in, which may have a newer state"
         return {
             "name": target.name,
             "path": target.path,
@@ -222,6 +225,17 @@ class Inspector:
         return found
 
 
+def hosts_among(replies: dict[NodeId, Json]) -> list[NodeId]:
+    """Return the members that run an actor, other than as a stand-in."""
+    return [node for node, each in replies.items() if each.get("status") not in (None, STAND_IN)]
+
+
+def _shown(replies: dict[NodeId, Json]) -> NodeId | None:
+    """Return the host, or else a member with a stand-in."""
+    running = hosts_among(replies) or [node for node, each in replies.items() if "status" in each]
+    return running[0] if running else None
+
+
 def _feeds(replies: list[Json]) -> Json:
     rows: dict[str, Json] = {}
     for reply in replies:
@@ -233,7 +247,7 @@ def _feeds(replies: list[Json]) -> Json:
 
 def _merged(seen: dict[NodeId, Json], is_stored: bool, survey: Survey) -> Json:
     """Combine what the members know of one actor. A former host may have its last failure."""
-    host = next((node for node, each in seen.items() if "status" in each), None)
+    host = _shown(seen)
     failures = [e["failure"] | {"member": n.address} for n, e in seen.items() if "failure" in e]
     idle = "unknown" if survey.incomplete else "stored" if is_stored else "stopped"
     return {

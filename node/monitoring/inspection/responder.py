@@ -15,6 +15,7 @@ from node.actors.supervision import describe
 from node.entities.entity import PREFIX, Kind, escaped, unescaped
 from node.journal.errors import JournalError
 from node.journal.store import Head, Journal, Name
+from node.monitoring.failovers import STAND_IN
 from node.monitoring.inspection import replay
 from node.monitoring.inspection.census import Census
 from node.monitoring.inspection.commanding import Order
@@ -31,6 +32,7 @@ from node.persistence.work.commands import GONE
 from node.serialization.instances import attributes
 
 if TYPE_CHECKING:
+    from gossip.membership import NodeId
     from node.actors.cell import Cell
     from node.monitoring.monitor import Monitor
     from node.monitoring.sources import Sources
@@ -93,6 +95,8 @@ class Responder:
         if region is not None and not is_failing:
             census = self._censuses.setdefault(type_name, Census(region))
             ids.update(await census.after(after, limit + 1))
+            paths = (path for path in self._stand_ins() if path.startswith(prefix))
+            ids.update(unescaped(path.removeprefix(prefix)) for path in paths)
 
         def row(entity_id: str) -> Json:
             path = prefix + escaped(entity_id)
@@ -128,6 +132,8 @@ class Responder:
             found["actor"] = cell.cls.__qualname__
             found["handling"] = cell.handling() if cell.lifecycle.running else None
             found["explain"] = "" if cell.is_idle else cell.executor and cell.executor.silence
+            if host := self._stand_ins().get(target.path):
+                found["stands_in_for"] = host.address
             if is_private and cell.actor is not None and cell.state is not State.STARTING:
                 found["state"] = preview(self._state(target, cell.actor), self._state_max)
             if isinstance(cell.executor, PersistentExecutor) and cell.state is State.RUNNING:
@@ -136,6 +142,9 @@ class Responder:
                     cell.executor.work, self._rows_max, is_private=is_private
                 )
         return found
+
+    def _stand_ins(self) -> dict[str, NodeId]:
+        return {} if self._runtime.stand_ins is None else self._runtime.stand_ins.running()
 
     def _state(self, target: Target, actor: object) -> object:
         """A projection shows its status, because one with a store keeps no position in `state`."""
@@ -157,6 +166,8 @@ class Responder:
         if (cell := self._cell(target)) is not None:
             is_suspended = cell.gate is not None and not cell.gate.authority.held
             status = "suspended" if is_suspended else cell.state.name.lower()
+            if (stand_ins := self._runtime.stand_ins) and stand_ins.runs(target.path):
+                status = STAND_IN
             found = {"status": status, "mailbox": cell.waiting_count}
         if failure := self._failures.get(target.path):
             found["failure"] = {

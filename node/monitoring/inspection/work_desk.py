@@ -11,7 +11,7 @@ import math
 from typing import TYPE_CHECKING, Any
 
 from node.monitoring.inspection.commanding import MOVED, NOT_APPLIED
-from node.monitoring.inspection.inspector import REPLY_TIMEOUT_S, Inspector, Survey
+from node.monitoring.inspection.inspector import REPLY_TIMEOUT_S, Inspector, Survey, hosts_among
 from node.monitoring.inspection.target import check_id, check_type, parse_target
 from node.monitoring.inspection.troubles import SEARCH_S, Query, oldest
 from node.monitoring.report import WORK_REVISION
@@ -116,7 +116,7 @@ class WorkDesk:
             raise LookupError(f"no member hosts {type_name!r} as a persistent type")
 
     async def _send(self, survey: Survey, left_s: float, order: Json) -> Json:
-        hosts = [node for node, reply in survey.replies.items() if "status" in reply]
+        hosts = hosts_among(survey.replies)  # a stand-in runs no work, so it could stop none
         hosts = hosts or [node for node, reply in survey.replies.items() if reply.get("is_home")]
         if len(hosts) != 1 or left_s <= 0:
             why = "it runs on several members" if len(hosts) > 1 else "its host has not answered"
