@@ -1,4 +1,4 @@
-"""The last part of `make demo`: the jobs of `examples.scheduler` survive `kill -9`."""
+"""The third part of `make demo`: the jobs of `examples.scheduler` survive `kill -9`."""
 
 from __future__ import annotations
 

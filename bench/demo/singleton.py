@@ -1,6 +1,6 @@
-"""`make demo`: a singleton fails over, the protection levels meet a partition, and state survives.
+"""`make demo`: a failover, the protection levels in a partition, stored state, and a stand-in.
 
-All times come from the members' history files. The exit code is 0 after both handovers, 1 on
+The gaps come from the members' history files. The exit code is 0 after all parts, 1 on
 failure and 130 on Ctrl-C. No process is left behind.
 """
 
@@ -17,7 +17,7 @@ from rich.live import Live
 from rich.text import Text
 
 from bench.demo import levels as demo_levels
-from bench.demo import persistence
+from bench.demo import persistence, stand_ins
 from bench.harness.processes import Line, Member, Members, NotSeenError
 from node.system.history import boottime_s
 
@@ -164,6 +164,7 @@ def main() -> int:
             )
             compare_levels(console, Path(directory))
             persistence.play(console, Path(directory) / "persistence")
+            stand_ins.play(console, Path(directory) / "stand-ins")
         except NotSeenError as error:
             console.print(Text(str(error), "red"))
             return 1

@@ -55,6 +55,8 @@ def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     assert int(recoveries[-1][0]) >= 1
     assert sum(map(int, recoveries[-1])) == 5
     assert "The gateway made 5 payments for 5 invoices." in text
+    assert re.search(r"^A stand-in on \w replied after [\d.]+ s", text, re.MULTILINE)
+    assert "9 deposits, and a balance of 9." in text
     assert left_over(files) == []
     assert list(files.iterdir()) == []
 
