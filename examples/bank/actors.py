@@ -51,6 +51,8 @@ class Balance:
 class Account(Entity[Balance], name="account", shard_count=30):
     """One customer's money."""
 
+    stand_in = True  # if its machine is lost, another member replies within a second
+
     @command
     def open(self, cents: int) -> None:
         """Refuse a second opening, so that a repeat creates no money."""
