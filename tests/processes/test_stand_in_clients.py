@@ -52,25 +52,24 @@ def test_a_client_whose_only_member_is_frozen_gets_its_reply_and_the_host_catche
             assert balances == list(range(3, 3 + len(balances)))
 
 
-def test_clients_of_older_releases_reach_a_stand_in(tmp_path):
-    sources = []
-    for version in ("0.2", "0.3"):
-        (tmp_path / version).mkdir()
-        try:
-            sources.append(release.extract(tmp_path / version, version))
-        except release.ReleaseMissingError as error:
-            pytest.skip(str(error))
+def deposit_with_release(version, member, directory):
+    (directory / version).mkdir()
+    try:
+        source = release.extract(directory / version, version)
+    except release.ReleaseMissingError as error:
+        pytest.skip(str(error))
+    command = [sys.executable, "-c", OLD_CLIENT, member.address, str(source)]
+    environment = clean_environment() | release.environment(source)
+    return int(subprocess.check_output(command, env=environment, cwd=source, timeout=120))
+
+
+def test_a_client_of_release_0_2_reaches_the_host_and_one_of_0_3_a_stand_in(tmp_path):
     with Members(tmp_path) as members:
         host = app.start(members, NO_SUCCESSOR)
-        others = [each for each in members.members if each is not host]
-        with BlockingClient(seeds=[others[0].address]) as client:
-            client.singleton(app.ACCOUNT).ask(app.Deposit("1"), WAIT_S)
+        gateway = next(each for each in members.members if each is not host)
+        assert deposit_with_release("0.2", gateway, tmp_path) == 1
         app.freeze(members, host)
-        for balance, source, gateway in zip((2, 3), sources, others, strict=True):
-            command = [sys.executable, "-c", OLD_CLIENT, gateway.address, str(source)]
-            environment = clean_environment() | release.environment(source)
-            output = subprocess.check_output(command, env=environment, cwd=source, timeout=120)
-            assert int(output) == balance
+        assert deposit_with_release("0.3", gateway, tmp_path) == 2
 
 
 @pytest.mark.chromium

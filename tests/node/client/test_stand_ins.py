@@ -174,11 +174,14 @@ def test_a_client_that_cannot_reach_the_host_takes_a_detour_without_a_stand_in(s
     assert took_s < 1
 
 
-@pytest.mark.parametrize("paused", ["a", "b"], ids=["the host", "the gateway"])
-def test_tells_keep_their_order_when_an_ask_overtakes_them(start, paused):
+@pytest.mark.parametrize("silent", ["a", "b"], ids=["the host", "the gateway"])
+def test_tells_keep_their_order_when_an_ask_overtakes_them(start, silent):
     site = start()
     world, ref = site.world, site.client("b").singleton("one")
-    world.pause(paused, s=1.5)
+    world.cut(silent)
+    world.after(0.7, lambda: world.heal("client", to="a"))  # a shorter route than the first tell's
+    world.after(0.7, lambda: world.heal("a", to="client"))
+    world.after(1.7, world.heal_all)
     for number in range(10):
         world["client"].call(ref.tell, Note(number))
         assert site.add(ref)[1] < 1
