@@ -25,13 +25,14 @@ from downing.strategies import LeaseMajority
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
-from node.simulation import feeds, persistence, sharded
+from node.simulation import feeds, persistence, sharded, stand_ins
 from node.simulation.partition import Run, run_partition
 from node.simulation.sabotage import (
     OF_DISCOVERY,
     OF_FEEDS,
     OF_PERSISTENCE,
     OF_SHARDING,
+    OF_STAND_INS,
     SABOTAGES,
     UNDER_A_LEASE,
     sabotage,
@@ -67,6 +68,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--subject",
         choices=SUBJECTS,
         help="what to check (singleton, or what --sabotage needs)",
+    )
+    parser.add_argument(
+        "--stand-ins",
+        action="store_true",
+        help="with persistence or feeds: short runs with stand-ins and false alarms",
     )
     parser.add_argument("--nodes", type=_nodes, metavar="N", help="3 to 24 members (3 to 12)")
     parser.add_argument(
@@ -126,6 +132,7 @@ def main(argv: Sequence[str]) -> int:
     )
     add_arguments(parser)
     arguments = parser.parse_args(argv)
+    arguments.stand_ins |= arguments.sabotage in OF_STAND_INS
     if arguments.protection is None:
         needs_lease = arguments.sabotage in UNDER_A_LEASE
         usual = LEVELS[0] if arguments.sabotage in OF_PERSISTENCE else LEVELS[1]
@@ -152,6 +159,7 @@ def main(argv: Sequence[str]) -> int:
         leased=arguments.protection == LEASED_LEVEL,
         jobs=arguments.jobs or os.cpu_count() or 1,
         subject=arguments.subject,
+        has_stand_ins=arguments.stand_ins,
     )
     result = summary(runs, arguments, time.monotonic() - begun)
     if arguments.json is not None:
@@ -162,6 +170,10 @@ def main(argv: Sequence[str]) -> int:
 
 
 def _settings(arguments: argparse.Namespace) -> Settings:
+    if arguments.stand_ins and arguments.subject not in stand_ins.WORLDS:
+        raise SettingsError(
+            "--stand-ins needs --subject persistence or feeds: only persistent actors have them"
+        )
     if arguments.protection == LEVELS[0]:
         if arguments.subject == SUBJECTS[0]:
             raise SettingsError(
@@ -200,9 +212,12 @@ def run_all(
     jobs: int,
     leased: bool = False,
     subject: str = SUBJECTS[0],
+    has_stand_ins: bool = False,
 ) -> list[Run]:
     """Run the seeds. With an injected bug (`planted`), stop once a run detects it."""
-    play = PLAYERS[subject]
+    play: Callable[..., Run] = PLAYERS[subject]
+    if has_stand_ins:
+        play = functools.partial(stand_ins.run_stand_ins, subject)
     work = functools.partial(
         _run_one, play=play, settings=settings, nodes=nodes, planted=planted, leased=leased
     )
@@ -239,11 +254,13 @@ def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -
     bad = [run for run in runs if run.violations]
     covered = Counter(what for run in runs for what in run.covered)
     takeovers = [at_s for run in runs for at_s in run.takeovers_s[:1]]
+    has_stand_ins = getattr(arguments, "stand_ins", False)
     result: dict[str, Any] = {
         "scenario": arguments.scenario,
         "subject": arguments.subject,
         "settings": {
-            "nodes": arguments.nodes or "3 to 12",
+            "nodes": arguments.nodes or ("3 to 5" if has_stand_ins else "3 to 12"),
+            "stand_ins": has_stand_ins,
             "downing": arguments.downing,
             "protection": arguments.protection,
             "discovery": getattr(arguments, "discovery", "seeds"),
@@ -265,7 +282,7 @@ def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -
         "kinds": dict(sorted(Counter(run.kind for run in runs).items())),
         "took_s": round(took_s, 1),
     }
-    for what in _to_cover(arguments):
+    for what in stand_ins.COVERED if has_stand_ins else _to_cover(arguments):
         result[f"coverage_{what.replace(' ', '_').replace('-', '_')}"] = (
             covered[what] / len(runs) if runs else 0.0
         )

@@ -16,7 +16,7 @@ from node.actors.actor import Actor
 from node.actors.ref import ActorRef
 from node.client.api import Client
 from node.errors import TenureError
-from node.journal.store import Loaded, Name, Span
+from node.journal.store import Journal, Loaded, Name, Span
 from node.persistence import records
 from node.settings.model import Settings
 from node.simulation import feeds_checker as checker
@@ -141,12 +141,7 @@ class FeedsWorld(PersistentWorld):
         return 0 if head is None else head.seq
 
     def _committed(self, feed: str) -> list[str]:
-        head, ids = read_now(self._store.head(self._name(feed))), list[str]()
-        while head is not None and len(ids) < head.seq:
-            (page,) = read_now(self._store.load([Span(head, len(ids), reminders=False)]))
-            assert isinstance(page, Loaded)
-            ids += (records.unpack(data)[0] for _, data in page.events)
-        return ids
+        return committed_items(self._store, self._name(feed))
 
     # checks
 
@@ -236,6 +231,16 @@ class FeedsWorld(PersistentWorld):
         self._check_presence(self.feeds_verdict, is_settled=self._is_drained)
         self.told.violations += self.feeds_verdict.examples
         self.told.covered |= self.record.errors
+
+
+def committed_items(journal: Journal, name: Name) -> list[str]:
+    """Return the ids of the items that an `Emitter` has stored."""
+    head, ids = read_now(journal.head(name)), list[str]()
+    while head is not None and len(ids) < head.seq:
+        (page,) = read_now(journal.load([Span(head, len(ids), reminders=False)]))
+        assert isinstance(page, Loaded)
+        ids += (records.unpack(data)[0] for _, data in page.events)
+    return ids
 
 
 def run_feeds(

@@ -87,6 +87,11 @@ class Read(Ask[Position]):
     """Return the state."""
 
 
+@message("tenure.testkit.ledger.query", read_only=True)
+class Query(Read):
+    """A `Read` that is sent again, and so reaches a stand-in."""
+
+
 @message("tenure.testkit.ledger.due")
 class Due:
     """A reminder that persists `command`."""
@@ -206,6 +211,9 @@ class Pace:
     declined_share: float = 0.0
     slow_share: float = 0.0
     cancelled_share: float = 0.0
+    keyed_share: float = KEYED_SHARE
+    query_share: float = 0.0  # of the reads
+    remind_max_s: float = REMINDER_DELAYS_S[-1]
 
 
 class Caller(Actor):
@@ -262,12 +270,14 @@ class Caller(Actor):
             return history.last_keyed  # usually another caller's, and possibly still in flight
         stream = dice.choice(self._streams)
         if dice.random() < READ_SHARE:
-            return stream, Read()
+            is_query = pace.query_share and dice.random() < pace.query_share
+            return stream, Query() if is_query else Read()
         command = self._command()
+        delays_s = [each for each in REMINDER_DELAYS_S if each <= pace.remind_max_s]
         write = (SlowWrite if dice.random() < ASYNC_SHARE else Write)(
             command,
-            command if dice.random() < KEYED_SHARE else None,
-            dice.choice(REMINDER_DELAYS_S) if dice.random() < REMINDER_SHARE else None,
+            command if dice.random() < pace.keyed_share else None,
+            dice.choice(delays_s) if dice.random() < REMINDER_SHARE else None,
             dice.random() < pace.failing_share,
             dice.choice(DECLINES) if dice.random() < pace.declined_share else None,
         )
