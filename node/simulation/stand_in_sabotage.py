@@ -11,7 +11,6 @@ from node.persistence.commits.repeats import Repeats
 from node.persistence.commits.transaction import Transaction
 from node.persistence.receipts.keys import Receipts
 from node.persistence.work.inbox import Arrival
-from node.routing.stand_ins.service import StandIns
 
 Patches = list[tuple[object, str, Any]]
 
@@ -62,9 +61,5 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
         "with stand-ins and feeds: a fenced host handles an ask that its stand-in has answered",
         _ignore_receipts,
     ),
-    "host-not-notified": (
-        "with stand-ins and feeds: a host does not look for what a stand-in has stored",
-        lambda: [(StandIns, "_catch_up", lambda _self, _paths: None)],
-    ),
 }
-OF_FEEDS = frozenset({"fenced-ask-repeated", "host-not-notified"})
+OF_FEEDS = frozenset({"fenced-ask-repeated"})

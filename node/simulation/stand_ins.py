@@ -32,13 +32,14 @@ from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
+from node.testkit.sim_node import SimNode
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 
 SHARDS, PURSES = 3, 3
 FAULTS_PER_RUN = 3
 FAULT_S = (0.6, 1.8)
-DRAINED_WITHIN_S = 270.0  # a reminder that has lost three members is postponed by 240 s
+DRAINED_WITHIN_S, DRAINED_AFTER_LOSS_S = 20.0, 60.0
 FAULTS = ("pause", "pause", "isolation", "isolation", "inbound cut", "outbound cut", "split")
 KINDS = (*["false alarms"] * 6, "lost machine", "leave")
 _COUNTED = {
@@ -94,7 +95,7 @@ class StandInWorld(World):
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
     ) -> None:
         dice = self._dice = random.Random(f"stand-ins {seed}")
-        count = nodes or dice.choice([3, 3, 3, 3, 4, 5])
+        count = nodes or dice.choice([*[3] * 9, 4, 4, 5])
         self.told = Run(seed, dice.choice(KINDS), count)
         self.has_lost_member = False
         self._idle_s = dice.choice([None, None, 1.0])
@@ -102,6 +103,7 @@ class StandInWorld(World):
             store = settings.lease or "sqlite:///simulated.db"
             settings = dataclasses.replace(settings, protection=LEASED_LEVEL, lease=store)
         super().__init__(seed, nodes=count, settings=settings, setup=self._set_up)
+        self._store = self.journal
 
     def _set_up(self, system: ActorSystem) -> None:
         def changed(_event: ReachabilityChanged) -> None:
@@ -123,6 +125,9 @@ class StandInWorld(World):
     def participate(self, system: ActorSystem, name: str) -> None:
         """Start the types and the callers of one process, whose `name` is unique."""
         raise NotImplementedError
+
+    def provoke(self, victim: SimNode, other: SimNode) -> None:
+        """Send the messages that a fault of `victim`, which is about to begin, could harm."""
 
     def end_workload(self) -> None:
         """Make the callers stop."""
@@ -166,6 +171,7 @@ class StandInWorld(World):
         victim = dice.choice([nodes[0], nodes[0], *nodes])  # the first one hosts the singleton
         others = [node for node in nodes if node is not victim]
         self.told.covered.add(fault)
+        self.provoke(victim, dice.choice(others))
         match fault:
             case "pause":
                 self.pause(victim, s=for_s)
@@ -211,11 +217,12 @@ class StandInWorld(World):
 
     def _drain(self) -> list[str]:
         """It sends no message, which would make a fenced host recover."""
-        until, step_s = self.now + DRAINED_WITHIN_S, 1.5
+        began_at, step_s = self.now, 1.5
         while True:
             self.run_for(s=step_s)
             step_s *= 1.2
             found = self.violations(is_drained=True)
+            until = began_at + (DRAINED_AFTER_LOSS_S if self.has_lost_member else DRAINED_WITHIN_S)
             if not found or self.now >= until or self.violations(is_drained=False):
                 return found
 
@@ -227,6 +234,8 @@ class PersistentStandInWorld(StandInWorld):
         super().__init__(*args, **options)
         self.history = workload.History(lambda: self.now)
         self._handled: set[str] = set()
+        self._refs: dict[str, tuple[Refs, Any]] = {}  # with the purses, by node
+        self._numbers = itertools.count()
 
     def participate(self, system: ActorSystem, name: str) -> None:
         """Start a caller, a sender of tells and a payer."""
@@ -239,13 +248,29 @@ class PersistentStandInWorld(StandInWorld):
             shard_count=SHARDS,
             idle_s=self._idle_s,
         )
+        self._refs[self.here().name] = refs, purses
         pace = workload.Pace(
             0.4, 3.0, 0.03, 0.2, keyed_share=0.85, query_share=0.8, remind_max_s=3.0
         )
         system.spawn(workload.Caller, name, refs, self.history, pace)
         system.spawn(_Task, self._tell, name, refs)
         payer = name, purses, PURSES, lambda: self.history.is_closed
-        system.spawn(transfers.Payer, *payer, 1.2, (0.0, 0.3), 2)
+        system.spawn(transfers.Payer, *payer, 2.0, (0.0, 0.3), 2)
+
+    def provoke(self, victim: SimNode, other: SimNode) -> None:
+        """Give each ledger a tell in flight, each purse a post, and all of them a stand-in."""
+        for ref in self._refs[victim.name][0].values():
+            victim.call(ref.tell, Note(f"{victim.name}#{next(self._numbers)}"))
+        other.call(other.loop.create_task, self._write_everywhere(*self._refs[other.name]))
+
+    async def _write_everywhere(self, refs: Refs, purses: Any) -> None:
+        await asyncio.sleep(0.05)
+        key = f"fault-{next(self._numbers)}"
+        asks = [self.history.ask(*each, workload.Write(key, key), 3.0) for each in refs.items()]
+        for number in range(PURSES):
+            pay = transfers.Pay(f"{key}-{number}", str((number + 1) % PURSES), 1)
+            asks.append(purses[str(number)].ask(pay))
+        await asyncio.gather(*asks, return_exceptions=True)
 
     async def _tell(self, name: str, refs: Refs) -> None:
         dice = random.Random(f"tells {name}")
@@ -261,9 +286,9 @@ class PersistentStandInWorld(StandInWorld):
 
     def violations(self, *, is_drained: bool) -> list[str]:
         """Apply the checkers of ledgers, transfers and tells."""
-        stored = read_now(workload.stored_events(self.journal))
+        stored = read_now(workload.stored_events(self._store))
         verdict = persistence_checker.check(self.history.calls, stored, is_drained=is_drained)
-        steps = read_now(transfers.stored_steps(self.journal))
+        steps = read_now(transfers.stored_steps(self._store))
         check_transfers(verdict, steps, is_drained=is_drained)
         found = verdict.describe()
         if is_drained and steps.pending:
@@ -302,7 +327,7 @@ class FeedStandInWorld(StandInWorld):
         return Name(self.settings.cluster_name, type_name, entity_id.encode())
 
     def _stored_count(self, feed: str) -> int:
-        head = read_now(self.journal.head(self._name(feed)))
+        head = read_now(self._store.head(self._name(feed)))
         return 0 if head is None else head.seq
 
     def end_workload(self) -> None:
@@ -316,7 +341,7 @@ class FeedStandInWorld(StandInWorld):
         for session in sessions:
             session.is_open &= session.subscriber in live
         feeds = sorted({each.feed for each in sessions})
-        items = {feed: committed_items(self.journal, self._name(feed)) for feed in feeds}
+        items = {feed: committed_items(self._store, self._name(feed)) for feed in feeds}
         verdict = feeds_checker.check(
             sessions, items, keep=feeds_workload.KEEP, is_drained=is_drained
         )

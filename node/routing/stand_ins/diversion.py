@@ -81,7 +81,9 @@ class Diversion:
             return Presence.LIVE
         if self._offers.is_lost(node):
             return Presence.GONE
-        return Presence.SILENT if node in self.silences.silent else Presence.LIVE
+        self.silences.needed(node, self._runtime.clock())  # a held ask has no copy to show that
+        is_silent = node in self.silences.silent or self._offers.is_unreachable(node)
+        return Presence.SILENT if is_silent else Presence.LIVE
 
     def _host(self, path: str) -> NodeId | None:
         is_covered = kind_of(path) in self._offers.able  # a prefix also matches longer names

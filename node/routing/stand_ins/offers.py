@@ -108,6 +108,10 @@ class Offers:
             return member.status >= Status.DOWN and member.cause is not Cause.LEFT
         return self._view.gone.get(node, Cause.LEFT) is not Cause.LEFT
 
+    def is_unreachable(self, node: NodeId) -> bool:
+        """Return whether the failure detector has given up on a member."""
+        return self._view is not None and node in self._view.unreachable
+
     def has_opted_in(self, kind: str, node: NodeId) -> bool:
         """Return whether a member's record has the kind's label."""
         member = None if self._view is None else self._view.by_id.get(node)
