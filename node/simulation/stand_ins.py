@@ -223,8 +223,10 @@ class StandInWorld(World):
             step_s *= 1.2
             found = self.violations(is_drained=True)
             until = began_at + (DRAINED_AFTER_LOSS_S if self.has_lost_member else DRAINED_WITHIN_S)
-            if not found or self.now >= until or self.violations(is_drained=False):
+            if not found or self.now >= until:
                 return found
+            if final := self.violations(is_drained=False):
+                return final
 
 
 class PersistentStandInWorld(StandInWorld):

@@ -8,7 +8,7 @@ from node.simulation import command as simulate
 from node.simulation.stand_in_sabotage import SABOTAGES
 
 VIOLATION_OF = {
-    "fenced-post-repeated": "differ from the opening total",
+    "fenced-post-repeated": "transfers",
     "doubtful-tell-repeated": "stored more than once",
     "unmarked-stand-in": "handled and lost",
     "fenced-ask-repeated": "stored twice",
