@@ -190,8 +190,6 @@ class Singletons:
             settings = self._under_lease(type_name, kind, settings, role)
         self._host.kinds[type_name] = kind
         proxy = self._proxies.get(type_name, buffer_size=settings.buffer_size)
-        if role in (None, *self._settings.roles) and self._runtime.stand_ins is not None:
-            self._runtime.stand_ins.offer(PREFIX + type_name, kind)
         self._offer(type_name, kind, settings)
         return proxy.ref
 
@@ -211,6 +209,8 @@ class Singletons:
     def _offer(self, type_name: str, kind: SingletonKind, settings: SingletonSettings) -> None:
         """Become a candidate. For a persistent actor that waits until the journal is agreed."""
         start = functools.partial(self._feed, StartRequested(type_name, settings))
+        if kind.role in (None, *self._settings.roles) and self._runtime.stand_ins is not None:
+            self._runtime.stand_ins.offer(PREFIX + type_name, kind)
         if not self._needs_journal(kind):
             start()
             return
