@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import argparse
 
-from bench import inspection, smoke, tracing
+from bench import imports, inspection, smoke, tracing
 from bench.client import command as client
 from bench.failover import command as failover
 from bench.feeds import command as feeds
@@ -21,6 +21,7 @@ from bench.messaging import command as messaging
 from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
+from bench.persistence.database import command as database
 from bench.scale import command as scale
 from bench.sharding import command as sharding
 from bench.size import command as size
@@ -40,6 +41,8 @@ BENCHMARKS = {
     "size": (size, "the cost of a member, of joins and of a crash as the cluster grows"),
     "overload": (overload, "twice the capacity with rolling restarts, for ten minutes"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
+    "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
+    "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),
     "tracing": (tracing, "instructions that tracing adds to an ask while it is off"),

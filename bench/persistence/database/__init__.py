@@ -1,0 +1,1 @@
+"""tenure beside what a Python service would otherwise run on PostgreSQL."""

@@ -1,0 +1,47 @@
+# mypy: disable-error-code="import-untyped"
+"""The account as a table. Usage: `python -m bench.persistence.database.sql URL`.
+
+A write is one transaction that locks the row, stores an idempotency key and updates the row.
+"""
+
+from __future__ import annotations
+
+import sys
+
+import asyncpg
+import uvloop
+
+from bench.persistence.database.workloads import ACCOUNTS, new_key, serve
+
+CONNECTIONS = 16
+TABLES = f"""
+CREATE TABLE accounts (id int PRIMARY KEY, cents bigint);
+CREATE TABLE receipts (id int, key text, reply bigint, PRIMARY KEY (id, key));
+INSERT INTO accounts SELECT n, 0 FROM generate_series(0, {ACCOUNTS - 1}) n"""
+READ = "SELECT cents FROM accounts WHERE id = $1"
+LOCK = f"{READ} FOR UPDATE"
+USE_KEY = "INSERT INTO receipts VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING 1"
+UPDATE = "UPDATE accounts SET cents = $2 WHERE id = $1"
+
+
+async def _keep_session(_connection: object) -> None:
+    """The pool's own reset would cost a round trip per request."""
+
+
+async def main(url: str) -> None:
+    sizes = {"min_size": CONNECTIONS, "max_size": CONNECTIONS}
+    async with asyncpg.create_pool(url, reset=_keep_session, **sizes) as pool:
+        await pool.execute(TABLES)
+
+        async def write(number: int) -> int:
+            async with pool.acquire() as database, database.transaction():
+                cents: int = await database.fetchval(LOCK, number) + 1
+                if await database.fetchval(USE_KEY, number, new_key(), cents):
+                    await database.execute(UPDATE, number, cents)
+            return cents
+
+        await serve({"write": write, "read": lambda number: pool.fetchval(READ, number)})
+
+
+if __name__ == "__main__":
+    uvloop.run(main(*sys.argv[1:]))

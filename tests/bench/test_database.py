@@ -1,0 +1,38 @@
+"""Quick runs of the comparison with PostgreSQL, and of the cost of imports."""
+
+import json
+import sys
+
+import pytest
+
+from bench.harness.processes import spawn
+from bench.persistence.database.command import COMPARISONS
+
+
+def medians_of(tmp_path, name):
+    result, log = tmp_path / "result.json", tmp_path / "log"
+    outputs = ["--json", str(result), "--results", str(tmp_path)]
+    command = [sys.executable, "-m", "bench", name, "--quick", *outputs]
+    assert spawn(command, log).wait(timeout=400) == 0, log.read_text()
+    assert f"python -m bench {name}" in (tmp_path / f"{name}.md").read_text()
+    return {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
+
+
+@pytest.mark.postgresql
+def test_each_ratio_divides_the_rates_of_its_two_sides(tmp_path):
+    medians = medians_of(tmp_path, "database")
+
+    for other in ("sql", "messages"):
+        for workload in COMPARISONS[other].targets:
+            theirs = medians[f"{workload.replace('memory', 'read')}_{other}"]
+            expected = medians[f"{workload}_methods"] / theirs
+            assert medians[f"{workload}_vs_{other}"] == pytest.approx(expected, rel=0.02)
+
+
+@pytest.mark.slow
+def test_imports_are_divided_by_those_of_the_dependencies(tmp_path):
+    medians = medians_of(tmp_path, "imports")
+
+    for name in ("Client", "ActorSystem"):
+        expected = medians[name] / medians["dependencies"]
+        assert medians[f"{name} / dependencies"] == pytest.approx(expected, rel=0.02)
