@@ -79,6 +79,7 @@ class PostgresqlClient:
         self.requests = 0
         self._dsn = dsn
         self._schema = schema
+        self._query_of = functools.cache(functools.partial(schema.call, dsn.schema))
         self._unavailable = unavailable
         self._classify = classify
         self._lock = asyncio.Lock()
@@ -120,7 +121,7 @@ class PostgresqlClient:
 
     async def call(self, procedure: str, *arguments: object, timeout_s: float) -> Any:
         """Call a procedure and return its decoded reply. After an error the outcome is unknown."""
-        query = self._schema.call(self._dsn.schema, procedure, len(arguments))
+        query = self._query_of(procedure, len(arguments))
         try:
             async with asyncio.timeout(timeout_s), self._lock:
                 await self.connect()

@@ -21,6 +21,7 @@ from node.remote.codec import (
     TRACE,
     Codec,
     Envelope,
+    Extras,
     Kind,
     printable,
 )
@@ -56,8 +57,12 @@ def encode_request(codec: Codec, kind: Kind, delivery: Delivery, corr: int) -> b
     tag, body = message_parts(message)
     shape = SHAPES[type(message)]
     envelope = Envelope(kind, delivery.path, 0, sender, corr, tag, body, 0)
-    fields = {} if asker is None else {TRACE: asker.trace, REQUEST: asker.request}
-    return codec.encode(envelope, shape, shape, {k: v for k, v in fields.items() if v is not None})
+    extras: Extras = {}
+    if asker is not None and asker.trace is not None:
+        extras[TRACE] = asker.trace
+    if asker is not None and asker.request is not None:
+        extras[REQUEST] = asker.request
+    return codec.encode(envelope, shape, shape, extras)
 
 
 def encode_reply(codec: Codec, corr: int, schema: ValueSchema, value: object) -> bytes:

@@ -36,6 +36,7 @@ from node.serialization.messages import Ask, message
 
 VERSION = 1
 FRAME_BYTES = 64 * 1024
+BATCH_RECORDS = 16
 
 REQUEST, PING, BYE = 1, 2, 3
 WITHDRAW = 8
@@ -64,13 +65,18 @@ class JsonCall(Ask[str]):
 
 
 class RecordWriter:
-    """Sends the first record of a loop iteration at once, and batches the others."""
+    """Sends the first record of a loop iteration at once, and batches the others.
+
+    With one batch per iteration, the two processes would take turns, each idle while the other
+    works through all requests. So a batch leaves at `BATCH_RECORDS`, which doubles during a flood.
+    """
 
     def __init__(self, loop: asyncio.AbstractEventLoop, send: Callable[[bytes], None]) -> None:
         self.written_bytes = 0
         self._loop = loop
         self._send = send
         self._batch: list[bytes] | None = None
+        self._batch_max = BATCH_RECORDS
 
     def write(self, record: bytes) -> None:
         """Queue a record."""
@@ -78,10 +84,15 @@ class RecordWriter:
         self.written_bytes += len(data)
         if self._batch is None:
             self._batch = []
+            self._batch_max = BATCH_RECORDS
             self._send_frames(data)
             self._loop.call_soon(self.flush)
-        else:
-            self._batch.append(data)
+            return
+        self._batch.append(data)
+        if len(self._batch) >= self._batch_max:
+            self._batch_max *= 2
+            batch, self._batch = self._batch, []
+            self._send_frames(b"".join(batch))
 
     def flush(self) -> None:
         """Send the batched records now."""

@@ -126,8 +126,13 @@ class Regions(PathRouter):
 
     def host_of(self, path: str) -> NodeId | None:
         """Return the host of the shard of the entity at `path`."""
-        region, found = self.parse(path)[0], self.entity_of(path)
-        return None if region is None or found is None else region.host_of(found[1])
+        region, rest = self.parse(path)
+        if region is None:
+            return None
+        try:
+            return region.host_of(region.shard_of(unescaped(rest.partition("/")[0])))
+        except ValueError:
+            return None
 
     def last_host_of(self, path: str) -> NodeId | None:
         """See `PathRouter`."""

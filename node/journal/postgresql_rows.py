@@ -30,6 +30,17 @@ def pack_tables(*tables: Sequence[Row]) -> list[str | bytes | None]:
         if not table:
             arguments.append(None)
             continue
+        if len(table) == 1:  # transposing it would be most of a lone commit's packing
+            numbers: list[int] = []
+            for value in table[0]:
+                if isinstance(value, bytes):
+                    numbers += (offset, len(value))
+                    offset += len(value)
+                    parts.append(value)
+                else:
+                    numbers.append(value)
+            arguments.append("{{" + "},{".join(map(str, numbers)) + "}}")
+            continue
         columns: list[Sequence[int]] = []
         for column in zip(*table, strict=True):
             if isinstance(column[0], bytes):

@@ -82,8 +82,9 @@ class StateForm:
             self._field.check(state, 0)
         except (MessageError, AttributeError) as error:  # a field may have been deleted
             raise MessageError(f"{error} (at {path_of_mismatch(state, self._field)})") from None
-        restore = functools.partial(self.load, (self.kind, data)) if data else None
-        check_restorable(state, flaws, restore=restore, allows_subclasses=True)
+        if flaws is None or flaws:
+            restore = functools.partial(self.load, (self.kind, data)) if data else None
+            check_restorable(state, flaws, restore=restore, allows_subclasses=True)
         if not data:
             raise MessageError("it holds a ref or invalid text; store a ref's address or entity id")
 

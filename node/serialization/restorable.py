@@ -64,6 +64,8 @@ _Parts = Callable[[list[Any], list[Flaw]], Iterable[Any]]
 
 def survey(state: object, *, skips_deques: bool = False) -> Survey:
     """Walk a state."""
+    if type(state) in _SCALARS:
+        return hash(()), []
     outline: list[object] = []
     flaws: list[Flaw] = []
     seen: set[int] = set()
