@@ -63,6 +63,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     of_faults = parts.add_parser("faults", help="kills, pauses, partitions and failovers")
     of_faults.add_argument("--seed", type=int, default=0, help="chooses the faults' victims (0)")
     of_faults.add_argument("--sabotage", choices=SABOTAGES, help="a bug that must be detected")
+    of_faults.add_argument("--stand-ins", action="store_true", help="set stand_in on the classes")
     of_speed = parts.add_parser("speed", help="writes, replay, recovery and memory")
     add = of_speed.add_argument
     add("--peers", type=flags.names(speed.PEERS, allow_all=True), default=(), metavar="NAME,…",
@@ -83,7 +84,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def _plan_of(arguments: argparse.Namespace) -> tuple[Any, str]:
     """Return the plan, and the flags that reproduce it."""
     sizes = flags.chosen_sizes(arguments, table := SIZES[arguments.part])
-    words = flags.spelled(arguments, "quick", *table, "peers", "seed", "sabotage")
+    words = flags.spelled(arguments, "quick", *table, "peers", "seed", "sabotage", "stand-ins")
     if arguments.part == "state":
         return state.Plan(**sizes), words
     if arguments.part == "size":
@@ -92,7 +93,8 @@ def _plan_of(arguments: argparse.Namespace) -> tuple[Any, str]:
         return applications.Plan(**sizes), words
     if arguments.part == "speed":
         return speed.Plan(**sizes, peers=arguments.peers, environments=arguments.envs), words
-    return faults.Plan(**sizes, seed=arguments.seed, sabotage=arguments.sabotage), words
+    options = {name: getattr(arguments, name) for name in ("seed", "sabotage", "stand_ins")}
+    return faults.Plan(**sizes, **options), words
 
 
 def run(arguments: argparse.Namespace) -> int:
@@ -104,6 +106,7 @@ def run(arguments: argparse.Namespace) -> int:
         with tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory:
             rows = _rows_of(kind, Path(directory), plan)
         title = f"{arguments.part.title()} on {kind}" + (f" with {sabotage}" if sabotage else "")
+        title += " with stand-ins" if getattr(arguments, "stand_ins", False) else ""
         report.draw(title, rows, with_p95=False)
         if arguments.results is not None:
             command = f"python -m bench persistence {arguments.part} --stores {kind}{words}"
@@ -163,6 +166,9 @@ def _faults(outcome: faults.Outcome, plan: faults.Plan) -> list[Row]:
     acknowledged = Metric("acknowledged", "", "distinct commands", plan.commands, at_least=True)
     rows = [acknowledged.row([verdict.acknowledged], 1, () if plan.sabotage else problems)]
     rows += [Metric(name, note=note).row([count], 1) for name, (count, note) in counts.items()]
+    if outcome.stand_ins is not None:
+        started = Metric("stand_ins", "", "that started", 1, at_least=True)
+        rows.append(started.row([outcome.stand_ins], 1, () if outcome.stand_ins else ["none"]))
     for name, text in ANOMALIES.items():
         row = Metric(name, "", text, None if plan.sabotage else 0).row([verdict.anomalies[name]], 1)
         example = None if plan.sabotage else verdict.examples.get(name)

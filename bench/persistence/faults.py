@@ -35,6 +35,7 @@ CALM_COMMANDS = 1 / 40  # of the plan's commands, between two faults
 PAUSES_S = (6.0, 0.5, 2.0)
 HAND_OVER_TIMEOUT_S = 1.0  # short, so that a pause or partition soon causes a second writer
 SPLIT_WITHIN_S, SPLIT_FOR_S = 20.0, 2.0
+FALSE_ALARM_S = 1.5
 PAYERS = 32  # per member
 COUNT_SHARE = 0.1  # of the time, at most, is spent on counting the stored transfers
 
@@ -52,6 +53,7 @@ class Plan:
     within_s: float
     seed: int
     sabotage: str | None
+    stand_ins: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +67,7 @@ class Outcome:
     lost: list[int] = field(default_factory=list)
     unreported: int = 0  # failovers that lost commands without a report
     reports: int = 0  # that the journal went back
+    stand_ins: int | None = None  # those that started, if the plan has them and silences a member
 
 
 class Fleet(Cluster):
@@ -75,10 +78,13 @@ class Fleet(Cluster):
     def __init__(self, directory: Path, url: str, network: Network, plan: Plan) -> None:
         flags = ["--app", "bench.persistence.member:setup"]
         flags += ["--hand-over-timeout-s", str(HAND_OVER_TIMEOUT_S)]
+        self.stand_ins = directory / "stand-ins"
+        self.stand_ins.touch()
         variables = {
             "TENURE_JOURNAL": url,
             member.DIRECTORY: str(directory),
             member.SABOTAGE: plan.sabotage or "",
+            member.STAND_INS: str(self.stand_ins) if plan.stand_ins else "",
             member.PAYERS: str(PAYERS if plan.transfers else 0),
         }
         super().__init__(directory, network, flags, environment=variables)
@@ -124,10 +130,16 @@ class Fleet(Cluster):
         killed.signal(signal.SIGKILL)
         killed.reap()
 
-    def _pause(self, host: int, /) -> None:
+    def _false_alarms(self, _host: int, /) -> None:
+        """Pause each member in turn, because one that has just restarted may host nothing."""
+        for host in HOSTS:
+            self._pause(host, FALSE_ALARM_S)
+            self._wait_for_progress()
+
+    def _pause(self, host: int, /, for_s: float | None = None) -> None:
         paused = self.running[host].member
         paused.signal(signal.SIGSTOP)
-        self.wait_until(boottime_s() + next(self._pauses_s))
+        self.wait_until(boottime_s() + (for_s or next(self._pauses_s)))
         paused.signal(signal.SIGCONT)
 
     def _partition(self, host: int, /) -> None:
@@ -147,7 +159,10 @@ class Fleet(Cluster):
 
     def faults_of(self, store: Store) -> dict[str, Callable[[int], None]]:
         """Return the faults that lose no confirmed write. Each takes the host that it hits."""
+        kinds: dict[str, Callable[[int], None]]
         kinds = {"kills": self._kill, "partitions": self._partition, "pauses": self._pause}
+        if self._plan.stand_ins:
+            kinds["false_alarms"] = self._false_alarms
         server = store.server
         return kinds if server is None else kinds | {"server_crashes": lambda _: server.restart()}
 
@@ -234,7 +249,9 @@ def run(store: Store, plan: Plan) -> Outcome:
         network = open_network(stack, "proxies", len(HOSTS))
         fleet = stack.enter_context(Fleet(store.directory, store.new_url(), network, plan))
         problem = _endure(fleet, fleet.faults_of(store), faults)
-    return Outcome(fleet.judge(fleet.calls, fleet.load(stored_events)), faults, problem)
+    verdict = fleet.judge(fleet.calls, fleet.load(stored_events))
+    started = len(list(member.records(fleet.stand_ins))) if plan.stand_ins else None
+    return Outcome(verdict, faults, problem, stand_ins=started)
 
 
 def run_failovers(kind: str, directory: Path, plan: Plan) -> Outcome:

@@ -19,10 +19,11 @@ from node import ActorRef, ActorSystem
 from node.journal.errors import JournalWentBackError
 from node.persistence.losses import WENT_BACK
 from node.persistence.reader import EventPage, JournalReader
+from node.routing.stand_ins.events import StandInStarted
 from node.simulation import persistence_workload as workload
 from node.simulation.persistence_checker import Call, Event
 from node.simulation.persistence_sabotage import SABOTAGES
-from node.simulation.persistence_transfers import Payer, start_transfers
+from node.simulation.persistence_transfers import Payer, Purse, Tally, start_transfers
 
 DIRECTORY, NAME, SABOTAGE, READER, PAYERS = (
     "BENCH_DIRECTORY",
@@ -32,6 +33,8 @@ DIRECTORY, NAME, SABOTAGE, READER, PAYERS = (
     "BENCH_PAYERS",
 )
 """Environment variables. The name is unique to a process; the reader's outlives restarts."""
+STAND_INS = "BENCH_STAND_INS"
+"""If it is set, the classes opt in, and each stand-in that starts is recorded in this file."""
 LOSSES = "losses"
 """The file of the times at which a member reported that the journal went back."""
 TYPE = "account"
@@ -133,6 +136,13 @@ def valid_pages(path: Path) -> list[Any]:
     return pages
 
 
+def _opt_in(system: ActorSystem, path: str) -> None:
+    for actor in (workload.Ledger, Purse, Tally):
+        actor.stand_in = True
+    file = os.open(path, os.O_WRONLY | os.O_APPEND)
+    system.runtime.events.subscribe(StandInStarted, lambda event: _append(file, event.path))
+
+
 def setup(system: ActorSystem) -> None:
     loop, directory, name = (
         asyncio.get_running_loop(),
@@ -143,6 +153,8 @@ def setup(system: ActorSystem) -> None:
     if sabotage := os.environ.get(SABOTAGE):
         for owner, attribute, value in SABOTAGES[sabotage][1]():
             setattr(owner, attribute, value)
+    if path := os.environ.get(STAND_INS):
+        _opt_in(system, path)
     reader = os.environ.get(READER)
     history = FileHistory(directory / f"{name}.calls", directory / reader if reader else None)
     entities = system.cluster.sharding.start(
