@@ -20,6 +20,10 @@ class Account(Entity[int], name="bench-account", shard_count=SHARDS):
     def balance(self) -> int:
         return self.state
 
+
+class WatchedAccount(Account, name="bench-watched-account", shard_count=SHARDS):
+    """A type of its own, because its writes also keep a copy of the confirmed state."""
+
     @query(from_memory=True)
     def last_balance(self) -> int:
         return self.state
@@ -27,13 +31,15 @@ class Account(Entity[int], name="bench-account", shard_count=SHARDS):
 
 def setup(system: ActorSystem) -> None:
     system.host(Account)
+    system.host(WatchedAccount)
     exit_with_parent(asyncio.get_running_loop(), os.getppid())
 
 
 def calls_of(client: Client) -> Calls:
     accounts = client.entities(Account)
+    watched = client.entities(WatchedAccount)
     return {
         "write": lambda number: accounts[str(number)].deposit(1),
         "read": lambda number: accounts[str(number)].balance(),
-        "memory": lambda number: accounts[str(number)].last_balance(),
+        "memory": lambda number: watched[str(number)].last_balance(),
     }

@@ -49,6 +49,8 @@ async def serve(calls: Calls) -> None:
     if "write" in calls:
         await rate_of(ACCOUNTS, calls["write"], 0.0)
         written = ACCOUNTS
+    if "memory" in calls:
+        await rate_of(ACCOUNTS, calls["memory"], 0.0)  # starts its entities
     say(ready=True)
     async for request in requests():
         if request["row"] != "verify":
