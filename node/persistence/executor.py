@@ -317,8 +317,6 @@ class PersistentExecutor:
                 is_simulated=self._persistence.is_simulated,
                 claimed=None if self._guard is None else self._guard.head,
             )
-        if self.writer.repeats is not None:
-            await self.writer.repeats.resolve(self.cell, self._persistence.client, found.head)
         self.writer.open(found.head)
         if found.reminders:
             load_work(self.work, found.reminders, found.loaded_at)

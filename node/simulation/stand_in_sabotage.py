@@ -6,7 +6,6 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from node.persistence.commits import writer
-from node.persistence.commits.client import Claim
 from node.persistence.commits.repeats import Repeats
 from node.persistence.commits.transaction import Transaction
 from node.persistence.receipts.keys import Receipts
@@ -28,8 +27,8 @@ def _repeat_posts() -> Patches:
 def _repeat_in_doubt() -> Patches:
     take = Repeats.take
 
-    def trusting(self: Repeats, claim: Claim, fenced: Sequence[Transaction], _doubts: int) -> Any:
-        return take(self, claim, fenced, 0)
+    def trusting(self: Repeats, fenced: Sequence[Transaction], _doubts: int) -> Any:
+        return take(self, fenced, 0)
 
     return [(Repeats, "take", trusting)]
 

@@ -16,6 +16,7 @@ from node.actors.supervision import describe
 from node.journal.errors import JournalError, JournalFormatError, JournalReplacedError
 from node.journal.store import PAGE_EVENTS, Commit, Head, Journal, Name, Outcome, Range, Span
 from node.persistence.commits.batch_limit import BatchLimit
+from node.persistence.commits.doubts import clear_doubts, needs_proof
 from node.persistence.commits.queue import BATCH_BYTES_MAX, CommitQueue, Stream
 from node.persistence.commits.transaction import Transaction
 
@@ -259,6 +260,8 @@ class JournalClient:
         writes = events = 0
         lost: list[Claim] = []
         results: Sequence[Outcome | None] = outcomes or [None for _ in batch]
+        if Outcome.FENCED in results:
+            results = await self._clear_doubts([claim for claim, _ in batch], results)
         for (claim, commit), outcome in zip(batch, results, strict=True):
             if changes := queue.resolve(claim, outcome):
                 if outcome is Outcome.WENT_BACK:
@@ -287,6 +290,18 @@ class JournalClient:
         if outcomes is None and is_oversized:
             await self._split(*batch[0])
         return outcomes
+
+    async def _clear_doubts(
+        self, claims: Sequence[Claim], outcomes: Sequence[Outcome | None]
+    ) -> Sequence[Outcome | None]:
+        """If this fails, the doubtful commits stay without an outcome, and so come here again."""
+        pairs = list(zip(claims, outcomes, strict=True))
+        doubtful = [claim for claim, its in pairs if its is Outcome.FENCED and needs_proof(claim)]
+        clear = functools.partial(clear_doubts, self.journal, doubtful)
+        if not doubtful or await self.attempt("append", clear):
+            return outcomes
+        await self.pause(0)
+        return [None if claim in doubtful else its for claim, its in pairs]
 
     async def _split(self, claim: Claim, commit: Commit) -> None:
         """Let the changes of a commit that keeps failing be sent in smaller commits.

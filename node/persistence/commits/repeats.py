@@ -4,8 +4,7 @@ That applies to tells and to asks without copies. Stored work and keyed asks com
 themselves, and would take effect twice if they were also repeated here.
 
 A message is repeated only with proof that its commit was not stored. FENCED is that proof, unless
-an earlier attempt had no outcome. For that case a stand-in marks its first commit with a receipt,
-which shows that this version of the stream is not the host's.
+an earlier attempt had no outcome. `doubts.py` has then looked for another.
 """
 
 from __future__ import annotations
@@ -19,23 +18,9 @@ from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Delivery, Signal
 from node.actors.parts import State
 from node.errors import AuthorityLostError
-from node.journal.store import Head, Receipt
-from node.persistence.commits.client import Claim, JournalClient
 from node.persistence.commits.transaction import Transaction, frozen
 
-_MARK = b"\xffV"  # and the version before the commit; part of the journal's format
-_IN_DOUBT = "a fenced actor does not repeat tells whose commit may have been stored"
-
-
-def _mark_key(version: int) -> bytes:
-    return _MARK + version.to_bytes(8, "big")
-
-
-def mark_first_commit(claim: Claim, transaction: Transaction) -> None:
-    """Add the mark to a stand-in's transaction, if it is the first of its claim that writes."""
-    if transaction.size and not claim.size and claim.version == claim.head.version:
-        mark = {_mark_key(claim.version): Receipt(b"", b"")}
-        transaction.receipts = (transaction.receipts or {}) | mark
+_IN_DOUBT = "a fenced actor does not repeat a message whose commit may have been stored"
 
 
 def keep_message(transaction: Transaction, message: object) -> None:
@@ -48,23 +33,21 @@ def keep_message(transaction: Transaction, message: object) -> None:
 class Repeats:
     """The mailbox items of one actor that wait for its next instance, oldest first."""
 
-    __slots__ = ("_doubtful", "_items", "_version")
+    __slots__ = ("_items",)
 
     def __init__(self) -> None:
         self._items: list[object] = []
-        self._doubtful: list[object] = []  # the tells of a commit that had no outcome
-        self._version = 0  # of the stream before that commit
 
-    def take(self, claim: Claim, fenced: Sequence[Transaction], doubts: int) -> list[Transaction]:
+    def take(self, fenced: Sequence[Transaction], doubts: int) -> list[Transaction]:
         """Keep the messages to repeat, and return the other transactions. The first `doubts` may
-        be stored, and the callers of their asks are told so."""
+        be stored."""
         others = []
         for index, each in enumerate(fenced):
-            if each.to_repeat is None or (index < doubts and each.asker is not None):
+            if each.to_repeat is None:
                 others.append(each)
             elif index < doubts:
-                self._version = claim.version
-                self._doubtful.append(_undone(each))
+                each.runtime.log(_IN_DOUBT, each.cell.path)
+                others.append(each)
             else:
                 self._items.append(_undone(each))
         return others
@@ -72,23 +55,7 @@ class Repeats:
     def instance_ended(self, cell: Cell) -> None:
         """Pass the messages to the next instance, here or elsewhere. All commits have settled."""
         items, self._items = self._items, []
-        if cell.state is State.STOPPING:
-            self._drop_doubtful(cell)
         _put_back(cell, items)
-
-    async def resolve(self, cell: Cell, client: JournalClient, head: Head) -> None:
-        """Decide on the doubtful tells, given a new claim."""
-        if self._doubtful and head.version != self._version:
-            mark = await client.receipts.submit((head, _mark_key(self._version)))
-            if not isinstance(mark, Receipt):
-                self._drop_doubtful(cell)
-        items, self._doubtful = self._doubtful, []
-        _put_back(cell, items)
-
-    def _drop_doubtful(self, cell: Cell) -> None:
-        if self._doubtful:
-            cell.runtime.log(_IN_DOUBT, cell.path, messages=len(self._doubtful))
-            self._doubtful = []
 
 
 def _undone(transaction: Transaction) -> object:

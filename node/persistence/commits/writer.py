@@ -14,8 +14,9 @@ from node.actors.parts import State
 from node.errors import AuthorityLostError, MessageError
 from node.journal.store import Head
 from node.persistence.commits.client import Claim, JournalClient
+from node.persistence.commits.doubts import mark_first_commit
 from node.persistence.commits.queue import Stream
-from node.persistence.commits.repeats import Repeats, mark_first_commit
+from node.persistence.commits.repeats import Repeats
 from node.persistence.commits.transaction import Transaction
 
 RECLAIM_S, RECLAIM_MAX_S = 0.05, 2.0  # the backoff between claims of a contested stream
@@ -138,7 +139,7 @@ class StreamWriter:
         if not self.has_stand_ins or self.claim is None:
             return fenced
         self.repeats = self.repeats or Repeats()
-        others = self.repeats.take(self.claim, fenced, self.claim.doubts if is_sent else 0)
+        others = self.repeats.take(fenced, self.claim.doubts if is_sent else 0)
         if self.is_stand_in or len(others) < len(fenced):
             self.cell.push(_WAKE)
         return others

@@ -375,6 +375,18 @@ def test_a_tell_whose_commit_had_no_outcome_takes_effect_once(is_stored):
         assert world.ask(Get()) == ["first", *lines]
 
 
+def test_a_tell_whose_commit_had_no_outcome_survives_the_stop_of_its_entity():
+    with Cluster("entity") as world:
+        faults = world.journal_faults(world.host)
+        faults.unavailable = True
+        world.tell(Note("passivate"))
+        world.run_for(s=0.01)
+        with world.false_alarm():
+            faults.unavailable = False
+            faults.lost_requests, faults.only = 1, "receipts"
+        assert world.ask(Get()) == ["first", "second", "passivate"]
+
+
 @both_kinds
 def test_the_host_runs_the_work_and_sends_the_items_that_a_stand_in_has_stored(kind):
     with Cluster(kind) as world:
