@@ -22,7 +22,6 @@ from bench.harness import flags
 from bench.harness.child import NotMeasuredError
 from bench.harness.facts import boottime_s
 from bench.harness.namespaces import NotPossibleError
-from bench.persistence.stores import Store
 from bench.reporting import report
 from bench.reporting.report import Metric, Row, Samples, percentile
 from node.settings.model import Settings
@@ -58,7 +57,7 @@ class Lab(NamedTuple):
     """What every experiment is given."""
 
     site: hosts.Site
-    database: Store
+    new_database: Callable[[str], str]
     plan: Plan
 
     @contextlib.contextmanager
@@ -68,7 +67,8 @@ class Lab(NamedTuple):
             clusters = []
             for level in levels:
                 hosted = stack.enter_context(self.site.cluster())
-                clusters.append(CalledCluster(self.site, hosted, level, self.database.new_url()))
+                url = self.new_database(hosted.directory.name)
+                clusters.append(CalledCluster(self.site, hosted, level, url))
             time.sleep(hosts.SETTLE_PROBES * Settings().gossip().probe_interval_s)
             yield clusters
 
@@ -144,7 +144,8 @@ def _wait_rounds(lab: Lab, levels: Sequence[str]) -> list[list[float]]:
 
 def load(lab: Lab) -> list[Row]:
     """Lose a machine while the other members and the client ask many entities, once per level."""
-    plan, found = lab.plan, {}
+    plan = lab.plan
+    found: dict[Metric, float] = {}
     offered = f"{plan.rate:,} asks per second to {plan.entities:,} entities, whole failover"
     for level in plan.levels:
         with lab.clusters([level]) as (cluster,):

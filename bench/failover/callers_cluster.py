@@ -6,7 +6,7 @@ import contextlib
 import json
 import sys
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from bench.failover import callers_app
@@ -14,7 +14,6 @@ from bench.failover.hosts import Site
 from bench.failover.hosts_cluster import START_TIMEOUT_S, HostedCluster
 from bench.harness.child import Child, NotMeasuredError
 from bench.harness.namespaces import NotPossibleError
-from bench.persistence.stores import Store
 
 CONNECTIONS_MAX = 1000  # for all clusters that run side by side
 VICTIM = "m0"
@@ -103,8 +102,11 @@ def stop(*callers: Child) -> Seen:
 
 
 @contextlib.contextmanager
-def open_database(site: Site) -> Iterator[Store]:
-    """Run PostgreSQL, with fsync, on the site's own host. Raises `NotPossibleError`."""
+def open_database(site: Site) -> Iterator[Callable[[str], str]]:
+    """Run PostgreSQL, with fsync, on the site's own host. Raises `NotPossibleError`.
+
+    Yields a function that creates a database with the given name, and returns its URL.
+    """
     from tests.support.servers.postgresql import Postgresql, find_programs
 
     if find_programs() is None:
@@ -115,4 +117,9 @@ def open_database(site: Site) -> Iterator[Store]:
             stack.enter_context(server)
             server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
             server.restart()
-        yield Store(server.folder, server)
+
+        def create(name: str) -> str:
+            server.ask(f"CREATE DATABASE {name} OWNER app")
+            return f"{server.url().removesuffix('app')}{name}?sslmode=disable"
+
+        yield create

@@ -68,9 +68,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         f"Needs --separate-hosts and PostgreSQL. The experiment wait has {callers.ROUNDS} rounds "
         f"and {callers.JOBS} jobs; calm and cost use the last level.",
     )
-    known = tuple(callers.EXPERIMENTS)
-    group.add_argument("--callers", nargs="?", type=flags.names(known), const=known,
-        metavar="NAME,…", help=f"{', '.join(known)} (all)")  # fmt: skip
+    names = tuple(callers.EXPERIMENTS)
+    group.add_argument("--callers", nargs="?", type=flags.names(names), const=names,
+        metavar="NAME,…", help=f"{', '.join(names)} (all)")  # fmt: skip
     flags.add_table(group, callers.SIZES)
 
 

@@ -36,3 +36,18 @@ def test_quick_run_reports_both_gaps(tmp_path) -> None:
     assert rows.pop("lan_lost_downing_overlap_s") == 0
     assert sorted(rows) == ["lan_lost_downing_entity_s", "lan_lost_downing_singleton_s"]
     assert "| Machine lost |" in (tmp_path / "failover-hosts.md").read_text()
+
+
+@pytest.mark.postgresql
+def test_callers_wait_is_reported_beside_the_gap_and_keeps_the_other_sections(tmp_path) -> None:
+    result, log, page = tmp_path / "callers.json", tmp_path / "log", tmp_path / hosts.PAGE.file
+    page.write_text("# Title\n\n## Earlier\n\nfigures\n")
+    command = [sys.executable, "-m", "bench", "failover", "--separate-hosts", "--callers", "wait"]
+    command += ["--quick", "--levels", "none", "--out", str(tmp_path), "--json", str(result)]
+    assert spawn(command, log).wait(timeout=300) == 0, log.read_text()
+    rows = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
+    assert rows["none_failed_asks"] == 0
+    for caller in ("member", "client"):
+        assert 0 < rows[f"none_{caller}_wait_s"] < rows["none_instance_gap_s"] - 2
+    assert "## Earlier\n\nfigures" in page.read_text()
+    assert "`none_client_wait_s`" in page.read_text()
