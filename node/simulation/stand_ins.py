@@ -4,7 +4,8 @@ It has the workloads and checkers of those simulations, with classes that have o
 are too short to make a member unreachable, and some runs also lose one or let it leave.
 
 Tells are checked too. None may be stored twice. Unless a member was lost, each that has reached its
-handler must be stored, in the order of its sender.
+handler must be stored, and one sender's in the order in which they first reached it. That may
+differ from the order of sending, if a shard moves while a link is cut.
 """
 
 from __future__ import annotations
@@ -65,11 +66,11 @@ class _Ledger(workload.Ledger):
 
     def __init__(self, *args: Any) -> None:
         super().__init__()
-        self._handled: set[str] = args[-1]
+        self._handled: dict[str, int] = args[-1]
 
     @on(Note)
     def note(self, note: Note) -> None:
-        self._handled.add(note.command)
+        self._handled.setdefault(note.command, len(self._handled))
         self.persist(workload.Recorded(note.command, ""))
 
 
@@ -235,7 +236,7 @@ class PersistentStandInWorld(StandInWorld):
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.history = workload.History(lambda: self.now)
-        self._handled: set[str] = set()
+        self._handled: dict[str, int] = {}  # the tells, numbered at their first run
         self._refs: dict[str, tuple[Refs, Any]] = {}  # with the purses, by node
         self._numbers = itertools.count()
 
@@ -299,11 +300,11 @@ class PersistentStandInWorld(StandInWorld):
             return found
         last: dict[tuple[str, str], int] = {}
         for event in (each for each in stored if each.command in self._handled):
-            sender, _, number = event.command.partition("#")
-            if int(number) < last.get((event.stream, sender), 0):
+            sender, number = event.command.partition("#")[0], self._handled[event.command]
+            if number < last.get((event.stream, sender), 0):
                 found.append(f"a tell was overtaken: {event}")
-            last[event.stream, sender] = int(number)
-        if is_drained and (lost := self._handled - {each.command for each in stored}):
+            last[event.stream, sender] = number
+        if is_drained and (lost := self._handled.keys() - {each.command for each in stored}):
             found.append(f"{len(lost)} tells were handled and lost, such as {min(lost)}")
         return found
 
