@@ -121,10 +121,11 @@ async def test_connections_lost_in_a_partition_are_ended_on_the_server(
 async def test_requests_that_wait_for_a_standby_do_not_pile_up(open_store, is_pooled):
     with Postgresql(tcp=True) as primary, contextlib.ExitStack() as stack:
         head = await claim(open_store(primary.url(), PostgresJournal))
-        primary.ask("ALTER SYSTEM SET synchronous_standby_names = 'absent'")
-        primary.restart()
         port = stack.enter_context(PgBouncer(primary)).port if is_pooled else None
         journal = open_store(primary.url(port=port), PostgresJournal)
+        await journal.identity()  # the first request writes, so it would wait for the standby too
+        primary.ask("ALTER SYSTEM SET synchronous_standby_names = 'absent'")
+        primary.restart()
         await eventually(journal.identity)
         seen = set()
 
