@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 
 from node.actors.ask import WITHDRAWN
@@ -40,6 +41,7 @@ class Diagnostics:
         # Never released: collecting a coroutine that ignored close() would resume it once more.
         self.abandoned: list[object] = []
         self._loop = loop
+        self._is_evicting = False
         self._is_in_dead_letter = False
 
     def count(self, name: str, number: int = 1) -> None:
@@ -113,17 +115,27 @@ class Diagnostics:
             messages_max=messages_max,
         )
 
+    @contextlib.contextmanager
+    def evicting(self) -> Iterator[None]:
+        """Blame no coroutine that the block abandons: it had no time to be cancelled."""
+        before, self._is_evicting = self._is_evicting, True
+        try:
+            yield
+        finally:
+            self._is_evicting = before
+
     def abandon(
         self, coroutine: Coroutine[Any, Any, object], path: str, what: str = "cancellation"
     ) -> None:
         """Report and close a coroutine that ignored `what` and will never be resumed."""
-        self.count("abandoned coroutines")
-        self.log(
-            f"an actor's coroutine ignored {what} and was abandoned; it will not run again",
-            path,
-            level=logging.ERROR,
-            coroutine=getattr(coroutine, "__qualname__", ""),
-        )
+        if not self._is_evicting:
+            self.count("abandoned coroutines")
+            self.log(
+                f"an actor's coroutine ignored {what} and was abandoned; it will not run again",
+                path,
+                level=logging.ERROR,
+                coroutine=getattr(coroutine, "__qualname__", ""),
+            )
         chain = await_chain(coroutine)
         try:
             coroutine.close()

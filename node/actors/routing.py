@@ -56,6 +56,10 @@ class PathRouter:
         """Return the member that runs the actor at `path`, if it is known."""
         return None
 
+    def is_between_hosts(self, path: str) -> bool:
+        """Return whether messages for `path` wait for a new host, or for the old one's backlog."""
+        return False
+
     def last_host_of(self, path: str) -> NodeId | None:
         """Like `host_of` for an entity, but a lost host counts until it has a successor."""
         return None

@@ -126,6 +126,12 @@ class Region:
         """Return the member that hosts a shard, if it is known."""
         return self.routes.hosts[number] if self.here[number] is None else self._runtime.here
 
+    def is_between_hosts(self, number: int) -> bool:
+        """Return whether a shard has had a host, and waits for the next one or for a backlog."""
+        if self.last_hosts[number] is None or self.here[number] is not None:
+            return False
+        return self.routes.hosts[number] is None or self._awaited(number) is not None
+
     def local_shards(self) -> list[int]:
         """Return the numbers of the open local shards."""
         return [shard.number for shard in self.here if shard is not None]

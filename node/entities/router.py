@@ -134,6 +134,11 @@ class Regions(PathRouter):
         except ValueError:
             return None
 
+    def is_between_hosts(self, path: str) -> bool:
+        """See `PathRouter`."""
+        (region, rest), found = self.parse(path), self.entity_of(path)
+        return bool(region and found and "/" not in rest and region.is_between_hosts(found[1]))
+
     def last_host_of(self, path: str) -> NodeId | None:
         """See `PathRouter`."""
         (region, rest), found = self.parse(path), self.entity_of(path)

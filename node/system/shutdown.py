@@ -196,6 +196,7 @@ class CoordinatedShutdown:
         if not await self._await_release(end_at, limit):
             logger.error("timed out stopping singletons and shards", extra=_still_hosted(node))
             return False
+        node.stand_ins.leave()
         until += self._extra_s
         # Other members may still address this one as the previous or the next host.
         is_addressed = had_shards or any(m.is_offered for m in node.core.singletons.values())

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from gossip.membership import NodeId
 from node.actors.runtime import Runtime
-from node.routing.stand_ins.offers import SINGLETON, Offers
+from node.routing.stand_ins.offers import SINGLETON, Offers, kind_of
 
 PREFIX = "/stand-in/"  # followed by the silent host's uid, and the recipient's path
 CHECK_S = 0.1
@@ -18,6 +18,25 @@ def last_host(runtime: Runtime, offers: Offers, path: str) -> NodeId | None:
         return offers.singleton_host(path)
     router = runtime.router(path, 0)
     return None if router is None else router.last_host_of(path)
+
+
+def is_moving(runtime: Runtime, offers: Offers, path: str) -> bool:
+    """Return whether a singleton or entity is on its way from a host that has not failed.
+
+    A move can wait for any member: its coordinator, its target, or one that must confirm it.
+    """
+    host, kind = last_host(runtime, offers, path), kind_of(path)
+    if host is not None and not offers.has_left(host):
+        if offers.is_lost(host) or offers.is_unreachable(host):
+            return False
+        if host in offers.reachable and not offers.has_opted_in(kind, host):
+            return False  # it may still run an instance that must not be fenced
+        if offers.is_leaving(host):
+            return True  # without a coordinator, the routes still lead there
+    if path.startswith(SINGLETON):
+        return host not in offers.reachable and "/" not in path.removeprefix(SINGLETON)
+    router = runtime.router(path, 0)
+    return router is not None and router.is_between_hosts(path)
 
 
 class Ticker:

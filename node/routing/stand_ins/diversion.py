@@ -1,7 +1,8 @@
 """The caller's member: it watches the copies of asks, and sends them to a stand-in.
 
 An overdue copy starts an inquiry into the member that has it. Silence fails the copy, so that
-`node.actors.retrying`, here or in a client, sends the next one, which is diverted.
+`node.actors.retrying`, here or in a client, sends the next one, which is diverted. If the recipient
+is moving, the inquiries go to all hosts of its type, and a silent one counts as its host.
 """
 
 from __future__ import annotations
@@ -19,13 +20,14 @@ from node.actors.mailbox import Delivery
 from node.actors.posts import Post
 from node.actors.runtime import Runtime
 from node.errors import AuthorityLostError, HostLostError
-from node.routing.stand_ins.context import CHECK_S, PREFIX, Ticker, last_host
+from node.routing.stand_ins.context import CHECK_S, PREFIX, Ticker, is_moving, last_host
 from node.routing.stand_ins.events import HostAnswered, HostSilent
 from node.routing.stand_ins.offers import Offers, kind_of
 from node.routing.stand_ins.silences import Change, Silences
 from node.serialization.schema import CHECKS
 
 CHECKED_MAX = 500  # copies per check; those of a longer backlog take turns
+SWEPT_MAX = 12  # inquiries per check for the sake of moves; more members take turns
 
 
 class Diversion:
@@ -86,8 +88,21 @@ class Diversion:
         return Presence.SILENT if is_silent else Presence.LIVE
 
     def _host(self, path: str) -> NodeId | None:
-        is_covered = kind_of(path) in self._offers.able  # a prefix also matches longer names
-        return last_host(self._runtime, self._offers, path) if is_covered else None
+        """Return the member that a copy for `path` waits for."""
+        offers, kind = self._offers, kind_of(path)
+        if kind not in offers.able:  # a prefix also matches longer names
+            return None
+        host = last_host(self._runtime, offers, path)
+        silent = [node for node in self.silences.silent if offers.allows(kind, node)]
+        return min(silent) if silent and host not in silent and self._is_moving(path) else host
+
+    def _is_moving(self, path: str) -> bool:
+        runtime = self._runtime
+        if kind_of(path) not in self._offers.able or not is_moving(runtime, self._offers, path):
+            return False
+        assert runtime.stand_ins is not None
+        # An instance that is still draining here takes local messages.
+        return runtime.cell_at(path, 0) is None or runtime.stand_ins.runs(path)
 
     def _deputy(self, path: str, host: NodeId) -> NodeId | None:
         silent = self.silences.silent
@@ -95,6 +110,9 @@ class Diversion:
             return None
         deputies = self._offers.deputies(kind_of(path), host)
         alive = [node for node in deputies if node in silent[host] and node not in silent]
+        former = last_host(self._runtime, self._offers, path)
+        if former in alive:
+            return former  # early in a move, it still has the real instance
         return ranked(alive, path, 1)[0] if alive else None
 
     def inquired(self, result: Inquired) -> None:
@@ -129,6 +147,7 @@ class Diversion:
 
     def _check(self) -> bool:
         now, suspects = self._runtime.clock(), self.silences.watched
+        moving: set[str] = set()
         for ask, entry in list(islice(self.covered.items(), CHECKED_MAX)):
             self.covered.pop(ask, None)
             if ask.future.done():
@@ -136,12 +155,17 @@ class Diversion:
             path, deputy, since = self.covered[ask] = entry
             # A client that comes here may have waited for the host itself already.
             is_overdue = since < self._checks or ask.is_remote
+            if since < self._checks and deputy is None and self._is_moving(path):
+                moving.add(kind_of(path))
             if is_overdue and (node := deputy or self._host(path)):
                 suspects.add(node)
                 self.silences.needed(node, now)
                 if node in self.silences.silent:
                     self._take_from(node, ask, path, deputy)
         self._checks += 1
+        if moving:
+            hosts = {node for kind in moving for node in self._offers.hosts(kind)}
+            suspects.update(ranked(hosts, str(self._checks), SWEPT_MAX))
         for node in sorted(suspects - {self._runtime.here}):
             deputies = (self._offers.deputies(kind, node) for kind in self._offers.able)
             self._feed(Inquire(node, frozenset[NodeId]().union(*deputies)))

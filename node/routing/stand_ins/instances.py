@@ -20,7 +20,7 @@ from node.actors.routing import Recipe
 from node.actors.runtime import Runtime
 from node.actors.supervision import StopCause, StopMode, StopReason
 from node.errors import AuthorityLostError
-from node.routing.stand_ins.context import PREFIX, Ticker, last_host
+from node.routing.stand_ins.context import PREFIX, Ticker, is_moving, last_host
 from node.routing.stand_ins.events import StandInStarted, StandInStopped
 from node.routing.stand_ins.offers import Offers, key_of, kind_of
 
@@ -60,6 +60,9 @@ class Instances:
         path = delivery.path = slash + rest
         host, found = self._offers.node_of(uid), self.running.get(path)
         is_hosted_here = found is None and runtime.cell_at(path, 0) is not None
+        if is_hosted_here and runtime.entity_of(path) and is_moving(runtime, self._offers, path):
+            self.hand_back([delivery])  # its shard is closing, and would buffer the copy
+            return
         if host is None or is_hosted_here or self._has_moved(path, host):
             runtime.deliver(delivery, node)
             return
@@ -72,6 +75,8 @@ class Instances:
         found.cell.put(delivery)
 
     def _has_moved(self, path: str, host: NodeId) -> bool:
+        if is_moving(self._runtime, self._offers, path):
+            return False
         return last_host(self._runtime, self._offers, path) not in (None, host)
 
     def _may_run(self, kind: str, host: NodeId) -> bool:
@@ -126,7 +131,8 @@ class Instances:
     def evict(self, path: str) -> None:
         """End the stand-in at `path`, if there is one, within this call."""
         if found := self.running.get(path):
-            found.cell.stop(_YIELDED, StopMode.ABANDON)
+            with self._runtime.diagnostics.evicting():
+                found.cell.stop(_YIELDED, StopMode.ABANDON)
 
     def _stopped(self, path: str, _reason: StopReason) -> None:
         host = self.running.pop(path).host

@@ -14,7 +14,7 @@ from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.actors.retrying import start_ask
 from node.actors.runtime import Runtime
-from node.routing.stand_ins.context import PREFIX, Ticker, last_host
+from node.routing.stand_ins.context import PREFIX, Ticker, is_moving, last_host
 from node.routing.stand_ins.offers import Offers, kind_of
 from node.serialization.messages import Ask, message
 
@@ -54,7 +54,7 @@ class Notices:
         batches: dict[NodeId, list[str]] = {}
         for path in list(islice(self._owed, PATHS_MAX)):
             del self._owed[path]
-            host = last_host(runtime, offers, path)
+            host = None if is_moving(runtime, offers, path) else last_host(runtime, offers, path)
             if host is None or host not in offers.reachable or host in self._asked:
                 if kind_of(path) in offers.kinds:
                     self._owed[path] = None

@@ -14,6 +14,7 @@ from singleton.election import hosted
 
 SINGLETON = "/singleton/"
 DEPUTIES_MAX = 8
+LEAVES_LABEL = "stand-ins:ended"  # of a leaving member, which stays up while it forwards messages
 _HOSTS = " hosts"
 
 
@@ -38,6 +39,10 @@ def _has_opted_in(member: Member, kind: str) -> bool:
     return any(label_of(kind, is_host=each) in member.types for each in (False, True))
 
 
+def _can_stand_in(member: Member) -> bool:
+    return member.status is Status.UP and LEAVES_LABEL not in member.types
+
+
 def _labelled_kinds(view: MembershipView) -> list[str]:
     labels = {each for m in view.members for each in m.types if each.startswith(STAND_IN_LABEL)}
     return sorted({each.removeprefix(STAND_IN_LABEL).removesuffix(_HOSTS) for each in labels})
@@ -53,7 +58,7 @@ def offered_by(view: MembershipView) -> dict[str, set[NodeId]]:
         live = (member for member in view.members if member.status < Status.DOWN)
         hosts = [member for member in live if hosted(member, key_of(kind)) is not None]
         if hosts and all(_has_opted_in(member, kind) for member in hosts):
-            found[kind] = {member.id for member in hosts if member.status is Status.UP}
+            found[kind] = {member.id for member in hosts if _can_stand_in(member)}
     return found
 
 
@@ -108,6 +113,16 @@ class Offers:
             return member.status >= Status.DOWN and member.cause is not Cause.LEFT
         return self._view.gone.get(node, Cause.LEFT) is not Cause.LEFT
 
+    def is_leaving(self, node: NodeId) -> bool:
+        """Return whether a member has stopped its singletons and shards in order to leave."""
+        member = None if self._view is None else self._view.by_id.get(node)
+        return member is not None and LEAVES_LABEL in member.types
+
+    def has_left(self, node: NodeId) -> bool:
+        """Return whether a member has left gracefully. It may still count as unreachable."""
+        member = None if self._view is None else self._view.by_id.get(node)
+        return (member is None or member.status >= Status.DOWN) and not self.is_lost(node)
+
     def is_unreachable(self, node: NodeId) -> bool:
         """Return whether the failure detector has given up on a member."""
         return self._view is not None and node in self._view.unreachable
@@ -116,6 +131,11 @@ class Offers:
         """Return whether a member's record has the kind's label."""
         member = None if self._view is None else self._view.by_id.get(node)
         return member is not None and _has_opted_in(member, kind)
+
+    def hosts(self, kind: str) -> list[NodeId]:
+        """Return the members that have opted in, including those that are joining or leaving."""
+        members = () if self._view is None else self._view.members
+        return [member.id for member in members if _has_opted_in(member, kind)]
 
     def allows(self, kind: str, host: NodeId) -> bool:
         """Return whether a stand-in may fence the instances of `host`."""

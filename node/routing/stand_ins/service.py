@@ -15,7 +15,7 @@ from node.routing.stand_ins.context import PREFIX
 from node.routing.stand_ins.diversion import Diversion
 from node.routing.stand_ins.instances import Instances
 from node.routing.stand_ins.notices import Notices, Yielded
-from node.routing.stand_ins.offers import SINGLETON, Offers, label_of
+from node.routing.stand_ins.offers import LEAVES_LABEL, SINGLETON, Offers, label_of
 from singleton.events import SingletonStateChanged
 from singleton.state import ENDING, HOLDING
 
@@ -64,6 +64,11 @@ class StandIns(PathRouter):
             self._advertise(kind)
         elif self._instances.recipes.pop(kind, None):
             self._advertise(kind)
+
+    def leave(self) -> None:
+        """Show that this member hosts nothing any more, and will start no stand-in."""
+        if self._instances.recipes:
+            self._feed(LabelChanged("the end of stand-ins", LEAVES_LABEL))
 
     def singleton_changed(self, event: SingletonStateChanged) -> None:
         """Show in the member record whether a singleton's instance is here."""
