@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Hashable
 
+from node.actors.addressed import check_recipient
 from node.actors.carrier import Recipient
 from node.actors.delays import Delay, seconds
 from node.actors.mailbox import TimerTick
@@ -73,6 +74,7 @@ class Timers:
         self, key: Hashable, delay_s: float, interval_s: float | None, message: object
     ) -> None:
         self._cell.runtime.check_thread()
+        check_recipient(message, self._cell.path)
         try:
             hash(key)  # a lookup in an empty dict does not hash the key
         except TypeError as error:

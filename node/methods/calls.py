@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import asyncio
 import os
 from collections.abc import Callable
-from typing import Any, Generic, NoReturn, ParamSpec, Self, TypeVar
+from typing import Any, Generic, NoReturn, ParamSpec, Self, TypeVar, cast
 
+from node.actors.addressed import Uncalled, address
+from node.actors.gating.hook import GATED_CELL
 from node.actors.ref import ActorRef
 from node.actors.retrying import JOB_REQUEST
 from node.methods.messages import KEY_FIELD, Generated, is_async
@@ -19,7 +22,7 @@ TIMEOUT_S = 60.0  # longer than a failover at any protection level, with the def
 KEY_BYTES = 16
 
 
-class BoundMethod(Generic[P, R_co, Result_co]):
+class BoundMethod(Uncalled, Generic[P, R_co, Result_co]):
     """A command or query whose reply is an `R_co`. Only one that came from a proxy is callable."""
 
     __slots__ = ("_body", "_generated", "_key", "_ref", "_timeout_s")
@@ -54,8 +57,26 @@ class BoundMethod(Generic[P, R_co, Result_co]):
             request = cls(*args, **kwargs)
             if options.key is not None and getattr(request, options.key) is None:
                 raise ValueError(f"{cls.__name__}: {options.key} is its key, and cannot be None")
+        caller = GATED_CELL.get()
+        if caller is not None and options.kind == "command" and self._is_own(caller.path):
+            return cast("Result_co", self._ask_own(caller, request))
         result: Result_co = self._ref.ask(request, self._timeout_s)
         return result
+
+    def _is_own(self, path: str) -> bool:
+        ref = self._ref
+        return isinstance(ref, ActorRef) and ref.path == path
+
+    async def _ask_own(self, cell: Any, request: object) -> Any:
+        """A job or a task may wait for its actor, so only the awaiting task shows a deadlock."""
+        if cell.runtime is self._ref._runtime and cell.lifecycle.runs_in(asyncio.current_task()):
+            name = self._generated.cls.__name__
+            raise TypeError(
+                f"{cell.path} awaits {name} on its own proxy, which would deadlock, because it "
+                f"handles one command at a time: write self.{name.partition('.')[2]}.inline(…), "
+                f"or send its .message(…) through the outbox"
+            )
+        return await self._ref.ask(request, self._timeout_s)
 
     def _new_key(self) -> str:
         if JOB_REQUEST.get():
@@ -90,6 +111,8 @@ class BoundMethod(Generic[P, R_co, Result_co]):
         """
         keyed = {} if self._key is None else {KEY_FIELD: self._key}
         request: Ask[R_co] = self._generated.cls(*args, **keyed, **kwargs)
+        if self._ref is not None:
+            address(request, self._ref.path)
         return request
 
     def inline(self, /, *args: P.args, **kwargs: P.kwargs) -> R_co:
@@ -113,19 +136,30 @@ class BoundMethod(Generic[P, R_co, Result_co]):
 class BoundJob(Generic[P]):
     """A job of an actor, as `self.NAME`."""
 
-    __slots__ = ("_actor", "_cls")
+    __slots__ = ("_actor", "_cls", "_parameters")
 
     def __init__(self, generated: Generated, actor: Any) -> None:
         self._cls = generated.cls
+        self._parameters = generated.parameters
         self._actor = actor
 
     def start(self, key: str, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Start the job under `key`, once this commit is durable; see `Jobs.start`."""
-        self._actor.jobs.start(key, self._cls(*args, **kwargs))
+        self._actor.jobs.start(key, self._request("start", args, kwargs))
 
     def enqueue(self, key: str, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Add the job to the queue `key`; see `Jobs.enqueue`."""
-        self._actor.jobs.enqueue(key, self._cls(*args, **kwargs))
+        self._actor.jobs.enqueue(key, self._request("enqueue", args, kwargs))
+
+    def _request(self, verb: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> object:
+        try:
+            return self._cls(*args, **kwargs)
+        except TypeError as error:
+            method = self._cls.__name__.partition(".")[2]
+            names = ", ".join(["key", *(each.name for each in self._parameters)])
+            raise TypeError(
+                f"{error}; the job's key comes first, as in self.{method}.{verb}({names})"
+            ) from None
 
     def matches(self, request: object) -> bool:
         """Return whether the `request` of a `JobEnded` belongs to this job."""

@@ -8,7 +8,7 @@ from typing import Any
 from node.errors import MessageError
 from node.methods.messages import KEY_FIELD, Generated
 from node.serialization.json_messages import message_from_json
-from node.serialization.messages import KEYED, wire_name
+from node.serialization.messages import KEYED, message_class, wire_name
 
 METHODS: dict[str, dict[str, Generated]] = {}
 """The commands and queries that this process declares, by the path of their type."""
@@ -19,6 +19,8 @@ def call_from_json(path: str, method: str, arguments: str, key: str) -> object:
     methods = METHODS.get("/".join(path.split("/", 3)[:3]), {})
     renamed = (each for each in methods.values() if each.options.name == method)
     generated = methods.get(method) or next(renamed, None)
+    if generated is None and message_class(method) is not None:
+        return message_from_json(method, arguments)  # its wire name looks like a method
     if generated is None:
         # `tenure ask` recognizes the first three words, and tries a message of that name.
         raise MessageError(

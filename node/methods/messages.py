@@ -12,6 +12,7 @@ import typing
 from collections.abc import Callable, Mapping
 from typing import Any, Literal, NamedTuple, cast
 
+from node.actors.addressed import Addressed
 from node.serialization.messages import Ask, message
 
 KEY_FIELD = "idempotency_key"
@@ -104,12 +105,12 @@ def generate(
         key = KEY_FIELD
         annotations[key] = str | None
         body[key] = dataclasses.field(default=None, kw_only=True, repr=False)
-    base: Any = object
+    bases: tuple[Any, ...] = ()
     if options.kind != "job":
         reply = inspect.signature(function).return_annotation
-        base = cast(Any, Ask)[_resolved(reply, function, scope)]
+        bases = cast(Any, Ask)[_resolved(reply, function, scope)], Addressed
     *_, owner, attribute = qualname.split(".")
-    cls = types.new_class(f"{owner}.{attribute}", (base,), exec_body=lambda ns: ns.update(body))
+    cls = types.new_class(f"{owner}.{attribute}", bases, exec_body=lambda ns: ns.update(body))
     name = options.name or attribute
     register = message(
         name if "." in name else f"{type_name}.{name}",
@@ -117,7 +118,9 @@ def generate(
         read_only=options.kind == "query",
         from_memory=options.from_memory,
     )
-    return Generated(register(cls), options, parameters)
+    registered: Any = register(cls)
+    registered.__init__.__qualname__ = cls.__name__  # Python names it when arguments are wrong
+    return Generated(registered, options, parameters)
 
 
 def _resolved(annotation: Any, function: Callable[..., Any], scope: Mapping[str, Any]) -> Any:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta, tzinfo
 from typing import Any, Protocol, TypeVar
 
+from node.actors.addressed import check_work
 from node.actors.cell import Cell
 from node.actors.delays import seconds
 from node.actors.ref import ActorRef
@@ -173,10 +174,12 @@ class Reminders:
 
     def _schedule(self, key: str, schedule: schedules.Schedule, message: object) -> None:
         transaction = self._executor.writable("set a reminder")
+        check_work(message, self._executor.cell.path)
         schedule_reminder(self._executor.work, transaction, encode_key(key), schedule, message)
 
     def _set(self, key: str, delay_s: float, interval_s: float | None, message: object) -> None:
         transaction = self._executor.writable("set a reminder")
+        check_work(message, self._executor.cell.path)
         set_reminder(
             self._executor.work, transaction, encode_key(key), delay_s, interval_s, message
         )

@@ -18,6 +18,7 @@ from dataclasses import dataclass
 from hashlib import blake2b
 from typing import Any, cast
 
+from node.actors.addressed import check_work
 from node.actors.ask import LocalAsk
 from node.actors.posts import QUEUE_ID_BYTES, Post
 from node.actors.ref import ActorRef
@@ -391,6 +392,7 @@ def send(
     assert claim is not None
     persistence.client.journal.require("an outbox")
     path = _stable_path(work, recipient)
+    check_work(message, path)
     kind, payload = records.encode_message(message)
     router: Any = work.cell.runtime.router(path, 0)
     data = payloads.join(path, [] if router is None else router.directions_to(path), payload)

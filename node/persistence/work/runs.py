@@ -9,6 +9,7 @@ from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Protocol, TypeVar, overload
 
+from node.actors.addressed import check_work
 from node.actors.ask import LocalAsk
 from node.actors.delays import Delay, seconds
 from node.actors.mailbox import Signal
@@ -198,6 +199,7 @@ class Run:
                 "a job that runs in a thread cannot commit; return its result, which JobEnded "
                 "delivers, or declare the job with async def"
             )
+        check_work(message, self._entry.work.cell.path)
         CHECKS[type(message)](message)
         return self._commit(message, progress)
 
