@@ -64,8 +64,8 @@ def test_counters_of_a_real_member_are_documented(scraped):
 
 def test_counters_that_appear_on_first_use_are_documented():
     """The source omits prefixes such as `lease_`, which are added when counters are collected."""
-    literals = re.findall(r'(?<!parse_)(?<![A-Za-z])count\("([^"/]+)"', SOURCE)
-    literals += re.findall(r'(?:counters|counts|ignored)\["([^"/]+)"\]', SOURCE)
+    literals = re.findall(r'(?<!parse_)count\("([^"/]+)"', SOURCE)
+    literals += re.findall(r'(?<![a-z])(?:counters|counts|ignored)\["([^"/]+)"\]', SOURCE)
     counters = json.loads(RECORDS["0.1"].read_text())["counters"]
     released = [name for name in counters if "{" not in name]
     names = {bare(name) for name in (*literals, *released, *Why.__members__) if bare(name) != "_"}
