@@ -145,8 +145,6 @@ class PartitionWorld(World):
         self.tokens: dict[int, int] = {}  # by instance number
         self._leases: dict[ActorSystem, Lease] = {}
         self._slower = max(1.0, settings.downing_settings().down_after_s / DOWN_AFTER_S)
-        within_s = RUNS_AGAIN_WITHIN_S * self._slower + self._ttl_s
-        self.liveness = Liveness(self, self._strategy, within_s)
         self._checked = 0  # steps
         self._lease_exceeded = False
         self._healed_at = self._started_at = 0.0
@@ -154,6 +152,8 @@ class PartitionWorld(World):
         if kind == "promotion cut" and settings.downing == "keep-majority":
             settings = dataclasses.replace(settings, downing=f"{settings.downing}:role={ROLE}")
             self._role_holders = (self.core[0], self.core[-1])
+        within_s = RUNS_AGAIN_WITHIN_S * self._slower + self._ttl_s
+        self.liveness = Liveness(self, settings.strategy(), within_s)  # with the role, if any
         super().__init__(
             seed,
             nodes=" ".join(NAMES[: count + 2]),
