@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from node.simulation.partition import PartitionWorld
 
 CHECK_EVERY_S = 0.5
+ALONE_FACTOR = 3
+"""A sole voter or a referee can win alone. Its failure detector slows down when no peer replies."""
 
 
 class Liveness:
@@ -107,7 +109,8 @@ class Liveness:
         if self._is_partly_cut or world.is_workload_over:
             self._fault_at = max(self._fault_at, world.now)
         since = max(self._fault_at, world.store_fault_at)
+        within_s = self.within_s * (ALONE_FACTOR if len(self._healthy) == 1 else 1)
         for subject, at in self._ran_at.items():
-            if (idle_s := world.now - max(at, since)) > self.within_s:
+            if (idle_s := world.now - max(at, since)) > within_s:
                 return f"{subject} has not run for {idle_s:.0f} s beside a healthy majority"
         return None
