@@ -55,9 +55,7 @@ def start(members: Members, flags: Sequence[str] = (), *, http: bool = False) ->
 
 def freeze(members: Members, host: Member) -> None:
     """Silence a member like a lost machine. It must not take SQLite's write lock with it."""
-    with SqliteFile(members.directory / "journal.db").outage():
-        host.signal(signal.SIGSTOP)
-        os.waitpid(host.process.pid, os.WUNTRACED)
+    SqliteFile(members.directory / "journal.db").freeze(host.process.pid)
 
 
 def play(console: Console, directory: Path) -> None:

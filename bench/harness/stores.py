@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import contextlib
 import json
+import os
 import signal
 import sqlite3
 import threading
@@ -17,6 +18,7 @@ from typing import Protocol, Self
 
 from bench.harness.etcd import EtcdServer
 from bench.harness.namespaces import Hosts
+from lease.file_locks import FileLocks
 from node.system.history import boottime_s
 
 POLL_S = 0.02
@@ -57,6 +59,12 @@ class SqliteFile:
             lock.execute("BEGIN EXCLUSIVE")
             yield
             lock.execute("ROLLBACK")
+
+    def freeze(self, pid: int) -> None:
+        """Stop a child process at a moment when it holds neither of the file's write locks."""
+        with closing(FileLocks(str(self._path))) as locks, locks.exclusive(60.0), self.outage():
+            os.kill(pid, signal.SIGSTOP)
+            os.waitpid(pid, os.WUNTRACED)
 
 
 class SingleEtcd:

@@ -3,12 +3,12 @@
 import contextlib
 import os
 import signal
-import sqlite3
 import subprocess
 import sys
 
 import pytest
 
+from bench.harness.stores import SqliteFile
 from tests.compat import release
 
 
@@ -47,10 +47,7 @@ def test_an_older_member_is_a_witness_and_reads_what_a_stand_in_wrote(tmp_path, 
         old, _ = start(source, "mixed", seed)
         send(old, "new before")
         assert reply(old) == (2, host.pid)
-        with contextlib.closing(sqlite3.connect(path, timeout=120)) as database:
-            database.execute("BEGIN IMMEDIATE")  # so that the host does not stop with the lock
-            host.send_signal(signal.SIGSTOP)
-            os.waitpid(host.pid, os.WUNTRACED)
+        SqliteFile(path).freeze(host.pid)
         send(new, "mixed during")
         send(new, "new during")
         assert reply(new) == (3, new.pid)
