@@ -325,7 +325,8 @@ class ActorSystem:
     ) -> Proxies[E]: ...
     @overload
     def host(self, cls: Callable[[*Args], S], /, *args: *Args, **options: Any) -> S: ...
-    def host(self, cls: Any, /, *args: Any, **options: Any) -> Any:
+    # mypy cannot match an unpacked `*args` in an overload that also has `**options`.
+    def host(self, cls: Any, /, *args: Any, **options: Any) -> Any:  # type: ignore[misc]
         """Offer to host an `Entity` or a `Singleton`, and return its `Proxies` or its proxy.
 
         The constructor gets `args`, in an entity after its id. The options and errors are those of
