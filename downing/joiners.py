@@ -40,6 +40,16 @@ class Joiners:
             self._older = maybe_up
         self._bases = {node: digest for node, digest in self._bases.items() if node in members}
 
+    def delay_smaller_base(self, view: MembershipView) -> bool:
+        """Whether a voter is down, and only `blocked` joiners keep the rest from agreeing on that.
+
+        All voters have then reported this view to us as their leader, so it can be the base.
+        """
+        if view.leader != view.self_id or not view.blocked_by:
+            return False
+        has_lost_voter = any(m.status is Status.DOWN and m.up_number > 0 for m in view.members)
+        return has_lost_voter and self.blocked.issuperset(view.blocked_by)
+
     def without(self, members: frozenset[NodeId]) -> frozenset[NodeId]:
         """The `members` that are not joiners."""
         return members - self._all

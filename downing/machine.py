@@ -147,13 +147,21 @@ class DowningMachine:
         before = state.latest_view
         state.latest_view = view
         state.self_id = view.self_id
-        state.alive = alive = frozenset(m.id for m in view.members if m.status < Status.DOWN)
+        state.alive = frozenset(m.id for m in view.members if m.status < Status.DOWN)
         state.voters = frozenset(m.id for m in view.members if m.status in COUNTED)
         self._verdict.view_changed(view, before)
         state.contact.view_changed(view, now)
         state.stability.refusing &= view.unreachable | view.suspects
-        if before and before.unreachable == view.unreachable and before.members == view.members:
-            return
+        if not before or before.unreachable != view.unreachable or before.members != view.members:
+            self._members_changed(view, before, now)
+        if state.stability.joiners.delay_smaller_base(view):
+            state.contact.take_base()  # the others adopt it from the next pings and replies
+
+    def _members_changed(
+        self, view: MembershipView, before: MembershipView | None, now: float
+    ) -> None:
+        state = self._state
+        alive = state.alive
         state.promises.forget((view.by_id.keys() - alive) | view.gone.keys())
         for part in (state.promises, state.orders, state.arbiter.downed_list, state.links):
             part.keep_only(alive)

@@ -154,6 +154,11 @@ class Convergence:
         return frozenset(self._holders())
 
     @property
+    def is_reported(self) -> bool:
+        """True if every reachable counted member has reported our view."""
+        return not self._unseen
+
+    @property
     def is_complete(self) -> bool:
         """True if every counted member has reported our view and none is undecided."""
         return not self._unseen and not self.undecided

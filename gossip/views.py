@@ -45,9 +45,11 @@ class ViewPublisher:
         suspects = self._suspicions.suspects
         unresponsive = self._suspicions.unresponsive & suspects
         agreed = self._leadership.agreed_digest == table.members_digest
+        # Downing reads from the leader's `blocked_by` that only joiners are missing.
+        is_reported = state.leader == state.self_id and convergence.is_reported
         key = (
             table.version, state.unreachable, suspects, unresponsive, state.leader, converged,
-            convergence.undecided, agreed,
+            convergence.undecided, agreed, is_reported,
         )  # fmt: skip
         if key == self._view_key:
             return

@@ -39,6 +39,25 @@ def test_crash_looping_pods_do_not_block_a_takeover(members, pods, up_s, silent)
         assert world.log.overlaps("subject") == []
 
 
+def test_base_shrinks_although_a_joiner_is_always_unreachable():
+    """Under this strategy, only the leader has contact while a downed member is in the base."""
+    settings = {"downing": "lease-majority"}
+    with Replicas(nodes="a b c d e x", absent="x", hosts=True, settings=settings) as world:
+        world.until_all_up()
+        world.run_for(s=3.0)
+        for _ in range(2):
+            world.crash(world.hosts, silent=True)
+            for _ in range(5):
+                world.move("x")
+                world.run_for(s=0.3)
+                world.crash("x", silent=True)
+                world.run_for(s=3.7)
+            assert len(world.hosts) == 1
+            assert world.log.steps[-1].at_s > world.now - 1.0
+        assert world.exits == []
+        assert world.log.overlaps("subject") == []
+
+
 def test_shards_run_again_during_a_crash_loop():
     with ShardedWorld(CRASH_LOOP, Settings(downing="keep-majority"), 3) as world:
         run = world.run_scenario()
