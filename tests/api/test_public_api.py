@@ -249,7 +249,6 @@ def test_exit_codes_keep_their_values():
     assert {name: surface.resolve(name) for name in EXIT_CODES} == EXIT_CODES
 
 
-@pytest.mark.slow
 def test_processes_exit_with_the_released_codes(tmp_path):
     def exit_code(command):
         return subprocess.run(

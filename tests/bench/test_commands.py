@@ -6,8 +6,6 @@ import json
 import sys
 from pathlib import Path
 
-import pytest
-
 from bench.harness.processes import spawn
 from bench.scale.command import metrics as metrics_of_scale
 from bench.sharding.results import METRICS as METRICS_OF_SHARDING
@@ -26,7 +24,6 @@ METRICS = {
 }
 
 
-@pytest.mark.slow
 def test_quick_smoke_run_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "smoke.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "smoke", "--quick", "--json", str(result)]
@@ -49,7 +46,6 @@ LEASE_METRICS = {
 }
 
 
-@pytest.mark.slow
 def test_quick_lease_run_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "lease.json", tmp_path / "log"
     store = f"sqlite://{tmp_path}/leases.db"
@@ -63,7 +59,6 @@ def test_quick_lease_run_reports_every_metric(tmp_path: Path) -> None:
     assert rows["takeover_after_expiry_s"]["min"] > -0.1
 
 
-@pytest.mark.slow
 def test_quick_failover_run_writes_consistent_results(tmp_path: Path) -> None:
     out, log = tmp_path / "out", tmp_path / "log"
     words = ["--quick", "--levels", "none,lease", "--faults", "crash", "--out", str(out)]
@@ -88,7 +83,6 @@ def test_quick_failover_run_writes_consistent_results(tmp_path: Path) -> None:
     assert "failover.svg" in (out / "failover.html").read_text()
 
 
-@pytest.mark.slow
 def test_failover_partitions_with_proxies(tmp_path: Path) -> None:
     """Instances overlap at level none, with a warning, and never with a lease and the crash
     guard."""
@@ -115,7 +109,6 @@ SHARDING_ZERO = {
 }
 
 
-@pytest.mark.slow
 def test_quick_sharding_run_reports_every_metric(tmp_path: Path) -> None:
     """No ask is lost without a crash, and no entity runs twice."""
     out, log = tmp_path / "out", tmp_path / "log"
@@ -129,7 +122,6 @@ def test_quick_sharding_run_reports_every_metric(tmp_path: Path) -> None:
     assert "Smoke test" in (out / "sharding.md").read_text()
 
 
-@pytest.mark.slow
 def test_quick_scale_run_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "scale.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "scale", "--entities", "600", "--shards", "6"]

@@ -7,8 +7,6 @@ import signal
 import sys
 from pathlib import Path
 
-import pytest
-
 from bench.harness.namespaces import can_make_networks
 from bench.harness.processes import Members, spawn
 from node import Settings
@@ -28,7 +26,6 @@ def left_over(directory: Path) -> list[str]:
     return found
 
 
-@pytest.mark.slow
 def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
@@ -61,7 +58,6 @@ def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     assert list(files.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_ctrl_c_ends_the_demo_and_its_members(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
@@ -76,7 +72,6 @@ def test_ctrl_c_ends_the_demo_and_its_members(tmp_path: Path) -> None:
     assert list(files.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_sharding_demo_loses_no_ask_on_graceful_moves(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"

@@ -29,7 +29,6 @@ def ten(tmp_path: Path) -> Iterator[Cluster]:
         yield cluster
 
 
-@pytest.mark.slow
 def test_simultaneous_joiners_form_one_cluster(ten: Cluster) -> None:
     """I-82: all ten members are up under one cluster id, without any verdict."""
     ten.go()
@@ -42,7 +41,6 @@ def test_simultaneous_joiners_form_one_cluster(ten: Cluster) -> None:
     assert ten.after(0, GONE) == []
 
 
-@pytest.mark.slow
 def test_all_survivors_detect_a_kill_without_false_verdicts(ten: Cluster) -> None:
     ten.go()
     ten.settle(PATIENCE_S)
@@ -56,7 +54,6 @@ def test_all_survivors_detect_a_kill_without_false_verdicts(ten: Cluster) -> Non
     assert {fact.who for fact in ten.after(0, GONE)} == {victim.name}
 
 
-@pytest.mark.slow
 def test_a_paused_member_is_suspected_and_recovers(ten: Cluster) -> None:
     ten.go()
     ten.settle(PATIENCE_S)
@@ -77,7 +74,6 @@ def test_a_paused_member_is_suspected_and_recovers(ten: Cluster) -> None:
     assert ten.after(0, GONE) == []
 
 
-@pytest.mark.slow
 def test_quick_crash_experiment_reports_every_metric(tmp_path: Path) -> None:
     result, log = tmp_path / "r1.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "gossip", "processes", "--experiment", "R1"]

@@ -16,8 +16,6 @@ from tests.postgresql.conftest import schema, server
 
 __all__ = ["schema", "server"]
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
 def url(request, tmp_path, schema):

@@ -176,7 +176,6 @@ def overlaps(events):
     return found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "level", [*(pytest.param(each, marks=LONG) for each in ("none", "downing")), "downing+lease"]
 )
@@ -209,7 +208,6 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
         assert overlaps(cluster.read_events()) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old_source", "level", "store"),
     [

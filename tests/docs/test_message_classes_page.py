@@ -77,6 +77,5 @@ def test_a_report_goes_on_from_its_last_page(page):
         assert world.run(stored()) == [f"page {number}" for number in range(4)]
 
 
-@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
     type_check(tmp_path, "\n".join(block(PAGE, name) for name in ONE_PROGRAM))

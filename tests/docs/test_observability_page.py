@@ -44,7 +44,6 @@ def scraped(tmp_path_factory):
     return observed.observe_member(directory, routes, *flags, app="setup_with_journal")["metrics"]
 
 
-@pytest.mark.slow
 def test_gauges_and_their_labels_match_a_real_member(scraped):
     rows = re.findall(r"(?m)^\| `(tenure_\w+)` \|([^|]+)\|", part("Metrics"))
     assert {name: set(re.findall(r"\w+", labels)) for name, labels in rows} == {
@@ -54,7 +53,6 @@ def test_gauges_and_their_labels_match_a_real_member(scraped):
     }
 
 
-@pytest.mark.slow
 def test_counters_of_a_real_member_are_documented(scraped):
     patterns = listed("Counters")
     names = [name for name, family in scraped.items() if family["type"] == "counter"]
@@ -73,7 +71,6 @@ def test_counters_that_appear_on_first_use_are_documented():
     assert names - documented - listed("Counters") == set()
 
 
-@pytest.mark.slow
 def test_documented_counters_exist_in_the_source(scraped):
     literals = {bare(text) for text in re.findall(r'"([\w :-]+)"', SOURCE)}
     known = literals | {prefix + name for prefix in ("downing_", "lease_") for name in literals}

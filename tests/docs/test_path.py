@@ -151,7 +151,6 @@ def test_a_websocket_gets_the_scores_until_it_closes(save):
         world.run(browse(), node="web")
 
 
-@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
     for name, (path, *names) in FILES.items():
         (tmp_path / f"{name}.py").write_text("\n\n".join(block(path, each) for each in names))

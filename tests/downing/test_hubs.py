@@ -107,7 +107,6 @@ def test_members_of_the_previous_release_are_pinged_and_are_no_hubs(sent) -> Non
     assert {s.message.seq for s in pings} == {s.message.seq for s in pings if s.to == A}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lost", ["a", "ab", "abcd"])
 def test_majority_keeps_contact_and_downs_the_hubs(lost: str) -> None:
     rest = NAMES[len(lost) :]
@@ -180,7 +179,6 @@ def test_carried_grants_give_no_grace_period_that_their_grantors_do_not_know_of(
     assert asker.machine._state.contact.has_grace
 
 
-@pytest.mark.slow
 def test_failed_link_between_two_other_members_downs_one_end() -> None:
     net = Net(NAMES, [(1.0, "cut", "e", "h")])
     net.run_for(11.0)

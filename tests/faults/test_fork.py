@@ -6,12 +6,8 @@ import json
 import subprocess
 import sys
 
-import pytest
-
 from tests.conftest import loop_name
 from tests.style.sources import ROOT
-
-pytestmark = pytest.mark.slow
 
 SCRIPT = """
 import asyncio, json, os, sys, warnings

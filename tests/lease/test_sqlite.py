@@ -78,7 +78,6 @@ def racer(*arguments: object) -> subprocess.Popen[str]:
     )
 
 
-@pytest.mark.slow
 def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
     """I-18: real processes start on a missing file. Tokens are distinct and increase."""
     file = tmp_path / "leases.db"

@@ -79,7 +79,6 @@ def failover_s(members: Members, level: str) -> float:
     return successor.seen("started", singleton=COUNTER)[-1].at_s - killed_at_s
 
 
-@pytest.mark.slow
 def test_the_oldest_member_hosts(members: Members) -> None:
     first = members.start("a", port=free_port())
     members.wait_all_up([first])
@@ -89,7 +88,6 @@ def test_the_oldest_member_hosts(members: Members) -> None:
     assert second.seen("started", singleton=COUNTER) == []
 
 
-@pytest.mark.slow
 def test_simultaneous_starts_form_one_cluster(tmp_path: Path, how_many: HowMany) -> None:
     """I-82: five processes share one seed list."""
     for attempt in range(how_many(short=3, long=20)):

@@ -124,7 +124,6 @@ def hang_in_shutdown(system):
         loop.call_soon(lambda: loop.create_task(system.leave()))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("leaves", ["", "by itself"])
 def test_member_that_outlives_its_shutdown_limit_is_killed(leaves, tmp_path):
     with ProcessGroup(tmp_path) as group:
@@ -155,7 +154,6 @@ def postpone_shutdown(system):
     loop.call_soon(lambda: loop.create_task(system.leave()))
 
 
-@pytest.mark.slow
 def test_member_that_postpones_its_shutdown_is_not_killed(tmp_path):
     with ProcessGroup(tmp_path) as group:
         command = (
@@ -176,7 +174,6 @@ def test_members_of_a_supervisor_bind_different_ports():
     }  # fmt: skip
 
 
-@pytest.mark.slow
 def test_sole_member_bootstraps_again_without_waiting_for_its_record(tmp_path):
     with ProcessGroup(tmp_path) as group:
         command = (

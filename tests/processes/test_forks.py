@@ -9,13 +9,9 @@ import socket
 import threading
 from concurrent.futures import ProcessPoolExecutor
 
-import pytest
-
 from bench.harness.ports import free_port
 from node import Actor, Ask, BlockingClient, message, on
 from node.discovery.state_dir import _is_locked
-
-pytestmark = pytest.mark.slow
 
 LONG_S = 120.0
 

@@ -137,7 +137,6 @@ def leased(directory: Path) -> list[str]:
     ]
 
 
-@pytest.mark.slow
 def test_supervisor_releases_the_lease_of_a_crashed_member_and_restarts_it(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -156,7 +155,6 @@ def test_supervisor_releases_the_lease_of_a_crashed_member_and_restarts_it(
     assert "released the lease of an exited process" in three.log.read_text()
 
 
-@pytest.mark.slow
 def test_child_processes_of_a_member_exit_before_its_lease_is_released(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -186,7 +184,6 @@ def test_sigterm_makes_all_members_leave_gracefully(
             os.kill(pid, 0)
 
 
-@pytest.mark.slow
 def test_member_downed_by_an_operator_is_not_restarted(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -212,7 +209,6 @@ def runs(pid: int) -> bool:
         return False
 
 
-@pytest.mark.slow
 def test_members_keep_running_and_warn_when_their_supervisor_is_killed(
     supervised: Callable[..., Supervised],
 ) -> None:

@@ -11,12 +11,9 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 
 import httpx
-import pytest
 
 from bench.harness.ports import free_port
 from examples.shop.actors import PRICES
-
-pytestmark = pytest.mark.slow
 
 LONG_S = 120.0
 CUSTOMERS = ("alice", "bob", "carol", "dave")

@@ -77,7 +77,6 @@ def warnings(caplog) -> list[str]:
 
 
 @pytest.mark.parametrize("seed", long_after(1, [1, 2]))
-@pytest.mark.slow
 @pytest.mark.parametrize("level", LEVELS)
 def test_replacing_and_scaling_log_no_warning(level, seed, caplog) -> None:
     with Deployment(seed, level) as world:

@@ -57,13 +57,11 @@ def test_no_hidden(): globals()["helper"]()
 """
 
 
-@pytest.mark.slow
 def test_only_tests_that_use_a_real_loop_are_repeated(tmp_path: Path) -> None:
     _, output = run_pytest(tmp_path, LOOP_USERS, "-m", "real_loop", "--collect-only")
     assert (output.count("::test_yes_"), output.count("::test_no_")) == (5, 0), output
 
 
-@pytest.mark.slow
 def test_an_undetected_use_of_the_loop_fails(tmp_path: Path) -> None:
     _, output = run_pytest(tmp_path, LOOP_USERS)
     assert "1 failed, 8 passed" in output
@@ -85,7 +83,6 @@ def test_next(): pass
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("loop", ["uvloop", "asyncio"])
 def test_a_hang_fails_with_its_stack_and_the_run_continues(tmp_path: Path, loop: str) -> None:
     flags = ("--hang-limit=5", "--tb=native", "-s")  # the other styles take long to build
@@ -96,7 +93,6 @@ def test_a_hang_fails_with_its_stack_and_the_run_continues(tmp_path: Path, loop:
         assert expected in output
 
 
-@pytest.mark.slow
 def test_a_hang_that_ignores_the_signal_ends_the_process(tmp_path: Path) -> None:
     source = """
 import signal, threading
@@ -109,7 +105,6 @@ def test_stuck():
     assert "in test_stuck" in output
 
 
-@pytest.mark.slow
 def test_a_missing_server_is_an_error_unless_skipping_is_requested(tmp_path: Path) -> None:
     source = "import pytest\n@pytest.mark.etcd\ndef test_etcd(): assert False"
     nowhere = {"PATH": str(tmp_path), "XDG_CACHE_HOME": str(tmp_path)}

@@ -148,7 +148,6 @@ async def test_the_leave_of_the_only_connected_member_fails_no_ask(cluster):
     assert address(second) in await under_load(client, first.leave)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_hidden", [False, True], ids=["direct", "behind a balancer"])
 async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
     ports = free_ports(3)
@@ -167,7 +166,6 @@ async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
     assert len(await under_load(client, restart_all, seen)) == 3
 
 
-@pytest.mark.slow
 async def test_tells_beyond_the_window_arrive_once_although_their_member_leaves(
     cluster, hidden_data_ports
 ):

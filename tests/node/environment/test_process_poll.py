@@ -150,7 +150,6 @@ def setup(system):
 """
 
 
-@pytest.mark.slow
 def test_python_without_ctypes_can_run_members(tmp_path):
     """The supervisor and its member both import this `ctypes`, which fails."""
     (tmp_path / "ctypes.py").write_text("raise ImportError('built without ctypes')")

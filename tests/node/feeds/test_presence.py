@@ -17,7 +17,6 @@ from tests.node.feeds.rooms import Board, Room, Say, Who, chat
 KINDS = pytest.mark.parametrize(("actor", "feed"), [(Room, "lines"), (Board, "marks")])
 
 
-@pytest.mark.slow
 @KINDS
 def test_a_name_is_present_from_its_first_subscription_to_its_last(actor: type, feed: str) -> None:
     with chat(actor, idle_s=2) as room:

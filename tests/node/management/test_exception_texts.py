@@ -102,7 +102,6 @@ async def quoting_routes(routes, headers):
     return found
 
 
-@pytest.mark.slow
 def test_no_route_quotes_an_exception_without_the_token(tmp_path):
     token = tmp_path / "token"
     token.write_text("sesame")

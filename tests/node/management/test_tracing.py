@@ -291,7 +291,6 @@ def test_missing_extra_is_named(monkeypatch):
         enable_tracing(world.system())
 
 
-@pytest.mark.slow
 def test_opentelemetry_is_not_imported_while_tracing_is_off():
     program = (
         "import sys, node; node.ActorSystem, node.enable_tracing; "

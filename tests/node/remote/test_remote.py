@@ -291,7 +291,6 @@ ENVELOPES = st.tuples(
 
 @settings(max_examples=150, deadline=None)
 @given(st.lists(ENVELOPES | st.binary(max_size=40), max_size=4))
-@pytest.mark.slow
 def test_no_frame_raises_or_stops_the_node(parts: list[Any]) -> None:
     """I-132, I-133: arbitrary input, also between valid envelopes."""
     pair, ref = shop()

@@ -491,7 +491,6 @@ def test_round_trip(sent: Order) -> None:
 
 @settings(max_examples=200, deadline=None)
 @given(ORDERS, st.lists(st.tuples(st.integers(0, 21), WIRE), min_size=1, max_size=3), WIRE)
-@pytest.mark.slow
 def test_malformed_input_raises_nothing_but_message_error(
     sent: Order, changes: list[tuple[int, Any]], whole: Any
 ) -> None:

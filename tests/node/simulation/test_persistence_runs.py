@@ -11,8 +11,6 @@ from node.simulation.persistence import PersistentWorld
 from node.simulation.persistence_sabotage import SABOTAGES
 from node.simulation.sabotage import sabotage
 
-pytestmark = pytest.mark.slow
-
 SPLIT_BRAIN = 0
 """A seed in which two instances of one stream compete at level none."""
 

@@ -226,7 +226,6 @@ async def setup(system):
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("last", "code", "dev"), [("pass", 0, ""), ("yield", 6, "1")])
 def test_member_runs_a_lifespan(tmp_path, last, code, dev):
     (tmp_path / "app.py").write_text(APP.format(last=last))

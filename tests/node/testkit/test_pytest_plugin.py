@@ -5,11 +5,7 @@ import re
 import subprocess
 import sys
 
-import pytest
-
 from tests.docs.pages import block
-
-pytestmark = pytest.mark.slow
 
 ACTORS = """
 from node import Ask, DurableActor, message, on

@@ -406,7 +406,6 @@ with world:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("one_host", [False, True])
 def test_a_cluster_under_faults_has_one_trace_per_seed_in_any_process(one_host: bool) -> None:
     def run(seed: int, hash_seed: str) -> str:

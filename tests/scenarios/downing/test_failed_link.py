@@ -13,8 +13,6 @@ from tests.scenarios.downing.test_replaced_cluster import LEASE, Cluster
 from tests.scenarios.subject import Entry
 from tests.support.marks import slow, slow_after_first
 
-pytestmark = pytest.mark.slow
-
 STRATEGIES = [
     "keep-majority",
     "static-quorum:quorum_size=3",

@@ -213,7 +213,6 @@ def test_cluster_below_its_quorum_waits_until_it_is_reached() -> None:
         world.check_recovers()
 
 
-@pytest.mark.slow
 def test_lease_majority_without_a_store_suspends_the_singleton_and_downs_no_member() -> None:
     """I-96: the same instance resumes after the partition heals."""
     with Downing(strategy="lease-majority") as world:
@@ -569,7 +568,6 @@ def test_single_crash_never_downs_the_cluster(how_many: HowMany, nodes: int) -> 
             world.check_recovers()
 
 
-@pytest.mark.slow
 def test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster() -> None:
     """All seeds are looking for a cluster, but the remembered members do not reply."""
     with Downing("a b c d e f g") as world:
@@ -598,7 +596,6 @@ def test_restarted_seed_is_found_by_non_seed_members() -> None:
         world.check_recovers()
 
 
-@pytest.mark.slow
 def test_crash_under_heavy_packet_loss_does_not_down_the_cluster() -> None:
     for seed in range(2):
         with Downing(seed=seed) as world:
@@ -671,7 +668,6 @@ def test_several_that_crash_at_once_are_one_decision() -> None:
         world.check_recovers()
 
 
-@pytest.mark.slow
 def test_ten_of_thirty_members_killed_at_once_are_one_decision() -> None:
     with Downing(30) as world:
         world.until_all_up()
@@ -693,7 +689,6 @@ def staggered(world: Downing, minority: str, seed: int) -> None:
                         one, other)  # fmt: skip
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("minority", ["a b", "d e"])
 def test_minority_whose_links_fail_one_by_one_never_wins(how_many: HowMany, minority: str) -> None:
     """I-88: the minority downs no majority member, and runs nothing after its contact expires."""
@@ -745,7 +740,6 @@ def test_heal_at_the_moment_of_the_decision_never_yields_two_instances(seed: int
         world.check_recovers()
 
 
-@pytest.mark.slow
 def test_repeated_partition_at_the_same_addresses_is_decided_again() -> None:
     """I-91."""
     with Downing() as world:
@@ -816,7 +810,6 @@ def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: st
         assert len(world.log.instances) == 1
 
 
-@pytest.mark.slow
 def test_join_storm_does_not_suspend_the_host() -> None:
     for seed in range(2):
         with Downing("a b c d e f g", seed=seed, absent="d e f g") as world:

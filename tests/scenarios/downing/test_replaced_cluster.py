@@ -169,7 +169,6 @@ def test_hosts_killed_one_after_another_fail_over_at_once(nodes, strategy):
         world.check_only(host, after_s=1)
 
 
-@pytest.mark.slow
 def test_downed_member_stops_after_a_long_partition_although_it_knows_no_member():
     """At level none, where a member does not exit for being isolated."""
     with Cluster("a b c d e", "none", seeds="a b", absent="d e") as world:
@@ -202,7 +201,6 @@ class LeaseMajorityWorld(PartitionWorld):
         return super().settings_of(where)
 
 
-@pytest.mark.slow
 def test_random_faults_under_lease_majority(how_many):
     for seed in range(50, 50 + how_many(short=15, long=500)):
         with LeaseMajorityWorld(seed) as world:

@@ -140,7 +140,6 @@ def test_member_that_hosts_nothing_outlives_the_other_of_two():
         assert world.host == world.others[0]
 
 
-@pytest.mark.slow
 def test_gossip_spreads_a_report_to_members_that_did_not_get_it():
     with Hosts(DOWNING, nodes=12, supervised=True) as world:
         world.crash(world.victim)
@@ -234,7 +233,6 @@ def test_refused_port_shortens_downing_to_the_life_of_a_grant(seed):
         assert max(world.gaps_s().values()) < 3.0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["killed", "restarted", "lost"])
 def test_entities_wait_for_one_hand_over_timeout_like_singletons(fault):
     with Hosts(NONE, entities=True) as world:

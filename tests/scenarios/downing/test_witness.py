@@ -54,7 +54,6 @@ def test_silent_member_does_not_pause_the_others_even_without_the_store(nodes):
         assert lose_a_standby(world) < 1.1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("change", ["earlier failover", "join"])
 def test_isolated_member_that_reaches_the_store_never_downs_the_majority(change):
     """Covers I-263."""
@@ -106,7 +105,6 @@ def test_half_that_reaches_the_store_survives_and_the_other_cannot_win_later(win
         assert world.log.overlaps("subject") == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"), [("lease-majority", "witness-majority"), ("witness-majority", "lease-majority")]
 )
@@ -122,7 +120,6 @@ def test_rolling_restart_changes_between_the_two_lease_strategies(old, new):
         world.assert_undisturbed()
 
 
-@pytest.mark.slow
 def test_majority_yields_to_a_lease_majority_member_that_can_win_alone():
     """Covers I-263."""
     with Replicas(settings=WITNESS, absent="b c", hosts=True) as world:

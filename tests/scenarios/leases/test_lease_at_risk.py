@@ -179,7 +179,6 @@ def test_messages_left_by_a_lost_lease_go_to_the_next_instance() -> None:
         assert all(each.held for each in shop.done)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lost_to", ["the same", "another"])
 def test_order_per_sender_survives_a_lost_lease(lost_to: str) -> None:
     with Shop(4, strategy="keep-majority") as shop:

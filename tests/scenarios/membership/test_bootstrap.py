@@ -108,7 +108,6 @@ def test_members_follow_the_seed_name_and_invite_a_seed_without_state(seed):
         assert world.founders == ["a"]
 
 
-@pytest.mark.slow
 def test_seed_rejoins_after_all_others_have_moved():
     with Pods(seeds="a") as world:
         world.settle()
@@ -223,7 +222,6 @@ def test_majority_is_lost_and_returns_at_new_addresses(seed):
         assert len(world.founders) == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 def test_paused_member_learns_quickly_that_all_others_have_moved(seed):
     with Pods(seed, "a b c d e f g", seeds="a") as world:
@@ -429,7 +427,6 @@ def play(seed):
         world.run_until(lambda: len(world.running) == len(names) and world.is_whole(), within_s=90)
 
 
-@pytest.mark.slow
 def test_random_restarts_and_moves_end_in_one_cluster(how_many):
     for seed in range(how_many(short=8, long=1000)):
         play(seed)

@@ -210,7 +210,6 @@ def run_seed(seed: int) -> Counter[str]:
         return world.did
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("part", long_after(2, range(PARTS)))
 def test_campaign(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
@@ -227,7 +226,6 @@ def test_campaign(part: int, how_many: HowMany) -> None:
     assert len(absent) <= (0 if len(seeds) >= 100 else 4), absent
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [204, 776, 1660, 1691])
 def test_regression_seeds(seed: int) -> None:
     """A paused leader that stayed unconfirmed after convergence; a restart of all up members; the

@@ -55,7 +55,6 @@ def test_views_merge_after_a_partition_heals() -> None:
         assert len(clusters(world)) == 1
 
 
-@pytest.mark.slow
 def test_a_partition_of_any_length_heals() -> None:
     """I-74: unreachable members are redialled indefinitely."""
     with LedgerWorld(nodes=3, watch=False) as world:

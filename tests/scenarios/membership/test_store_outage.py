@@ -121,7 +121,6 @@ def test_with_an_infinite_period_the_cluster_runs_and_a_replacement_needs_an_ope
         assert acting(world) == ["b"]
 
 
-@pytest.mark.slow
 def test_member_with_a_shorter_period_keeps_the_time_that_others_were_given():
     with Replicas(nodes="a b c d", absent="c d", settings=SHORT, hosts=True) as world:
         world.overrides = {name: {"run_without_store_s": 25.0} for name in "ab"}

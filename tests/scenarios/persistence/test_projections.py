@@ -129,7 +129,6 @@ def test_each_entry_counts_once_through_crashes_and_two_instances(seed):
         assert bank.until_all_up(within_s=90).totals() == expected
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("level", ["none", "downing"])
 def test_the_totals_are_right_after_random_faults_and_rebuilds(level, how_many):
     for seed in range(how_many(short=1, long=50)):

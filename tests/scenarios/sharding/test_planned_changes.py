@@ -22,8 +22,6 @@ from node.testkit import World
 from node.testkit.stores import SimStore
 from tests.conftest import HowMany
 
-pytestmark = pytest.mark.slow
-
 NAME = "clerk"
 HOSTS, PROXY_ONLY = "abcd", "e"
 LEVELS = ("none", "downing", "downing+lease")

@@ -196,7 +196,6 @@ def _memory_bytes(member: Member) -> int:
     return pages * resource.getpagesize()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 @pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
 def test_2000_silent_connections_do_not_block_joins(tmp_path: Path, keyed: bool) -> None:
@@ -242,7 +241,6 @@ def _peak_bytes(member: Member) -> int:
     return int(re.search(r"VmHWM:\s+(\d+)", status)[1]) * 1024
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 def test_connections_without_a_key_cost_less_than_64_mb(tmp_path: Path) -> None:
     """They begin commands above the frame limit, below the handshake limit, and in between."""
