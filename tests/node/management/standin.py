@@ -183,7 +183,9 @@ class StandInSystem:
         self.is_ready = (False, "waiting for 127.0.0.1:25521")
         self.leaves = 0
         self.reporter = object()
-        self.runtime = SimpleNamespace(meters=Meters(), actor_count=0, router=lambda *_: None)
+        self.runtime = SimpleNamespace(
+            meters=Meters(), actor_count=0, stand_ins=None, router=lambda *_: None
+        )
         self.monitor = SimpleNamespace(
             dead_letter_counts=dict, waiting=list, failovers=SimpleNamespace(durations={})
         )
