@@ -45,6 +45,7 @@ class _Inquiry:
     witnesses: set[NodeId] = field(default_factory=set)
     was_extended: bool = False
     may_decide: bool = False
+    awaits_dial: bool = False  # a dial takes several turns of the event loop, which may be slow
 
 
 class Inquiries:
@@ -87,7 +88,10 @@ class Inquiries:
             inquiry.due_at = now + DECIDE_AFTER * self._unit_s
             self._widen(seq, inquiry)
         elif inquiry.may_decide:
-            self._end(seq, Inquired(inquiry.request.peer))
+            inquiry.awaits_dial = False  # `dial_timeout_s` may be longer than an inquiry
+            self._decide(seq, inquiry)
+            if seq in self._open:
+                self._end(seq, Inquired(inquiry.request.peer))
         elif now - inquiry.due_at > short_s and not inquiry.was_extended:
             inquiry.was_extended = True  # this member is late, so the ack may be in its socket
             inquiry.due_at = now + short_s
@@ -104,6 +108,7 @@ class Inquiries:
         inquiry.witnesses.add(state.self_id)
         inquiry.is_down |= not state.table.live(peer)
         if not inquiry.is_down:
+            inquiry.awaits_dial = True
             state.out.append(Dial(peer, seq))
         for helper in sorted(inquiry.panel | inquiry.request.also_ask):
             if helper != state.self_id and helper not in state.unreachable:
@@ -111,7 +116,8 @@ class Inquiries:
 
     def _decide(self, seq: int, inquiry: _Inquiry) -> None:
         voters = len(inquiry.panel) + (not inquiry.is_down)
-        if inquiry.may_decide and 2 * len(inquiry.witnesses & inquiry.panel) >= voters:
+        is_due = inquiry.may_decide and not inquiry.awaits_dial
+        if is_due and 2 * len(inquiry.witnesses & inquiry.panel) >= voters:
             self._end(seq, Inquired(inquiry.request.peer, frozenset(inquiry.witnesses)))
 
     def _end(self, seq: int, result: Inquired) -> None:
@@ -146,4 +152,7 @@ class Inquiries:
             return False
         if event.control is DialOutcome.ANSWERED:
             self._end(event.attempt, Inquired(event.peer, has_answered=True))
+        else:
+            inquiry.awaits_dial = False
+            self._decide(event.attempt, inquiry)
         return True

@@ -64,3 +64,12 @@ def test_a_pause_of_this_member_ends_its_inquiries():
     inquiry = Widened(2)
     inquiry.inquiries.paused()
     assert inquiry.result(0) == Inquired(inquiry.peer)
+
+
+@pytest.mark.parametrize("outcome", [DialOutcome.ANSWERED, DialOutcome.UNKNOWN])
+def test_a_busy_member_waits_for_the_result_of_its_own_dial(outcome):
+    inquiry = Widened(2)
+    inquiry.inquiries.tick(inquiry.inquiries.deadline)
+    inquiry.inquiries.dialled(Dialled(inquiry.peer, inquiry.seq, outcome, None))
+    (result,) = [each.fact for each in inquiry.state.out if type(each) is Publish]
+    assert bool(result.witnesses) == (outcome is DialOutcome.UNKNOWN)

@@ -1,9 +1,11 @@
 """Probe a port with a plain TCP connection."""
 
 import asyncio
+import contextlib
 import errno
 import os
 import socket
+from collections.abc import Callable, Iterator
 
 from gossip.events import DialOutcome
 from node.addresses import resolve
@@ -26,6 +28,8 @@ async def probe(host: str, port: int, timeout_s: float) -> DialOutcome:
                 if DialOutcome.ANSWERED in outcomes:
                     return DialOutcome.ANSWERED
     except TimeoutError:
+        if DialOutcome.ANSWERED in outcomes:
+            return DialOutcome.ANSWERED
         accepted = DialOutcome.ACCEPTED in outcomes
         return DialOutcome.ACCEPTED if accepted else DialOutcome.UNKNOWN
     if DialOutcome.ACCEPTED in outcomes:
@@ -39,7 +43,7 @@ async def _dial_number(number: str, port: int, outcomes: list[DialOutcome]) -> N
     loop = asyncio.get_running_loop()
     family = socket.AF_INET6 if ":" in number else socket.AF_INET
     try:
-        with socket.socket(family, socket.SOCK_STREAM) as dialler:
+        with socket.socket(family, socket.SOCK_STREAM) as dialler, _last_read(dialler, outcomes):
             dialler.setblocking(False)
             await _connect(dialler, number, port)
             # TCP connects a socket to itself if its ephemeral port equals the target port.
@@ -48,7 +52,8 @@ async def _dial_number(number: str, port: int, outcomes: list[DialOutcome]) -> N
                 return
             outcomes.append(DialOutcome.ACCEPTED)
             # Both ends of a ZMTP connection send a greeting unprompted.
-            if await loop.sock_recv(dialler, 1):
+            await _until_ready(dialler, loop.add_reader, loop.remove_reader)
+            if dialler.recv(1):
                 outcomes.append(DialOutcome.ANSWERED)
     except ConnectionRefusedError:
         outcomes.append(DialOutcome.REFUSED)
@@ -57,20 +62,39 @@ async def _dial_number(number: str, port: int, outcomes: list[DialOutcome]) -> N
             outcomes.append(DialOutcome.UNKNOWN)
 
 
+@contextlib.contextmanager
+def _last_read(dialler: socket.socket, outcomes: list[DialOutcome]) -> Iterator[None]:
+    """On a busy event loop, the timeout can expire while the greeting is already in the socket."""
+    try:
+        yield
+    except asyncio.CancelledError:
+        with contextlib.suppress(OSError):
+            if dialler.recv(1):
+                outcomes.append(DialOutcome.ANSWERED)
+        raise
+
+
 async def _connect(dialler: socket.socket, number: str, port: int) -> None:
     """Like `loop.sock_connect`, which on uvloop loads the IDNA codec even for an IP address."""
     error = dialler.connect_ex((number, port))
     if error == errno.EINPROGRESS:
         loop = asyncio.get_running_loop()
-        writable: asyncio.Future[None] = loop.create_future()
-        loop.add_writer(dialler, _settle, writable)
-        try:
-            await writable
-        finally:
-            loop.remove_writer(dialler)
+        await _until_ready(dialler, loop.add_writer, loop.remove_writer)
         error = dialler.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
     if error:
         raise OSError(error, os.strerror(error))
+
+
+async def _until_ready(
+    dialler: socket.socket, add: Callable[..., object], remove: Callable[[socket.socket], object]
+) -> None:
+    """Unlike `loop.sock_recv`, this reads nothing that a cancellation could then lose."""
+    ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+    add(dialler, _settle, ready)
+    try:
+        await ready
+    finally:
+        remove(dialler)
 
 
 def _settle(waiter: asyncio.Future[None]) -> None:
