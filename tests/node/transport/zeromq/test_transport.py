@@ -959,7 +959,7 @@ async def test_probe_reports_refused_only_for_econnrefused(monkeypatch) -> None:
             mute.listen(1)
             # A kernel accepts for a stopped process as well; only a running one greets.
             loop, limit = asyncio.get_running_loop(), asyncio.timeout(WAIT_S)
-            receive = loop.sock_recv
+            receive = loop.add_reader
 
             def time_out_and_receive(*arguments):
                 limit.reschedule(loop.time())
@@ -967,7 +967,7 @@ async def test_probe_reports_refused_only_for_econnrefused(monkeypatch) -> None:
 
             with monkeypatch.context() as patch:
                 patch.setattr(asyncio, "timeout", lambda _: limit)
-                patch.setattr(loop, "sock_recv", time_out_and_receive)
+                patch.setattr(loop, "add_reader", time_out_and_receive)
                 assert await dial(HOST, mute.getsockname()[1], WAIT_S) is DialOutcome.ACCEPTED
             assert limit.expired()
 
