@@ -6,6 +6,7 @@ import time
 
 from gossip.events import DialOutcome
 from node.transport.zeromq.probe import probe
+from tests.support.waiting import block_until
 
 TIMEOUT_S = 0.02
 
@@ -22,4 +23,5 @@ async def test_a_greeting_that_arrived_while_the_loop_was_blocked_counts():
 
 def greet_and_block(connection):
     connection.sendall(b"\xff")
-    time.sleep(2 * TIMEOUT_S)
+    expired_at = time.monotonic() + 2 * TIMEOUT_S
+    block_until(lambda: time.monotonic() > expired_at)
