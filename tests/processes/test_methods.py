@@ -26,8 +26,14 @@ with BlockingClient(seeds=sys.argv[1:], connect_timeout_s=60) as client:
 """
 
 
+def own_journal(members):
+    return ["--journal", f"sqlite:{members.directory}/journal.db"]
+
+
 def test_a_blocking_client_and_the_command_line_call_a_module_without_setup(members, capsys):
-    member = members.start("a", port=free_port(), app="tests.node.methods.app")
+    member = members.start(
+        "a", port=free_port(), app="tests.node.methods.app", arguments=own_journal(members)
+    )
     with BlockingClient(seeds=[member.address], connect_timeout_s=60) as client:
         purse = client.entities(Purse)["x"]
         assert [purse.add(1), purse.add(1), purse.total()] == [1, 2, 2]
@@ -65,7 +71,9 @@ def test_renames_survive_a_rolling_upgrade_and_its_rollback(members):
 
     def start(name, release):
         label, app = f"{name}{len(members.members)}", f"tests.processes.till_{release}"
-        return members.start(label, port=ports[name], seeds=seeds, app=app)
+        return members.start(
+            label, port=ports[name], seeds=seeds, app=app, arguments=own_journal(members)
+        )
 
     running = {name: start(name, "old") for name in "ab"}
     members.wait_all_up(list(running.values()))
