@@ -122,7 +122,8 @@ def _class_collections(cls: type) -> dict[str, object]:
     return {
         name: value
         for base in reversed(cls.__mro__)
-        for name, value in vars(base).items()
+        # A copy: since Python 3.14, reading the annotations adds a cache to the class.
+        for name, value in list(vars(base).items())
         if isinstance(value, list | dict | set | deque)
         and not name.startswith("__")
         and "ClassVar" not in str(inspect.get_annotations(base).get(name))

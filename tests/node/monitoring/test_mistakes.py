@@ -71,6 +71,19 @@ def test_change_outside_the_state_is_reported_once(caplog, name, change):
     assert text.startswith(f"Till changed self.{name}, ")
 
 
+@pytest.mark.asyncio_versions
+def test_class_whose_annotations_were_never_read_starts(caplog):
+    class Shelf(DurableActor[int]):
+        seen: ClassVar[list[int]] = []
+
+        @on(Add)
+        def add(self, _add):
+            self.seen.append(1)
+
+    assert warnings_of(caplog, Shelf, asks=1) == []
+    assert Shelf.seen == [1]
+
+
 def test_state_transient_attributes_tasks_and_arguments_may_change(caplog):
     def change(till):
         till.state += till.rate
