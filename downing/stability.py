@@ -28,6 +28,7 @@ class Stability:
         self._began_at = math.inf  # the start of the undecided partition
         self._healed_at = -math.inf
         self._has_warned = False
+        self._lacks_voters = False  # this side loses whatever becomes of the joiners
 
     @property
     def stable_at(self) -> float:
@@ -44,8 +45,8 @@ class Stability:
         """Apply a new view. Return True if it restarts the wait for a stable view."""
         self.joiners.view_changed(view)
         lost = frozenset(n for n in view.unreachable if view.by_id[n].status < Status.DOWN)
-        if lost != self.lost | self.ignored:
-            self.exit_at = math.inf  # even for joiners: those that outvote us may yet time out
+        if lost != self.lost | self.ignored and not self._lacks_voters:
+            self.exit_at = math.inf  # joiners that outvote us may yet time out
         self.ignored = self.joiners.ignored(lost)
         lost -= self.ignored
         was_split = bool(self.lost)
@@ -82,8 +83,9 @@ class Stability:
         if self.exit_at < math.inf:
             self.exit_at = now + wait_s if gap_s >= wait_s else self.exit_at + gap_s
 
-    def has_lost(self, loses: bool, now: float) -> bool:
+    def has_lost(self, loses: bool, now: float, *, lacks_voters: bool) -> bool:
         """Record the current verdict. Return True once it has been a loss for `down_after_s`."""
+        self._lacks_voters = lacks_voters
         exit_at = min(self.exit_at, now + self._settings.down_after_s)
         self.exit_at = exit_at if loses and self.lost else math.inf
         return now >= self.exit_at

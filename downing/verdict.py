@@ -76,7 +76,8 @@ class Verdict:
         by_lease, has_base = proposal.kind.asks_lease, state.contact.base is not None
         joint = self._may_get_lease(known) if by_lease else self._may_win_vote(known)
         loses = not joint or (not by_lease and state.self_id in worst().downed)
-        if state.stability.has_lost(loses, now):
+        lacks_voters = not joint or (loses and has_base and not state.contact.survives(known))
+        if state.stability.has_lost(loses, now, lacks_voters=lacks_voters):
             self._lose(worst(), joint, unknown)
         else:
             self._check_unsettled(now)

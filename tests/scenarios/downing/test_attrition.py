@@ -58,6 +58,23 @@ def test_base_shrinks_although_a_joiner_is_always_unreachable():
         assert world.log.overlaps("subject") == []
 
 
+@pytest.mark.parametrize("strategy", ["keep-majority", "static-quorum:quorum_size=3"])
+def test_minority_exits_although_joiners_keep_crashing(strategy):
+    """Until it exits, it runs nothing, and no new cluster can replace it."""
+    settings = {"downing": strategy}
+    with Replicas(nodes="a b c d e x", absent="x", hosts=True, settings=settings) as world:
+        world.until_all_up()
+        world.run_for(s=3.0)
+        world.crash("c d e", silent=True)
+        end = world.now + 40.0
+        while world.now < end and not {"a", "b"} <= {name for name, _ in world.exits}:
+            world.move("x")
+            world.run_for(s=0.3)
+            world.crash("x", silent=True)
+            world.run_for(s=1.7)
+        assert world.now < end
+
+
 def test_shards_run_again_during_a_crash_loop():
     with ShardedWorld(CRASH_LOOP, Settings(downing="keep-majority"), 3) as world:
         run = world.run_scenario()
