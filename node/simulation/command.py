@@ -21,7 +21,7 @@ from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
-from downing.strategies import LeaseMajority
+from downing.strategies import LeaseMajority, StaticQuorum
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
@@ -183,13 +183,13 @@ def _settings(arguments: argparse.Namespace) -> Settings:
         arguments.downing = "none"
     settings = Settings(downing=arguments.downing, preset=arguments.preset)
     if arguments.protection != LEVELS[0]:
-        _check(settings)
+        _check(settings, arguments.nodes)
     if arguments.discovery == "lease" or isinstance(settings.strategy(), LeaseMajority):
         return dataclasses.replace(settings, lease=STORE_URL, discovery=arguments.discovery)
     return settings
 
 
-def _check(settings: Settings) -> None:
+def _check(settings: Settings, nodes: int | None) -> None:
     """Raise `SettingsError` for a strategy that cannot be simulated."""
     strategy = settings.strategy()
     if strategy is None:
@@ -201,6 +201,13 @@ def _check(settings: Settings) -> None:
         raise SettingsError(
             f"downing={settings.downing!r}: simulated members have no custom roles; omit the role"
         )
+    if isinstance(strategy, StaticQuorum):
+        least, most = strategy.quorum_size, strategy.members_max
+        if least > (nodes or NODES_MAX) or most < (nodes or NODES_MIN):
+            raise SettingsError(
+                f"downing={settings.downing!r} runs only with {least} to {most} members: "
+                "change --nodes or the quorum"
+            )
 
 
 def run_all(

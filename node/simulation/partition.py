@@ -105,6 +105,8 @@ class PartitionWorld(World):
         dice = self.dice = random.Random(f"partition {seed}")
         attrition = ATTRITION_SEEDS.get(seed % 20) if settings.strategy() else None
         count = nodes or _draw_size(dice, seed, is_attrition=attrition is not None)
+        if not nodes and isinstance(quorum := settings.strategy(), StaticQuorum):
+            count = min(max(count, quorum.quorum_size), quorum.members_max)  # or nothing runs
         kind = dice.choice(self.kinds)
         layout = random.Random(f"layout {seed}")
         one_host = layout.random() < ONE_HOST_SHARE and not attrition
@@ -314,6 +316,8 @@ class PartitionWorld(World):
 
     def _may_restart_first(self) -> bool:
         """Whether a process may be killed before the faults begin."""
+        if isinstance(self._strategy, StaticQuorum):
+            return len(self.core) > self._strategy.quorum_size
         return not self._role_holders and not isinstance(self._strategy, (DownAll, KeepReferee))
 
     def _recover(self) -> None:
@@ -411,9 +415,10 @@ class PartitionWorld(World):
     def _is_recovered(self) -> bool:
         views = self.views()
         is_due = any(node.is_due for node in self.nodes)
-        if is_due or not views or view_differences(views):
+        # This runs after every step, so the usual difference is found without describing it.
+        if is_due or {view and len(view.members) for view in views.values()} != {len(views)}:
             return False
-        return len(self.acting()) == 1
+        return not view_differences(views) and len(self.acting()) == 1
 
     def _check_unrecovered(self) -> None:
         run = self.told

@@ -36,6 +36,18 @@ def test_other_strategies_cause_no_violation(strategy: str, how_many: HowMany) -
     assert [(run.seed, run.violations) for run in runs if run.violations] == []
 
 
+@pytest.mark.parametrize(("quorum", "seed", "nodes"), [(2, 19, 3), (4, 10, 4)])
+def test_drawn_size_fits_a_static_quorum(quorum, seed, nodes):
+    settings = Settings(downing=f"static-quorum:quorum_size={quorum}")
+    (run,) = simulate.run_all(settings, [seed], nodes=None, planted=None, jobs=1)
+    assert (run.nodes, run.violations) == (nodes, [])
+
+
+def test_size_that_a_static_quorum_excludes_is_refused(capsys):
+    assert simulate.main(["--downing", "static-quorum:quorum_size=3", "--nodes", "6"]) == 2
+    assert "only with 3 to 5 members" in capsys.readouterr().err
+
+
 @pytest.mark.parametrize("part", long_after(3, range(PARTS)))
 def test_lease_store_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     seeds = range(part, how_many(short=40, long=10_000), PARTS)
