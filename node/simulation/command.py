@@ -26,7 +26,8 @@ from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
 from node.simulation import feeds, persistence, sharded, stand_ins
-from node.simulation.partition import Run, run_partition
+from node.simulation.outcome import Run
+from node.simulation.partition import run_partition
 from node.simulation.sabotage import (
     OF_DISCOVERY,
     OF_FEEDS,

@@ -21,7 +21,7 @@ from node.persistence import records
 from node.settings.model import Settings
 from node.simulation import feeds_checker as checker
 from node.simulation.feeds_workload import KEEP, Emit, Emitter, Record, Who, listen, visit, write
-from node.simulation.partition import Run
+from node.simulation.outcome import Run
 from node.simulation.persistence import JOURNAL_FAULTS, PROGRESS_WITHIN_S, PersistentWorld
 from node.simulation.persistence_witness import read_now
 from node.simulation.persistence_workload import RESUME, SINGLETON

@@ -8,24 +8,40 @@ is not a voter does not count as a fault. Once they are too few, nothing is expe
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection, Iterable, Mapping
+from typing import Protocol
 
 from downing.strategies import KeepMajority, LeaseMajority, Strategy
 from gossip.membership import MembershipView, NodeId
-
-if TYPE_CHECKING:
-    from node.simulation.partition import PartitionWorld
+from node.simulation.outcome import Run
+from node.testkit.sim_node import SimNode
 
 CHECK_EVERY_S = 0.5
 ALONE_FACTOR = 3
 """A sole voter or a referee can win alone. Its failure detector slows down when no peer replies."""
 
 
+class _World(Protocol):
+    told: Run
+    healed: bool
+
+    @property
+    def now(self) -> float: ...
+    @property
+    def store_fault_at(self) -> float: ...
+    @property
+    def is_workload_over(self) -> bool: ...
+    def __getitem__(self, name: str, /) -> SimNode: ...
+    def views(self) -> Mapping[str, MembershipView | None]: ...
+    def every(self, s: float, call: Callable[[], None], /) -> object: ...
+    def running_lately(self) -> Iterable[str]: ...
+    def may_be_replaced(self, names: Iterable[str], /) -> bool: ...
+
+
 class Liveness:
     """The world reports each fault as it injects it. Violations are added to its `Run`."""
 
-    def __init__(self, world: PartitionWorld, strategy: Strategy | None, within_s: float) -> None:
+    def __init__(self, world: _World, strategy: Strategy | None, within_s: float) -> None:
         self.within_s = within_s
         self._world = world
         # A majority is expected to get the lease, unless another side competes for it.

@@ -11,13 +11,10 @@ checks the recorded steps and the published views for these properties:
 
 from __future__ import annotations
 
-import contextlib
 import dataclasses
 import functools
-import inspect
 import random
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
 from itertools import pairwise, takewhile
 from typing import Any
 
@@ -26,12 +23,14 @@ from downing.view import counted
 from gossip.membership import MembershipView, Status
 from lease import Lease
 from node.actors.ref import ActorRef
-from node.errors import MemberEndedError, TenureError
+from node.errors import TenureError
 from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED
 from node.settings.model import Settings
 from node.simulation.liveness import CHECK_EVERY_S, Liveness
+from node.simulation.outcome import Run
+from node.simulation.scenario_world import ScenarioWorld
 from node.simulation.scenarios import KINDS, ONE_HOST_KINDS, SCENARIOS, inject_store_faults
-from node.simulation.store_scenarios import REPLACED_WITHIN_S, StoreFaults
+from node.simulation.store_faults import REPLACED_WITHIN_S, StoreFaults
 from node.simulation.workloads import SUBJECT, Customer, Leased
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import StepLog, view_differences
@@ -40,7 +39,6 @@ from node.testkit.stage import Where
 from node.testkit.stores import SimStore
 from node.testkit.subject import PlainSubject, Subject
 from node.testkit.timeline import WorldError
-from node.testkit.world import World
 
 NAMES = "abcdefghijklmnopqrstuvwxyz"
 ROLE = "core"
@@ -74,22 +72,7 @@ LARGE_SEED = 19
 """Likewise, the runs of any scenario with 8 to 12 members. Above nine, hubs carry the grants."""
 
 
-@dataclass(slots=True)
-class Run:
-    """The outcome of one seed."""
-
-    seed: int
-    kind: str
-    nodes: int
-    violations: list[str] = field(default_factory=list)
-    covered: set[str] = field(default_factory=set)
-    takeovers_s: list[float] = field(default_factory=list)  # from the first fault
-    acts_s: float | None = None  # from the last fault until one instance acted
-    well_s: float | None = None  # and until the views had converged too
-    is_empty: bool = False  # the strategy downed every member
-
-
-class PartitionWorld(World):
+class PartitionWorld(ScenarioWorld):
     """One seeded run; call `run_scenario`.
 
     `nodes` defaults to 3 to 12, by seed. With `leased`, the singleton holds a lease in a faulty
@@ -97,7 +80,7 @@ class PartitionWorld(World):
     """
 
     kinds: tuple[str, ...] = KINDS  # the seed draws one
-    scenarios: Mapping[str, Callable[[Any], None]] = SCENARIOS
+    scenarios: Mapping[str, Callable[[ScenarioWorld], None]] = SCENARIOS
 
     def __init__(
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
@@ -129,7 +112,6 @@ class PartitionWorld(World):
             self.told.covered.add("one host")
         if is_supervised:
             self.told.covered.add("supervised")
-        self.log: StepLog
         self._strategy = settings.strategy()
         self.core = list(NAMES[:count])
         self._first_fault_at = 0.0
@@ -138,7 +120,7 @@ class PartitionWorld(World):
         self.takes_toil = False  # the singleton runs here, and handles `Toil`
         self._hosts_before: set[int] = set()
         self._role_holders: tuple[str, ...] = ()
-        self.extra_seeds: tuple[str, ...] = ()  # used once the first seeds are replaced
+        self.extra_seeds = ()  # used once the first seeds are replaced
         self.store = SimStore(self, seed) if leased else None
         self._ttl_s = settings.lease_ttl_s if leased or faults else 0.0
         # An outage lasts up to 25 s; a write may be 20 s late and then pin the lease for a TTL.
@@ -150,7 +132,7 @@ class PartitionWorld(World):
         self._checked = 0  # steps
         self._lease_exceeded = False
         self._healed_at = self._started_at = 0.0
-        self.survivors: dict[str, int] = {}  # processes that must not be downed: name -> start
+        self.survivors = {}  # processes that must not be downed: name -> start
         if kind == "promotion cut" and settings.downing == "keep-majority":
             settings = dataclasses.replace(settings, downing=f"{settings.downing}:role={ROLE}")
             self._role_holders = (self.core[0], self.core[-1])
@@ -224,12 +206,6 @@ class PartitionWorld(World):
         """Pause processes, which then no longer count as healthy."""
         self.liveness.touched(self._names(where), for_s=s)
         super().pause(where, s=s)
-
-    def lose_frames(self, share: float) -> None:
-        """Make every link lossy. No member counts as connected after that."""
-        self.shape(loss=share)
-        if share:
-            self.liveness.give_up()
 
     def _names(self, where: Where | Iterable[Where]) -> list[str]:
         return [node.name for node in self._group(where)]
@@ -519,84 +495,6 @@ class PartitionWorld(World):
             present = [member.id for member in view.members if member.name in part]
             if self._strategy is not None and self._strategy.survives(view.members, present):
                 self.survivors = {name: self[name].starts for name in part}
-
-    @property
-    def host(self) -> str:
-        """The node that runs the instance."""
-        running = self.log.running(SUBJECT)
-        return running[0].node if running else self.core[0]
-
-    @property
-    def leader(self) -> str:
-        """The running node with the lowest address."""
-        return min(node.name for node in self.running)
-
-    def others(self, *names: str) -> list[str]:
-        """Return the running core nodes except `names`."""
-        return [name for name in self.core if name not in names and self[name].running]
-
-    def sample(self, least: int, most: int, among: Sequence[str]) -> list[str]:
-        """Draw `least` to `most` of the names."""
-        most = min(most, len(among))
-        return self.dice.sample(list(among), self.dice.randint(min(least, most), most))
-
-    def wait(self, least_s: float = 8.0, most_s: float = 45.0) -> None:
-        """Advance time by a random duration."""
-        self.run_for(s=self.dice.uniform(least_s, most_s))
-
-    def split(self, side: Sequence[str]) -> None:
-        """Cut `side` off from all other nodes."""
-        rest = [name for name in (*self.core, *self.spare) if name not in side]
-        if self.host in side and 2 * len(side) < len(self.core):
-            self.told.covered.add("minority host")
-        self.cut(list(side), from_=rest)
-
-    def try_call(self, name: str, work: Callable[[ActorSystem], object]) -> None:
-        """Call `work` on a node if it is able to run. A coroutine result becomes a task."""
-        node = self[name]
-        if node.running and not node.paused and node.built is not None and node.opened:
-            result = node.call(work, node.system)
-            if inspect.iscoroutine(result):
-                node.call(node.loop.create_task, result)
-
-    def begin_leave(self, name: str) -> None:
-        """Start a graceful leave without waiting for it."""
-        self.told.covered.add("leave")
-        self.liveness.touched([name])
-        self.try_call(name, ActorSystem.leave)
-
-    def request_down(self, name: str, by: str) -> None:
-        """Ask `by` to down `name`. The request may fail."""
-        self.told.covered.add("order")
-        self.liveness.touched([name])
-        address = self[name].address
-
-        async def down(system: ActorSystem) -> None:
-            with contextlib.suppress(TimeoutError, LookupError, MemberEndedError):
-                await system.cluster.down(address, timeout_s=40.0)
-
-        self.try_call(by, down)
-
-    def try_pause(self, name: str, s: float) -> None:
-        """Pause a node if it is running."""
-        if self[name].running and not self[name].paused:
-            self.told.covered.add("pause")
-            self.pause(name, s=s)
-
-    def try_crash(self, name: str) -> None:
-        """Crash a node if it is running, usually silently."""
-        if self[name].running:
-            self.crash(name, silent=self.dice.random() < 0.7)
-
-    def try_start(self, *names: str) -> None:
-        """Start those nodes that are neither running nor about to start."""
-        for name in names:
-            if not self[name].running and not self[name].is_due:
-                self.start(name)
-
-    def draw_pause_s(self) -> float:
-        """Draw the length of a pause."""
-        return self.dice.choice([0.1, 0.6, 2.0, 4.0, 8.0, 20.0, 60.0])
 
 
 def _draw_size(dice: random.Random, seed: int, *, is_attrition: bool) -> int:

@@ -30,7 +30,7 @@ from node.journal.store import Name
 from node.settings.model import Settings
 from node.simulation import persistence_checker as checker
 from node.simulation import persistence_deploys as deploys
-from node.simulation.partition import Run
+from node.simulation.outcome import Run
 from node.simulation.persistence_queues import check_queues, start_queues, stored_parcels
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_transfers import (

@@ -4,22 +4,19 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from downing.view import counted
 from gossip.membership import Status
 from node.simulation import store_scenarios
+from node.simulation.scenario_world import ScenarioWorld
 from node.simulation.workloads import SUBJECT
 from node.system.actor_system import ActorSystem
 from node.testkit.stores import SimStore
 from node.testkit.subject import IN_WAIT, Toil
 from singleton.machine import CANDIDATE
 
-if TYPE_CHECKING:
-    from node.simulation.partition import PartitionWorld
 
-
-def inject_store_faults(world: PartitionWorld, store: SimStore) -> None:
+def inject_store_faults(world: ScenarioWorld, store: SimStore) -> None:
     """Schedule random faults of the lease store."""
     dice = world.dice
     if dice.random() < 0.4:
@@ -32,7 +29,7 @@ def inject_store_faults(world: PartitionWorld, store: SimStore) -> None:
         world.after(5.0 * dice.random(), _lose_renewal, world, store)
 
 
-def _lose_renewal(world: PartitionWorld, store: SimStore) -> None:
+def _lose_renewal(world: ScenarioWorld, store: SimStore) -> None:
     """Lose the reply to the host's next renewal, then interrupt its connection twice, so that
     all it can learn in between is that the store holds one of its own writes.
     """
@@ -50,12 +47,12 @@ def _lose_renewal(world: PartitionWorld, store: SimStore) -> None:
         store.loses_next[host] = lost
 
 
-def _cut_off_store(world: PartitionWorld, store: SimStore, name: str) -> None:
+def _cut_off_store(world: ScenarioWorld, store: SimStore, name: str) -> None:
     if not world.healed:
         store.cut_off.add(name)
 
 
-def _cut_store(world: PartitionWorld, store: SimStore, s: float) -> None:
+def _cut_store(world: ScenarioWorld, store: SimStore, s: float) -> None:
     if world.healed:
         return
     world.told.covered.add("store outage")
@@ -67,21 +64,21 @@ def _cut_store(world: PartitionWorld, store: SimStore, s: float) -> None:
     world.after(s, store.heal)
 
 
-def _clean(world: PartitionWorld) -> None:
+def _clean(world: ScenarioWorld) -> None:
     side = world.sample(1, len(world.core) // 2, world.core)
     world.split(side)
     world.expect_survivors(side)
     world.wait(5.0)
 
 
-def _lone_host(world: PartitionWorld) -> None:
+def _lone_host(world: ScenarioWorld) -> None:
     host = world.host
     world.split([host])
     world.expect_survivors([host])
     world.wait(5.0)
 
 
-def _staggered(world: PartitionWorld) -> None:
+def _staggered(world: ScenarioWorld) -> None:
     """The links of a partition fail one by one."""
     side = world.sample(1, (len(world.core) + 1) // 2, world.core)
     rest = [name for name in world.core if name not in side]
@@ -94,12 +91,12 @@ def _staggered(world: PartitionWorld) -> None:
     world.wait(within_s + 5.0, within_s + 30.0)
 
 
-def _cut_link(world: PartitionWorld, one: str, other: str) -> None:
+def _cut_link(world: ScenarioWorld, one: str, other: str) -> None:
     if not world.healed:
         world.cut([one], from_=[other])
 
 
-def _one_way(world: PartitionWorld) -> None:
+def _one_way(world: ScenarioWorld) -> None:
     world.told.covered.add("one-way")
     side = world.sample(1, len(world.core) - 1, world.core)
     rest = [name for name in world.core if name not in side]
@@ -108,7 +105,7 @@ def _one_way(world: PartitionWorld) -> None:
     world.wait(5.0)
 
 
-def _deaf_host(world: PartitionWorld) -> None:
+def _deaf_host(world: ScenarioWorld) -> None:
     world.told.covered.add("one-way")
     host = world.host
     world.cut(world.others(host), to=[host])
@@ -116,7 +113,7 @@ def _deaf_host(world: PartitionWorld) -> None:
     world.wait()
 
 
-def _mute_host(world: PartitionWorld) -> None:
+def _mute_host(world: ScenarioWorld) -> None:
     world.told.covered.add("one-way")
     host = world.host
     world.cut([host], to=world.others(host))
@@ -124,7 +121,7 @@ def _mute_host(world: PartitionWorld) -> None:
     world.wait()
 
 
-def _chain(world: PartitionWorld) -> None:
+def _chain(world: ScenarioWorld) -> None:
     """The host reaches some members only through others."""
     world.told.covered.add("relay")
     host = world.host
@@ -133,7 +130,7 @@ def _chain(world: PartitionWorld) -> None:
     world.wait()
 
 
-def _link(world: PartitionWorld) -> None:
+def _link(world: ScenarioWorld) -> None:
     world.told.covered.add("relay")
     host = world.host
     other = world.leader if world.leader != host else world.dice.choice(world.others(host))
@@ -141,7 +138,7 @@ def _link(world: PartitionWorld) -> None:
     world.wait()
 
 
-def _double(world: PartitionWorld) -> None:
+def _double(world: ScenarioWorld) -> None:
     """Three sides, or one partition after another."""
     first = world.sample(1, max(1, len(world.core) // 2), world.core)
     world.split(first)
@@ -152,7 +149,7 @@ def _double(world: PartitionWorld) -> None:
     world.wait(3.0, 30.0)
 
 
-def _heal_near(world: PartitionWorld) -> None:
+def _heal_near(world: ScenarioWorld) -> None:
     """The partition heals at about the time of the downing decision."""
     side = [world.host] if world.dice.random() < 0.6 else world.sample(1, 2, world.core)
     world.split(side)
@@ -161,7 +158,7 @@ def _heal_near(world: PartitionWorld) -> None:
     world.told.covered.add("heal near a decision")
 
 
-def _joins(world: PartitionWorld) -> None:
+def _joins(world: ScenarioWorld) -> None:
     """Two members join and one leaves during a partition."""
     world.told.covered.add("join")
     for name in world.spare:
@@ -174,7 +171,7 @@ def _joins(world: PartitionWorld) -> None:
     world.wait(3.0, 30.0)
 
 
-def _leaves(world: PartitionWorld) -> None:
+def _leaves(world: ScenarioWorld) -> None:
     leaver = world.dice.choice(world.core)
     if world.dice.random() < 0.5:
         world.begin_leave(leaver)
@@ -185,7 +182,7 @@ def _leaves(world: PartitionWorld) -> None:
     world.wait()
 
 
-def _pause(world: PartitionWorld) -> None:
+def _pause(world: ScenarioWorld) -> None:
     name = world.host if world.dice.random() < 0.6 else world.dice.choice(world.core)
     pause_s = world.draw_pause_s()
     if world.takes_toil:  # pause inside a task that only the gate can stop
@@ -195,7 +192,7 @@ def _pause(world: PartitionWorld) -> None:
     world.wait(5.0, 15.0 + pause_s)
 
 
-def _pause_and_split(world: PartitionWorld) -> None:
+def _pause_and_split(world: ScenarioWorld) -> None:
     name = world.host if world.dice.random() < 0.6 else world.dice.choice(world.core)
     pause_s = world.draw_pause_s()
     world.try_pause(name, pause_s)
@@ -207,7 +204,7 @@ def _pause_and_split(world: PartitionWorld) -> None:
     world.wait(8.0, 30.0 + pause_s)
 
 
-def _leader_cut(world: PartitionWorld) -> None:
+def _leader_cut(world: ScenarioWorld) -> None:
     """A partition hides a leave's progress, so the two sides count different members."""
     leader = world.leader
     leaver = world.dice.choice(world.others(leader))
@@ -230,7 +227,7 @@ def _leader_cut(world: PartitionWorld) -> None:
     world.wait(12.0, 45.0)
 
 
-def _promotion_cut(world: PartitionWorld) -> None:
+def _promotion_cut(world: ScenarioWorld) -> None:
     """A partition hides a promotion, so the leader's side counts one more member."""
     first, last = world.core[0], world.core[-1]
     world.begin_leave(first)
@@ -252,7 +249,7 @@ def _promotion_cut(world: PartitionWorld) -> None:
     world.wait(12.0, 45.0)
 
 
-def _order(world: PartitionWorld) -> None:
+def _order(world: ScenarioWorld) -> None:
     """An operator downs a reachable member."""
     name = world.host if world.dice.random() < 0.7 else world.dice.choice(world.core)
     by = world.dice.choice(world.others(name))
@@ -262,7 +259,7 @@ def _order(world: PartitionWorld) -> None:
     world.wait()
 
 
-def _order_deaf(world: PartitionWorld) -> None:
+def _order_deaf(world: ScenarioWorld) -> None:
     """An operator downs a host that receives nothing."""
     host = world.host
     world.told.covered.add("one-way")
@@ -272,14 +269,14 @@ def _order_deaf(world: PartitionWorld) -> None:
     world.wait(5.0, 30.0)
 
 
-def _crash(world: PartitionWorld) -> None:
+def _crash(world: ScenarioWorld) -> None:
     world.crash(world.host if world.dice.random() < 0.7 else world.dice.choice(world.core),
                silent=world.dice.random() < 0.6)  # fmt: skip
     world.wait()
     world.try_start(*world.core)
 
 
-def _crashes(world: PartitionWorld) -> None:
+def _crashes(world: ScenarioWorld) -> None:
     """Several crashes within a few seconds."""
     for name in world.sample(1, max(1, (len(world.core) - 1) // 2), world.core):
         world.after(8.0 * world.dice.random(), world.try_crash, name)
@@ -287,7 +284,7 @@ def _crashes(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _staggered_loss(world: PartitionWorld) -> None:
+def _staggered_loss(world: ScenarioWorld) -> None:
     """The largest minority loses its hosts a few seconds apart, as spot machines do."""
     gap_s = world.dice.uniform(2.0, 4.0)
     for name in world.dice.sample(world.core, (len(world.core) - 1) // 2):
@@ -298,7 +295,7 @@ def _staggered_loss(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _crash_loop(world: PartitionWorld) -> None:
+def _crash_loop(world: ScenarioWorld) -> None:
     """The host is lost while new processes, each at a new address, crash soon after they start."""
     dice = world.dice
     is_silent = dice.random() < 0.4
@@ -321,14 +318,14 @@ def _crash_loop(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _lossy(world: PartitionWorld) -> None:
+def _lossy(world: ScenarioWorld) -> None:
     world.lose_frames(world.dice.choice([0.05, 0.1, 0.25]))
     if world.dice.random() < 0.5:
         world.split(world.sample(1, len(world.core) // 2, world.core))
     world.wait(10.0, 40.0)
 
 
-def _starts(world: PartitionWorld) -> None:
+def _starts(world: ScenarioWorld) -> None:
     """All members restart the singleton at once, so several consider themselves elected."""
     dice = world.dice
     for name in world.others():
@@ -345,7 +342,7 @@ def _starts(world: PartitionWorld) -> None:
     world.wait(5.0, 30.0)
 
 
-def _move(world: PartitionWorld) -> None:
+def _move(world: ScenarioWorld) -> None:
     """The host withdraws during a move. Only its notices name the successor, so a member that
     misses them considers itself elected.
     """
@@ -375,7 +372,7 @@ def _move(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _replaced(world: PartitionWorld) -> None:
+def _replaced(world: ScenarioWorld) -> None:
     """Members are downed while they are isolated or paused. Joiners then replace the members
     that downed them, which crash, so the downed ones see only proven crashes."""
     dice = world.dice
@@ -405,7 +402,7 @@ def _replaced(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _wait_for_members(world: PartitionWorld, name: str, members: Sequence[str]) -> None:
+def _wait_for_members(world: ScenarioWorld, name: str, members: Sequence[str]) -> None:
     """Wait up to 15 s until `name` has an agreed view of exactly these members, all up."""
 
     def is_agreed() -> bool:
@@ -417,7 +414,7 @@ def _wait_for_members(world: PartitionWorld, name: str, members: Sequence[str]) 
     world.timeline.run(world.now + 15.0, is_agreed)
 
 
-def _group_crash(world: PartitionWorld) -> None:
+def _group_crash(world: ScenarioWorld) -> None:
     """Up to all members but one are killed at once. Some of them may hang first."""
     group = world.sample(1, len(world.core) - 1, world.core)
     if world.dice.random() < 0.5:
@@ -433,7 +430,7 @@ def _group_crash(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _crashes_in_turn(world: PartitionWorld) -> None:
+def _crashes_in_turn(world: ScenarioWorld) -> None:
     """Members are killed one after another. No other member may exit because of it."""
     world.survivors = {name: world[name].starts for name in world.core}
     for name in world.sample(1, len(world.core) - 1, world.core):
@@ -444,7 +441,7 @@ def _crashes_in_turn(world: PartitionWorld) -> None:
     world.try_start(*world.core)
 
 
-def _has_two_candidates(world: PartitionWorld) -> bool:
+def _has_two_candidates(world: ScenarioWorld) -> bool:
     """Read the managers' own state, for coverage only."""
     candidates = 0
     for node in world.running:

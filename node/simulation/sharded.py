@@ -18,10 +18,8 @@ from gossip.membership import MembershipView, NodeId
 from node.entities.api import Entities
 from node.errors import TenureError
 from node.settings.model import Settings
-from node.simulation.partition import (
-    PartitionWorld,
-    Run,
-)
+from node.simulation.outcome import Run
+from node.simulation.partition import PartitionWorld
 from node.simulation.sharded_scenarios import SCENARIOS
 from node.simulation.workloads import COORDINATOR, IDS, TYPE, Book, Buy, Buyer, Cart
 from node.system.actor_system import ActorSystem
@@ -348,6 +346,9 @@ class ShardedWorld(PartitionWorld):
             )
 
     # operations for scenarios
+
+    def start_hosting(self, system: ActorSystem) -> None:
+        self.start_entities(system)
 
     def begin_leave(self, name: str) -> None:
         """Start a graceful leave and record it for coverage."""

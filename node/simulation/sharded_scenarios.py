@@ -4,54 +4,51 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
 
 from node.errors import TenureError
 from node.simulation import scenarios
+from node.simulation.scenario_world import ScenarioWorld
 from node.simulation.workloads import COORDINATOR, TYPE
 from node.system.actor_system import ActorSystem
 
-if TYPE_CHECKING:
-    from node.simulation.sharded import ShardedWorld
 
-
-def _schedule_commands(world: ShardedWorld, within_s: float, most: int = 3) -> None:
+def _schedule_commands(world: ScenarioWorld, within_s: float, most: int = 3) -> None:
     """Schedule random rebalances and coordinator moves."""
     for _ in range(world.dice.randint(0, most)):
         command = world.dice.choice([_rebalance, _rebalance, _move_coordinator])
         world.after(within_s * world.dice.random(), command, world)
 
 
-def _rebalance(world: ShardedWorld) -> None:
+def _rebalance(world: ScenarioWorld) -> None:
     name = world.dice.choice(world.core)
     world.try_call(name, lambda system: system.cluster.sharding.rebalance(type_name=TYPE))
 
 
-def _move_coordinator(world: ShardedWorld) -> None:
+def _move_coordinator(world: ScenarioWorld) -> None:
     world.told.covered.add("coordinator move")
     name = world.dice.choice(world.core)
     world.try_call(name, _move)
 
 
-def _wait_for_end(world: ShardedWorld, name: str) -> None:
+def _wait_for_end(world: ScenarioWorld, name: str) -> None:
     world.run_until(lambda: not world[name].running, within_s=60.0)
 
 
-def _leave_and_return(world: ShardedWorld, name: str) -> None:
+def _leave_and_return(world: ScenarioWorld, name: str) -> None:
     world.begin_leave(name)
     _wait_for_end(world, name)
     world.run_for(s=3.0 * world.dice.random())
     world.try_start(name)
 
 
-def _rolling_restart(world: ShardedWorld) -> None:
+def _rolling_restart(world: ScenarioWorld) -> None:
     _schedule_commands(world, 30.0)
     for name in world.core:
         _leave_and_return(world, name)
         world.run_for(s=world.dice.choice([0.5, 3.0]))
 
 
-def _shuffle(world: ShardedWorld) -> None:
+def _shuffle(world: ScenarioWorld) -> None:
     _schedule_commands(world, 20.0)
     for _ in range(world.dice.randint(2, 5)):
         what = world.dice.choice(["leave", "join", "rebalance", "move"])
@@ -67,7 +64,7 @@ def _shuffle(world: ShardedWorld) -> None:
         world.run_for(s=4.0 * world.dice.random())
 
 
-def _coordinator_moves(world: ShardedWorld) -> None:
+def _coordinator_moves(world: ScenarioWorld) -> None:
     world.told.covered.add("join")
     world.try_start(world.spare[0])
     for _ in range(world.dice.randint(3, 8)):
@@ -77,7 +74,7 @@ def _coordinator_moves(world: ShardedWorld) -> None:
         world.run_for(s=2.0 * world.dice.random())
 
 
-def _retire(world: ShardedWorld) -> None:
+def _retire(world: ScenarioWorld) -> None:
     """Nodes stop hosting the type and start again."""
     _schedule_commands(world, 10.0)
     for name in world.sample(1, len(world.core) - 1, world.core):
@@ -85,11 +82,11 @@ def _retire(world: ShardedWorld) -> None:
         world.run_for(s=world.dice.choice([0.0, 0.1, 2.0, 8.0]))
     world.run_for(s=5.0 * world.dice.random())
     for name in world.core:
-        world.try_call(name, world.start_entities)
+        world.try_call(name, world.start_hosting)
         world.run_for(s=world.dice.random())
 
 
-def _coordinator_pause(world: ShardedWorld) -> None:
+def _coordinator_pause(world: ScenarioWorld) -> None:
     pause_s = world.draw_pause_s()
     if world.dice.random() < 0.5:
         _rebalance(world)
@@ -98,7 +95,7 @@ def _coordinator_pause(world: ShardedWorld) -> None:
     world.wait(5.0, 15.0 + pause_s)
 
 
-def _pauses(world: ShardedWorld) -> None:
+def _pauses(world: ScenarioWorld) -> None:
     """Several nodes pause, in turn or at once."""
     for name in world.sample(1, len(world.core), world.core):
         pause_s = world.dice.choice([0.1, 0.6, 2.0, 4.0, 8.0])
@@ -107,7 +104,7 @@ def _pauses(world: ShardedWorld) -> None:
     world.wait(12.0, 30.0)
 
 
-def _move_and_crash(world: ShardedWorld) -> None:
+def _move_and_crash(world: ScenarioWorld) -> None:
     """A member crashes while the coordinator moves."""
     _move_coordinator(world)
     world.run_for(s=world.dice.choice([0.0, 0.001, 0.005, 0.05, 0.5]))
@@ -117,7 +114,7 @@ def _move_and_crash(world: ShardedWorld) -> None:
     world.try_start(*world.core)
 
 
-def _move_and_cut(world: ShardedWorld) -> None:
+def _move_and_cut(world: ScenarioWorld) -> None:
     _move_coordinator(world)
     world.run_for(s=world.dice.choice([0.0, 0.001, 0.005, 0.05, 0.5]))
     world.split(world.sample(1, len(world.core) // 2, world.core))
@@ -125,7 +122,7 @@ def _move_and_cut(world: ShardedWorld) -> None:
     world.wait(3.0, 30.0)
 
 
-def _rebalance_and_crash(world: ShardedWorld) -> None:
+def _rebalance_and_crash(world: ScenarioWorld) -> None:
     """A member crashes while shards move to a joiner."""
     world.told.covered.add("join")
     world.try_start(world.spare[0])
@@ -139,7 +136,7 @@ def _rebalance_and_crash(world: ShardedWorld) -> None:
     world.try_start(*world.core)
 
 
-def _lossy_shuffle(world: ShardedWorld) -> None:
+def _lossy_shuffle(world: ScenarioWorld) -> None:
     world.lose_frames(world.dice.choice([0.02, 0.1]))
     _schedule_commands(world, 20.0, most=6)
     if world.dice.random() < 0.5:
@@ -147,7 +144,7 @@ def _lossy_shuffle(world: ShardedWorld) -> None:
     world.wait(10.0, 30.0)
 
 
-def _lossy_retire(world: ShardedWorld) -> None:
+def _lossy_retire(world: ScenarioWorld) -> None:
     """Messages about stopping and starting are delayed or lost."""
     world.lose_frames(world.dice.choice([0.05, 0.2]))
     world.shape(delay_s=(0.0005, 0.5))
@@ -161,7 +158,7 @@ async def _move(system: ActorSystem) -> None:
         await system.cluster.singleton.move(type_name=COORDINATOR)
 
 
-SCENARIOS: dict[str, Callable[[Any], None]] = {
+SCENARIOS: dict[str, Callable[[ScenarioWorld], None]] = {
     **scenarios.SCENARIOS,
     "rolling restart": _rolling_restart, "shuffle": _shuffle,
     "coordinator moves": _coordinator_moves, "retire": _retire,

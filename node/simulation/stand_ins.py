@@ -28,7 +28,8 @@ from node.simulation import feeds_checker, feeds_workload, persistence_checker
 from node.simulation import persistence_transfers as transfers
 from node.simulation import persistence_workload as workload
 from node.simulation.feeds import committed_items
-from node.simulation.partition import ERROR_CHARS_MAX, RESTARTED, Run
+from node.simulation.outcome import Run
+from node.simulation.partition import ERROR_CHARS_MAX, RESTARTED
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
 from node.simulation.workloads import IDS, TYPE

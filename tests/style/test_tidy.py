@@ -67,11 +67,6 @@ BACK_REFERENCES = (
     # The stored form of a pydantic field contains a shape, and a shape describes fields.
     ("node.serialization.adapted", "node.serialization.schema"),
     ("node.serialization.adapted", "node.serialization.shapes"),
-    # For types only. These use so much of their world that a protocol would repeat the class.
-    ("node.simulation.liveness", "node.simulation.partition"),
-    ("node.simulation.scenarios", "node.simulation.partition"),
-    ("node.simulation.store_scenarios", "node.simulation.partition"),
-    ("node.simulation.sharded_scenarios", "node.simulation.sharded"),
 )
 """The only imports that may close a cycle."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
