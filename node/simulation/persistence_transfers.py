@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 
 from node.actors.actor import Actor, on
+from node.actors.authority import AuthorityCancelled
 from node.actors.parts import State
 from node.entities.api import Entities
 from node.errors import TenureError
@@ -223,6 +224,8 @@ class Purse(PersistentActor[Cash]):
         commits = run.commit(Cancel(audit.transfer)), run.commit(progress)
         try:
             await asyncio.gather(*commits, return_exceptions=True)
+        except AuthorityCancelled:
+            raise  # caused by a partition, not by a commit
         except asyncio.CancelledError:
             cell = self.context._cell  # no public API tells this from the end of the instance
             if cell.actor is self and cell.state is State.RUNNING:
