@@ -239,6 +239,7 @@ class ZmqTransport:
                 inbox.control_head, wake, pending_bytes_max=limits.control_pending_bytes_max
             ),
             dropped=self._control_dropped,
+            is_eager=False,  # a grant and a ping in one frame wake their hub only once
         )
         self._data = Links(
             **self._link_options(Lane.DATA, inbox),

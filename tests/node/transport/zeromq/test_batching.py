@@ -43,3 +43,15 @@ async def test_lone_messages_without_replies_leave_within_one_iteration() -> Non
             await asyncio.sleep(0)
             assert a.transport.counters()["data_frames_sent"] == count
             await b.inbox.until(lambda count=count: len(b.inbox.data) == count)
+
+
+@on_both_loops
+async def test_control_messages_of_one_step_share_a_frame_after_a_lone_one() -> None:
+    async with Stage() as stage:
+        a, b = await stage.node(1), await stage.node(2)
+        a.transport.send_control(b.id, b"lone")
+        await b.inbox.until(lambda: b.inbox.control)
+        a.transport.send_control(b.id, b"grant ")
+        a.transport.send_control(b.id, b"ping")
+        await b.inbox.until(lambda: b.inbox.control_bytes().endswith(b"ping"))
+        assert len(b.inbox.control) == 2
