@@ -17,6 +17,7 @@ from gossip.state import GossipState
 
 VERDICT_VALID_S = 10.0
 VERDICT_ASKS = 3
+LONE_VERDICT_S = 3.0  # by then, the other members of its cluster would have confirmed it
 EXIT_BY_CAUSE = {
     Cause.LEFT: (0, "left"),
     Cause.DOWNED: (10, "downed"),
@@ -123,6 +124,10 @@ class Leaving:
             self._exit_as_gone(cause, how)
             return
         state.counters["verdict-of-one"] += 1
+        if now - self._verdicts[sender] >= LONE_VERDICT_S and state.table.live(sender):
+            # It may have survived a partition alone. A joiner that both sides have admitted would
+            # keep it reachable here, so that this side never learned of its defeat.
+            self._prober.unreachable.quarantine(sender, now)
         if now - self._verdict_asked_at >= state.settings.gossip_interval_s:
             self._verdict_asked_at = now
             for node in state.sample(others, VERDICT_ASKS):

@@ -196,7 +196,7 @@ def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
 @pytest.mark.long
 @pytest.mark.parametrize("old_source", ["0.2", "0.3"], indirect=True)
 def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, tmp_path):
-    slots = "abcdefghijk"
+    slots = "abcdefghijkl"
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, ["--protection", "downing"], slots=slots)
         for slot in slots:

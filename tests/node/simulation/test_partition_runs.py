@@ -64,6 +64,10 @@ def test_discovery_through_a_partitioned_store_causes_no_violation(
     assert simulate.main([*flags, "--discovery=lease", "--jobs=1"]) == 0
 
 
+def test_downed_members_exit_although_a_joiner_links_them_to_the_only_survivor():
+    assert simulate.main(["--downing=witness-majority", "--first=57", "--seeds=1", "--jobs=1"]) == 0
+
+
 FOUND_BY = {
     "no-contact": 9,
     "no-joint": 354,

@@ -40,6 +40,11 @@ def test_a_split_brain_keeps_one_history_and_its_seed_reproduces_it():
     assert world.history.calls == again.history.calls
 
 
+def test_job_that_loses_authority_does_not_count_as_cancelled():
+    flags = ["--subject=persistence", "--nodes=3", "--first=294", "--seeds=1", "--jobs=1"]
+    assert simulate.main(flags) == 0
+
+
 ANOMALY_OF = {
     "no-fence": "forked",
     "reply-before-commit": "lost",
