@@ -30,8 +30,9 @@ from node.serialization.domain_errors import DomainError, decode_error, encode_e
 from node.serialization.messages import message_class, wire_name
 from node.serialization.payloads import message_from
 from node.serialization.schema import ANSWERS, Schema, ValueSchema, schema_of
+from node.serialization.shape_format import SHAPE_BYTES_MAX
 from node.serialization.shape_notes import split_note, with_note
-from node.serialization.shapes import SHAPE_BYTES_MAX, SHAPES, Shape, describe_stored, strict_shape
+from node.serialization.shapes import SHAPES, Shape, describe_stored, strict_shape
 
 _VALUE, _MESSAGE, _FAILURE = range(3)
 _pack = msgpack.Packer().pack  # it calls no Python code, so threads can share it

@@ -16,16 +16,20 @@ import types
 import typing
 from collections.abc import Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING, Annotated, Any, get_args, get_origin
+from typing import Annotated, Any, get_args, get_origin
 
 import msgpack
 
 from node.errors import MessageError
 from node.serialization.class_fields import is_record
 from node.serialization.fields import FieldKind, any_kind
-
-if TYPE_CHECKING:
-    from node.serialization.schema import ValueSchema
+from node.serialization.shape_format import (
+    SchemaOf,
+    ShapeCache,
+    parse_shape,
+)
+from node.serialization.shape_reader import ShapeReader
+from node.serialization.value_schemas import ValueSchema
 
 # These checks depend on the time and the host, so a value that passed them can fail them later.
 _CHECKS = ("AfterValidator", "PathType")
@@ -37,7 +41,9 @@ _CHECKED_TYPES = {
 }
 
 
-def adapted_kind(cls: Any, name: str, where: str, exact: Callable[[Any], ValueSchema]) -> FieldKind:
+def adapted_kind(
+    cls: Any, name: str, where: str, exact: Callable[[Any], ValueSchema], schema_of: SchemaOf
+) -> FieldKind:
     """The kind of a model's field. `exact` compiles the exact form of an annotation.
 
     Raises `MessageError` if pydantic cannot serialize the type either.
@@ -47,22 +53,21 @@ def adapted_kind(cls: Any, name: str, where: str, exact: Callable[[Any], ValueSc
     json = json_kind(cls, annotation, where)
     unchecked = functools.cache(lambda: json_kind(cls, _stripped(annotation, _CHECKS), where))
     schema_of_exact = functools.cache(lambda: exact(_stripped(annotation)))
+    shapes, reader = ShapeCache(schema_of), ShapeReader(schema_of)
 
     def pack(value: object, depth: int) -> object:
-        from node.serialization.shapes import SHAPES  # it imports this module
-
         try:
             return _verified(json, value, depth)
         except MessageError:
             with contextlib.suppress(MessageError, TypeError, ValueError):
                 schema = schema_of_exact()
                 schema.kind.check(value, depth)
-                return msgpack.packb([SHAPES[schema], schema.pack(value)])
+                return msgpack.packb([shapes[schema], schema.pack(value)])
             raise
 
     def unpack(value: object, depth: int) -> object:
         if type(value) is bytes:
-            return _read_exact(value, schema_of_exact(), where, depth)
+            return _read_exact(value, schema_of_exact(), shapes, reader, depth)
         try:
             return json.unpack(value, depth)
         except MessageError:
@@ -83,16 +88,18 @@ def _records_in(annotation: Any) -> tuple[type, ...]:
     return tuple(cls for arg in get_args(annotation) for cls in _records_in(arg))
 
 
-def _read_exact(data: bytes, schema: ValueSchema, where: str, depth: int) -> object:
-    from node.serialization.shapes import Shape
-
+def _read_exact(
+    data: bytes, schema: ValueSchema, shapes: ShapeCache, reader: ShapeReader, depth: int
+) -> object:
     try:
         shape, packed = msgpack.unpackb(data, strict_map_key=False)
-        return Shape(shape).read_value(packed, schema, depth + 1)
+        if shape == shapes[schema]:
+            return schema.kind.unpack(packed, depth + 1)
+        return reader.read_value(packed, lambda: parse_shape(shape), schema, depth + 1)
     except MessageError:
         raise
     except (ValueError, TypeError, msgpack.UnpackException) as error:
-        raise MessageError(f"{where}: invalid data ({error!r:.100})") from None
+        raise MessageError(f"{schema.where}: invalid data ({error!r:.100})") from None
 
 
 def json_kind(cls: Any, annotation: Any, where: str) -> FieldKind:

@@ -13,7 +13,8 @@ from typing import Any
 from node.errors import MessageError
 from node.serialization import scalars
 from node.serialization.models import FIELDS_SET
-from node.serialization.shapes import Shape, concrete
+from node.serialization.shape_reader import concrete
+from node.serialization.shapes import Shape
 
 TYPE_KEY = "$type"  # not an identifier, so no field has this name
 

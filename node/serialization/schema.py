@@ -19,7 +19,6 @@ import types
 import typing
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Callable, Mapping, MutableMapping, MutableSequence, Sequence
-from dataclasses import dataclass
 from itertools import takewhile
 from typing import (
     Annotated,
@@ -54,6 +53,7 @@ from node.serialization.registry import Ask, answer_annotation, defining_scope, 
 from node.serialization.scalars import SCALARS, enum_kind, literal_kind, text_kind
 from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
 from node.serialization.unions import union_kind
+from node.serialization.value_schemas import ValueSchema
 
 __all__ = [
     "CHECKS",
@@ -71,37 +71,6 @@ __all__ = [
 T = TypeVar("T")
 
 logger = logging.getLogger(__name__)
-
-_ANY_KIND = fields.any_kind("value")
-
-
-@dataclass(frozen=True, slots=True, eq=False)
-class ValueSchema:
-    """The equivalent of `Schema` for a single value of an annotated type.
-
-    `is_flat` means that the check is trivial, and `takes_any` that the type is `Any`. A direct
-    instance of `as_is` that msgpack accepts needs none of the functions.
-
-    `accept` checks a reply and returns it with numpy scalars converted; an untyped reply may also
-    be a message. `accept_locally` does that for an asker in this process, or is None if such a
-    reply needs no check. Neither is needed for the types in `always_valid`, of which an
-    int must also fit 63 bits.
-    """
-
-    name: str
-    check: Callable[[Any], None]
-    pack: Callable[[Any], Any]
-    pack_with_large: Callable[[Any], Any]
-    unpack: Callable[[Any], Any]
-    is_flat: bool
-    takes_any: bool
-    as_is: type | None = None
-    kind: FieldKind = _ANY_KIND
-    where: str = "value"
-    accept: Callable[[Any], Any] = lambda value: value
-    always_valid: frozenset[type] = frozenset()
-    accept_locally: Callable[[Any], Any] | None = None
-
 
 # Large bytes are the exception: they are packed as `Large`.
 _SAME_ON_THE_WIRE = ((int,), (str,), (bytes,), (bool,), (type(None),))
@@ -357,7 +326,11 @@ class _Compiler:
         compiler = _ExactCompiler(self._scope, cls)
         try:
             return adapted_kind(
-                cls, name, where, lambda of: _value_schema(compiler.kind(of, where), where)
+                cls,
+                name,
+                where,
+                lambda of: _value_schema(compiler.kind(of, where), where),
+                schema_of,
             )
         except MessageError:
             with contextlib.suppress(MessageError):

@@ -12,7 +12,8 @@ from node.errors import MessageError
 from node.serialization.fields import FieldKind
 from node.serialization.schema import ValueSchema, schema_of
 from node.serialization.shape_notes import split_note
-from node.serialization.shapes import SHAPES, Shape, local_class, match_fields, read_as
+from node.serialization.shape_reader import local_class
+from node.serialization.shapes import READER, SHAPES, Shape
 
 
 def reads_all(shape: Shape, target: type | ValueSchema) -> bool:
@@ -52,7 +53,7 @@ def _covers(written: Any, kind: FieldKind, seen: set[Any], *, is_tagged: bool = 
         return all(_covers(each, kind, seen, is_tagged=form == "tagged") for each in members)
     if form in ("enum", "literal"):
         for choice in written.choices:
-            read_as(choice[1] if form == "literal" else choice, written, kind, "", 0)
+            READER.read_as(choice[1] if form == "literal" else choice, written, kind, "", 0)
         return True
     if form == "class":
         return _covers_class(written, local_class(written, kind, "", is_tagged=is_tagged), seen)
@@ -81,7 +82,7 @@ def _covers_class(written: Any, cls: Any, seen: set[Any]) -> bool:
     if (written, cls) in seen:
         return True
     seen.add((written, cls))
-    positions, unknown = match_fields(written, cls)
+    positions, unknown = READER.match_fields(written, cls)
     return not unknown and all(
         index is None or _covers(written.parts[index], kind, seen)
         for index, (_, kind) in zip(positions, schema_of(cls).fields, strict=True)

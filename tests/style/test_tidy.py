@@ -63,12 +63,6 @@ HEAVY_MODULES = {
     "node.management.app": Path("node/management/app.py"),
 }
 """Modules that import a heavy package at load time, and so must be imported lazily themselves."""
-BACK_REFERENCES = (
-    # The stored form of a pydantic field contains a shape, and a shape describes fields.
-    ("node.serialization.adapted", "node.serialization.schema"),
-    ("node.serialization.adapted", "node.serialization.shapes"),
-)
-"""The only imports that may close a cycle."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
 
 
@@ -158,8 +152,6 @@ def test_modules_import_no_cycle_even_for_types() -> None:
             elif isinstance(node, ast.ImportFrom):  # it may name modules of a package
                 named = (f"{node.module}.{alias.name}" for alias in node.names)
                 graph[name].update(each if each in modules else node.module for each in named)
-    for importer, target in BACK_REFERENCES:
-        graph[importer].remove(target)  # fails for an entry that is no longer needed
     assert "node.actors.cell" in graph["node.actors.runtime"]
     graphlib.TopologicalSorter(graph).prepare()  # its error lists the cycle
 

@@ -1,0 +1,303 @@
+"""Convert packed values from the types of their writer to the local types."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+from typing import Any, NoReturn
+
+import msgpack
+
+from node.errors import MessageError
+from node.serialization.fields import ABSENT, DEPTH_MAX, TUPLE_MARK, FieldKind, too_deep
+from node.serialization.models import FIELDS_SET
+from node.serialization.shape_format import (
+    ANY,
+    ANY_TUPLE,
+    NAMED,
+    SCALAR_WIRES,
+    Definition,
+    SchemaOf,
+    WrittenType,
+    former_fields,
+    wire_of,
+)
+from node.serialization.value_schemas import ValueSchema
+
+_SEQUENCES = ("list", "tuple", "set", "frozenset", "fixed")
+_DICTS = ("map", "pairs")
+_LITERALS = (type(None), bool, int, float, str, bytes, msgpack.ExtType)
+
+
+class ShapeReader:
+    """Applies the evolution rules. Its methods raise only `MessageError`."""
+
+    def __init__(self, schema_of: SchemaOf) -> None:
+        self._schema_of = schema_of
+
+    def read_value(
+        self, packed: object, root: Callable[[], WrittenType], schema: ValueSchema, depth: int
+    ) -> Any:
+        """Convert a whole value. `root` parses its shape, whose errors also name the value."""
+        try:
+            return self.read_as(packed, root(), schema.kind, schema.where, depth)
+        except MessageError as error:
+            raise MessageError(f"cannot read the {schema.where}: {error}") from error
+
+    def read_as(
+        self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
+    ) -> Any:
+        """Convert a value of the writer's type `written` to the local type `kind`."""
+        if kind.form == "adapted" and written is ANY:
+            return kind.unpack(value, depth)
+        value, written, is_tagged = concrete(value, written, where)
+        form = written.form
+        if form in SCALAR_WIRES:
+            if type(value) is msgpack.ExtType and value.code not in kind.wires:
+                raise _retyped(where, written, kind)
+            is_exact = form == "float" and float(value) == value
+            read = kind.unpack(float(value) if is_exact else value, depth)
+            if form == "int" and kind.form == "float" and type(read) is not float:
+                raise MessageError(f"{where}: the field is now a float, which cannot hold {value}")
+            return read
+        if form == "enum":
+            return _read_enum(value, written, kind, where)
+        if depth >= DEPTH_MAX:
+            too_deep(where)
+        if form == "class":
+            cls = local_class(written, kind, where, is_tagged=is_tagged)
+            return self.read_class(value, written, cls, depth + 1)
+        if form in ("keys", "map") and (found := _members(kind, "keys")):
+            return self._read_keys(value, written, found[0], where, depth)
+        if form in _DICTS or form == "keys":
+            return self._read_dict(value, written, kind, where, depth)
+        return self._read_sequence(value, written, kind, where, depth)
+
+    def _read_sequence(
+        self, value: list[Any], written: WrittenType, kind: FieldKind, where: str, depth: int
+    ) -> object:
+        found = _members(kind, "any", *_SEQUENCES)
+        form = "tuple" if written.form == "fixed" else written.form
+        same = [member for member in found if member.form == written.form]
+        found = same or [member for member in found if member.form == form] or found
+        if len(found) != 1:
+            raise _retyped(where, written, kind)
+        local, count = found[0], len(value)
+        sources = written.parts if written.form == "fixed" else written.parts * count
+        targets = local.parts if local.form == "fixed" else (local.parts or (local,)) * count
+        if len(sources) != count:
+            corrupt(where)
+        if len(targets) != count:
+            raise MessageError(f"{where}: expected {local.name}, got {count} items")
+        inner = f"{where}[*]"
+        items = [
+            self.read_as(item, source, target, inner, depth + 1)
+            for item, source, target in zip(value, sources, targets, strict=True)
+        ]
+        if local.form == "any":
+            return tuple(items) if written is ANY_TUPLE else items
+        return items if local.types[0] is list else _collect(local.types[0], items, where)
+
+    def _read_dict(
+        self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
+    ) -> object:
+        found = _members(kind, "any", *_DICTS)
+        if len(found) != 1:
+            raise _retyped(where, written, kind)
+        local = found[0]
+        key_kind, item_kind = local.parts or (local, local)
+        pairs = []
+        for pair in value if written.form == "pairs" else value.items():
+            if type(pair) not in (list, tuple) or len(pair) != 2:
+                corrupt(where)
+            key_type, item_type = item_types(written, pair[0], where)
+            key = self.read_as(pair[0], key_type, key_kind, f"{where} key", depth + 1)
+            pairs.append(
+                (key, self.read_as(pair[1], item_type, item_kind, f"{where}[*]", depth + 1))
+            )
+        result = _collect(dict, pairs, where)
+        if local.form == "any":
+            local.check(dict.fromkeys(result), depth)  # a plain dict allows only some types of key
+        return result if local.form == "any" or local.types[0] is dict else local.types[0](result)
+
+    def _read_keys(
+        self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
+    ) -> object:
+        """Read a `TypedDict`. Dropping an unknown key could hide a rename, so it is refused."""
+        kinds = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
+        result = {
+            key: self.read_as(
+                item, item_types(written, key, where)[1], kinds[key], f"{where}.{key}", depth + 1
+            )
+            if key in kinds
+            else item
+            for key, item in value.items()
+        }
+        kind.check(result, depth)
+        return result
+
+    def read_class(self, values: list[Any], written: Any, cls: type, depth: int) -> Any:
+        """Build a local class from the packed fields of the writer's class."""
+        if len(values) != len(written.parts):
+            corrupt(cls.__name__)
+        schema: Any = self._schema_of(cls)
+        name, plan = cls.__name__, written.plans.get(cls)
+        if plan is None:
+            plan = written.plans[cls] = self.match_fields(written, cls)
+        positions, unknown = plan
+        for position in unknown:
+            stored = written.field_names[position]
+            if not _is_same(values[position], written.defaults.get(stored, ABSENT)):
+                raise MessageError(
+                    f"the stored field {name}.{stored[:100]} is unknown here; run the code that "
+                    f"wrote it, or declare its removal in __former_fields__"
+                )
+        return schema.build(
+            [
+                ABSENT
+                if index is None
+                else self.read_as(
+                    values[index], written.parts[index], kind, f"{name}.{local.name}", depth
+                )
+                for index, (local, kind) in zip(positions, schema.fields, strict=True)
+            ]
+        )
+
+    def match_fields(self, written: Definition, cls: type) -> tuple[list[int | None], list[int]]:
+        """Return each local field's position in the writer's list, or None to use its default.
+
+        The second list locates the unknown fields that must have the writer's default.
+        """
+        schema = self._schema_of(cls)
+        former = former_fields(cls, schema)
+        unused = {name: index for index, name in enumerate(written.field_names)}
+        fields = [local for local, _ in schema.fields]
+        plan = [unused.pop(local.name, None) for local in fields]
+        defaulted = []
+        for position, local in enumerate(fields):
+            if plan[position] is not None:
+                continue
+            aliases = [old for old, new in former.items() if new == local.name]
+            aliases += filter(None, [written.former.get(local.name)])
+            alias = next((name for name in aliases if name in unused), None)
+            if alias is not None:
+                plan[position] = unused.pop(alias)
+            elif local.if_absent is None:
+                raise MessageError(
+                    f"{cls.__name__}.{local.name} is missing: the writer's class has only "
+                    f"({', '.join(written.field_names)[:300]}); give the field a default, or "
+                    f"declare a rename in __former_fields__"
+                )
+            elif local.name not in written.former and local.name != FIELDS_SET:
+                defaulted.append(local.name)
+        unknown = [name for name in unused if name not in former and name != FIELDS_SET]
+        if unknown and defaulted:
+            # An undeclared rename would silently replace the writer's value with the default.
+            raise MessageError(
+                f"{cls.__name__}.{defaulted[0]} is missing while the writer's field "
+                f"{unknown[0][:100]!r} is unknown here, so one may be a rename of the other; "
+                f"declare the rename or the removal in __former_fields__ of the newer class"
+            )
+        return plan, [unused[name] for name in unknown if written.is_strict]
+
+
+def collection_levels(written: WrittenType, known: dict[WrittenType, float]) -> float:
+    """Count the levels that can hold an unbounded collection. `known` caches the results."""
+    if written is ANY or written.form in ("enum", "literal"):
+        return math.inf if written is ANY else 0
+    if written not in known:
+        known[written] = math.inf  # the result if the type contains itself
+        parts = written.parts if written.choices is None else written.choices.values()
+        inner = max((collection_levels(part, known) for part in parts), default=0)
+        if written.form in ("class", "fixed", "tagged", "pairs", "keys") and inner:
+            inner += 1  # a list of fixed length wraps the parts
+        known[written] = inner + (written.form in ("list", "tuple", "set", "frozenset", *_DICTS))
+    return known[written]
+
+
+def concrete(value: Any, written: WrittenType, where: str) -> tuple[Any, Any, bool]:
+    """Resolve unions and literals: return the untagged value, its type, and if it had a tag."""
+    is_tagged = False
+    while written.form in ("union", "tagged", "literal", "any"):
+        if written is ANY and type(value) is list and value[:1] == [TUPLE_MARK]:
+            return value[1:], ANY_TUPLE, is_tagged
+        key: object = wire_of(value)
+        if written.form == "tagged":
+            if type(value) is not list or len(value) != 2 or type(value[0]) is not str:
+                corrupt(where)
+            (key, value), is_tagged = value, True
+        elif written.form == "literal":
+            key = (key, value) if type(value) in _LITERALS else None
+        assert written.choices is not None
+        written = written.choices.get(key) or corrupt(where)
+    if wire_of(value) not in written.wires:
+        corrupt(where)
+    return value, written, is_tagged
+
+
+def _members(kind: FieldKind, *forms: str) -> list[FieldKind]:
+    """The alternatives of a local type that have one of these forms."""
+    if kind.form in ("union", "tagged", "literal"):
+        return [member for part in kind.parts for member in _members(part, *forms)]
+    return [kind] if kind.form in forms else []
+
+
+def _read_enum(value: object, written: Any, kind: FieldKind, where: str) -> object:
+    names = written.choices.get(value) or corrupt(where)
+    enums: list[Any] = [member.types[0] for member in _members(kind, "enum")]
+    if not enums:
+        return kind.unpack(value, 0)
+    enums = [cls for cls in enums if cls.__name__ == written.name] or enums
+    if len(enums) > 1:
+        raise _retyped(where, written, kind)
+    for name in names:
+        member = enums[0].__members__.get(name)
+        if member is not None:
+            kind.check(member, 0)  # a Literal accepts only some members
+            return member
+    raise MessageError(f"{where}: {enums[0].__name__} has no member {names[0][:100]!r} here")
+
+
+def item_types(written: WrittenType, key: object, where: str) -> tuple[WrittenType, ...]:
+    """Return the types of a key and its value in a dict of the writer."""
+    if written.choices is None:
+        return written.parts
+    return NAMED["str"], written.choices.get(key) or corrupt(where)
+
+
+def _collect(cls: type, items: list[Any], where: str) -> Any:
+    try:
+        result = cls(items)
+    except Exception as error:
+        why = f"{type(error).__name__}: {error}"
+        raise MessageError(f"{where}: an item is not hashable ({why})") from error
+    if len(result) != len(items):
+        raise MessageError(f"{where}: a {cls.__name__} would drop items that are equal here")
+    return result
+
+
+def local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -> Any:
+    """Match by wire name if both classes have one; otherwise by class name, or the only class."""
+    members = _members(kind, "class")
+    for member in members:
+        if member.tag is not None and written.tag is not None:
+            if member.tag == written.tag:
+                return member.record
+        elif member.name == written.name or (len(members) == 1 and not is_tagged):
+            return member.record
+    raise _retyped(where, written, kind)
+
+
+def _is_same(packed: object, other: object) -> bool:
+    return packed == other or repr(packed) == repr(other)  # NaN is not equal to itself
+
+
+def _retyped(where: str, written: WrittenType, kind: FieldKind) -> MessageError:
+    sent = (written.tag or written.name) if isinstance(written, Definition) else written.form
+    sent = {"map": "dict", "keys": "dict", "pairs": "dict", "fixed": "tuple"}.get(sent, sent)
+    return MessageError(f"{where}: expected {kind.name}, got {sent[:100]}")
+
+
+def corrupt(where: str) -> NoReturn:
+    """Raise the `MessageError` for a value that contradicts its own shape."""
+    raise MessageError(f"{where}: the value does not match the writer's shape")
