@@ -36,7 +36,6 @@ class StandIn:
     count: int = 80
 
     async def stream(self, messages: Messages) -> AsyncIterator[str]:
-        """See `Model`."""
         begun = messages[-1]["content"] if messages[-1]["role"] == "assistant" else ""
         question = messages[-2 if begun else -1]["content"]
         numbers = " ".join(map(str, range(1, self.count + 1)))
@@ -56,7 +55,6 @@ class OpenAiCompatible:
     can_continue: bool = False
 
     async def stream(self, messages: Messages) -> AsyncIterator[str]:
-        """See `Model`."""
         body = {"model": self.name, "messages": messages, "stream": True}
         if messages[-1]["role"] == "assistant":
             body |= {"continue_final_message": True, "add_generation_prompt": False}

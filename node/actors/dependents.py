@@ -10,13 +10,13 @@ from node.actors.supervision import StopMode, StopReason
 
 
 class Child(Protocol):
-    """See `node.actors.cell`."""
+    """The cell of a child actor, which stops before its parent does."""
 
     def stop(self, reason: StopReason, mode: StopMode = ...) -> None: ...
 
 
 class Piped(Protocol):
-    """See `node.actors.pipe`."""
+    """An awaitable that runs beside the mailbox, and ends with the instance that piped it."""
 
     is_done: bool
 

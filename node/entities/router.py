@@ -135,12 +135,12 @@ class Regions(PathRouter):
             return None
 
     def is_between_hosts(self, path: str) -> bool:
-        """See `PathRouter`."""
+        """Ask the region about the entity's shard. False for the child of an entity."""
         (region, rest), found = self.parse(path), self.entity_of(path)
         return bool(region and found and "/" not in rest and region.is_between_hosts(found[1]))
 
     def last_host_of(self, path: str) -> NodeId | None:
-        """See `PathRouter`."""
+        """Return the last known host of the entity's shard. None for the child of an entity."""
         (region, rest), found = self.parse(path), self.entity_of(path)
         return region.last_hosts[found[1]] if region and found and "/" not in rest else None
 

@@ -52,7 +52,6 @@ class FeedHook:
             await host.markers.claim(cell.path, executor_of(cell).name)
 
     def non_durable_feeds(self, actor: type) -> list[str]:
-        """See `Publishing`."""
         return [name for name, feed in feeds_of(actor).items() if not feed.durable]
 
     def ask_waits(self, cell: Cell, delivery: Delivery) -> None:
