@@ -89,6 +89,9 @@ class Pipe(Signal):
         else:
             raise outcome.error
 
+    def _begin_step(self) -> None:
+        self._cell.runtime.step()
+
     def _end_step(self) -> None:
         runtime = self._cell.runtime
         now = runtime.clock()
@@ -156,10 +159,9 @@ class Pipe(Signal):
             await self._wait_for_authority(self._authority)
             coroutine = self._guard()
         self.driven = coroutine
-        runtime = self._cell.runtime
-        runtime.step()
+        self._begin_step()
         try:
-            outcome = await drive(self, coroutine, runtime.step, self._end_step)
+            outcome = await drive(self, coroutine, self._begin_step, self._end_step)
         except Abandoned:
             return
         if self.driven is not coroutine:

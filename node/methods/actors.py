@@ -25,6 +25,7 @@ S = TypeVar("S")
 class MethodActor(Actor):
     """An actor class that is also the declaration of its type."""
 
+    _tenure_watches_jobs = True  # one that changes `self.state` fails
     _tenure_type: ClassVar[Any] = None
     _tenure_methods: ClassVar[dict[str, Generated]] = {}
     _tenure_calls: ClassVar[dict[str, Generated]] = {}  # those that are not jobs

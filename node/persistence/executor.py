@@ -70,6 +70,7 @@ from node.persistence.work.reminders import ReminderEntry, find_postponed
 from node.persistence.work.rows import load_work
 from node.persistence.work.runs import Progress
 from node.persistence.work.start_guard import StartGuard, record_due_attempts
+from node.persistence.work.state_watch import WatchedPipe
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS
@@ -233,13 +234,23 @@ class PersistentExecutor:
 
     def _undo_stray_change(self) -> None:
         """Undo and report a change of a `DurableActor`'s state that no handler has made."""
-        if self._state.restore(self.cell.actor):
-            transaction = self.transaction
+        if self.undo_change() and self.transaction is None:
             error = PersistError(CHANGED_ELSEWHERE)
-            if transaction is None:
-                self.cell.runtime.actor_failed(self.cell, error, "task", "resume")
-            elif transaction.error is None:
-                transaction.error = error  # the waiting handler may hold the discarded object
+            self.cell.runtime.actor_failed(self.cell, error, "task", "resume")
+
+    def undo_change(self) -> bool:
+        """Restore the state, and return whether it had changed. A waiting handler then fails,
+        because it may hold the discarded object."""
+        if not self._state.restore(self.cell.actor):
+            return False
+        if self.transaction is not None and self.transaction.error is None:
+            self.transaction.error = PersistError(CHANGED_ELSEWHERE)
+        return True
+
+    def is_state_changed(self, *, is_thorough: bool) -> bool:
+        """Compare the state with its copy. Only a thorough check reads all of a large state."""
+        state, actor = self._state, self.cell.actor
+        return state.is_changed(actor) if is_thorough else state.seems_changed(actor)
 
     @property
     def work(self) -> PendingWork:
@@ -448,7 +459,7 @@ class PersistentExecutor:
         return not is_waiting
 
     def _may_await(self, kind: type) -> bool:
-        if kind is Pipe or kind is ReminderEntry:
+        if kind is Pipe or kind is WatchedPipe or kind is ReminderEntry:
             return True
         if kind is Post:
             return False  # if its handler is async, `_after_commits` delays that

@@ -33,6 +33,7 @@ from node.persistence.work.life_cycle import NEW, Phase, Rules
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, encode_key
 from node.persistence.work.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
 from node.persistence.work.slots import Slot, Slots
+from node.persistence.work.state_watch import StateOwner, WatchedPipe
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
@@ -60,6 +61,7 @@ class JobEntry(WorkItem):
     pipe: Pipe | None = None
     started_at: float = 0.0  # of that attempt
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
+    has_changed_state: bool = False  # a bug, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
 
     @classmethod
@@ -195,7 +197,7 @@ class JobEntry(WorkItem):
         if not self.is_current or cell.closed or declared is None:
             return
         if self.run is not None:
-            if self.run._is_timed_out:
+            if self.run._is_aborted:
                 self._attempt_ended(self.run, None)
         elif self.has_record:
             if self.may_begin():
@@ -228,7 +230,11 @@ class JobEntry(WorkItem):
         coroutine: Any = self._attempt(getattr(cell.actor, declared.name), request, run)
         coroutine.__qualname__ = f"{cell.cls.__qualname__}.{declared.name}"
         ended = functools.partial(self._attempt_ended, run)
-        self.pipe = Pipe(cell, coroutine, ended, ended)
+        if getattr(cell.cls, "_tenure_watches_jobs", False) and not declared.is_blocking:
+            changed = functools.partial(self._changed_state, run)
+            self.pipe = WatchedPipe(cell, coroutine, ended, changed)
+        else:
+            self.pipe = Pipe(cell, coroutine, ended, ended)
         cell.ensure_dependents().pipes[self.pipe] = None
         cell.runtime.count("jobs: attempts")
         self.work.watch(self)
@@ -285,9 +291,28 @@ class JobEntry(WorkItem):
         if self.pipe is not None and not self.pipe.is_done and run._outcome is None:
             text = f"the attempt took more than timeout_s={timeout_s:g}"
             run._outcome = None, TimeoutError(text)
-            run._is_timed_out = True
+            run._is_aborted = True
             self.pipe.end()
             self.work.cell.push(self)
+
+    def _changed_state(self, run: Run, state: StateOwner) -> None:
+        """Undo the change and fail the job, even if the same step has returned a result."""
+        if run.is_cancelled or self.pipe is None:
+            return
+        jobs = cast("Iterable[JobEntry]", self.work.rows(JOB_PREFIX).values())
+        if any(each.run is not None and each.run._is_blocking for each in jobs):
+            return  # its thread may have made the change during this step
+        state.undo_change()
+        text = (
+            f"the job {self.label!r} changed self.state, which was undone because only a command "
+            f"can store a change; make it in a @command, and call that with "
+            f"await run.commit(self.METHOD.message(...))"
+        )
+        run._outcome = None, PersistError(text)
+        run._is_aborted = True
+        self.has_changed_state = True
+        self.work.cell.runtime.loop.call_soon(self.pipe.end)  # its task is still running
+        self.work.cell.push(self)
 
     def _attempt_ended(self, run: Run, interruption: Exception | None) -> None:
         """Act on the end of an attempt. It runs between two messages."""
@@ -312,7 +337,7 @@ class JobEntry(WorkItem):
                 error, is_final = unstorable, True
         else:
             error = _sole_refusal(error)
-            is_final = isinstance(error, DomainError)
+            is_final = isinstance(error, DomainError) or self.has_changed_state
         if not isinstance(error, DomainError):
             cell.runtime.actor_failed(cell, error, f"job {self.label}", "resume")
         if is_final:

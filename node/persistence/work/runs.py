@@ -161,21 +161,21 @@ class Run:
     idempotency keys of external calls and of asks. `attempt` is 1 plus the attempts used so far.
     """
 
-    __slots__ = ("_blame", "_entry", "_is_blocking", "_is_timed_out", "_outcome", "attempt", "key")
+    __slots__ = ("_blame", "_entry", "_is_aborted", "_is_blocking", "_outcome", "attempt", "key")
 
     def __init__(self, entry: RunningJob, key: str, attempt: int, *, is_blocking: bool) -> None:
         self.key = key
         self.attempt = attempt
         self._entry = entry
         self._is_blocking = is_blocking
-        self._is_timed_out = False
+        self._is_aborted = False
         self._outcome: tuple[object, BaseException | None] | None = None  # the result or error
         self._blame: TenureError | None = None  # a handler's failure that the job has yet to get
 
     @property
     def is_cancelled(self) -> bool:
         """Whether this attempt no longer counts. A thread should then return soon."""
-        return self._entry.run is not self or self._is_timed_out
+        return self._entry.run is not self or self._is_aborted
 
     @overload
     def commit(

@@ -1,0 +1,54 @@
+"""Find the job that changes `self.state`, by comparing the state around each of its steps.
+
+No other task runs during a step, so a change that appears within one is the job's own.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from typing import Any, Protocol, cast
+
+from node.actors.cell import Cell
+from node.actors.pipe import Pipe
+
+THOROUGH_STEPS_MAX = 16
+"""Later steps check only the top level of a large state, because a job may stream many items."""
+
+
+class StateOwner(Protocol):
+    """The executor of a persistent actor, which has the committed copy of its state."""
+
+    def is_state_changed(self, *, is_thorough: bool) -> bool: ...
+    def undo_change(self) -> bool: ...
+
+
+class WatchedPipe(Pipe):
+    """Calls `on_change` after a step that changed the state, unless it is being cancelled."""
+
+    __slots__ = ("_on_change", "_state", "_steps", "_was_unchanged")
+
+    def __init__(
+        self,
+        cell: Cell,
+        awaitable: Awaitable[Any],
+        on_end: Callable[[Any], object],
+        on_change: Callable[[StateOwner], None],
+    ) -> None:
+        self._on_change = on_change
+        self._state = cast(StateOwner, cell.executor)
+        self._steps = 0
+        self._was_unchanged = False
+        super().__init__(cell, awaitable, on_end, on_end)
+
+    def _is_changed(self) -> bool:
+        return self._state.is_state_changed(is_thorough=self._steps <= THOROUGH_STEPS_MAX)
+
+    def _begin_step(self) -> None:
+        super()._begin_step()
+        self._steps += 1
+        self._was_unchanged = not (self._cancels or self._is_changed())
+
+    def _end_step(self) -> None:
+        if self._was_unchanged and not self.is_lost and self._is_changed():
+            self._on_change(self._state)
+        super()._end_step()
