@@ -93,7 +93,7 @@ def measure(*, quick: bool) -> list[Row]:
                     print(error, file=sys.stderr)
                     samples.fail(error, *names)
 
-    many, few = (2, 1) if quick else (9, 3)
+    many, few = (2, 1) if quick else (5, 5)
     repeat(many, _start, "start_s")
     repeat(many, _imports, "imports3_s")
     repeat(many, _failover, "join3_s", "kill9_gap_s", "leave_gap_ms")

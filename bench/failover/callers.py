@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from bench.failover import hosts
 from bench.failover.callers_app import COVERED, PLAIN
-from bench.failover.callers_cluster import CalledCluster, Seen, open_database, stop
+from bench.failover.callers_cluster import CalledCluster, open_database, stop
 from bench.harness import flags
 from bench.harness.child import NotMeasuredError
 from bench.harness.facts import boottime_s
@@ -28,15 +28,16 @@ from node.settings.model import Settings
 
 SIZES: flags.Sizes = {
     "rate": (2000, 100, "load: asks per second"),
-    "entities": (10_000, 100, "load and calm: entities"),
+    "entities": (10_000, 100, "load, overload and calm: entities"),
     "calm-s": (600.0, 2.0, "calm: seconds"),
     "pairs": (20, 2, "cost: comparisons of each kind"),
 }
-ROUNDS, JOBS = 10, 10
+ROUNDS, JOBS = 5, 10
 WAIT_RATE = 8.0  # asks per second and caller
 LEAD_S, TAIL_S = 1.0, 3.0  # of asks before the loss, and after the first reply of a successor
 ONSET_S = 2.0
 CALLERS, CAPACITY_S, CALM_SHARE, CALM_SAMPLED = 64, 3.0, 0.8, 10
+OVERLOAD_SHARE = 1.05
 SLICE_S, COST_ENTITIES = 0.2, 300
 
 
@@ -143,27 +144,53 @@ def _wait_rounds(lab: Lab, levels: Sequence[str]) -> list[list[float]]:
 
 
 def load(lab: Lab) -> list[Row]:
-    """Lose a machine while the other members and the client ask many entities, once per level."""
-    plan = lab.plan
-    found: dict[Metric, float] = {}
-    offered = f"{plan.rate:,} asks per second to {plan.entities:,} entities, whole failover"
-    for level in plan.levels:
-        with lab.clusters([level]) as (cluster,):
-            _offer(cluster, _started(cluster, plan.entities), plan.rate)
-            (loss,) = lose_machines([cluster])
-            seen = stop(*cluster.survivors)
-            waits_s = seen.between(loss.at_s, math.inf)
-            onset_s = seen.between(loss.at_s, loss.at_s + ONSET_S)
-            name = f"load_{level}"
-            found |= {
-                Metric(f"{name}_p99_s", "s", offered, 1.5): _p99(waits_s),
-                Metric(f"{name}_onset_p99_s", "s", f"its first {ONSET_S:g} s", 1.5): _p99(onset_s),
-                Metric(f"{name}_longest_s", "s"): waits_s[-1],
-                Metric(f"{name}_instance_gap_s", "s"): loss.gap_s,
-                Metric(f"{name}_stand_ins"): cluster.stand_ins(),
-                **_failures(name, seen),
-            }
-    return [metric.row([value], 1) for metric, value in found.items()]
+    """Lose a machine while the other members and the client ask many entities."""
+    return _under_load(lab, "load", lab.plan.rate)
+
+
+def overload(lab: Lab) -> list[Row]:
+    """Do the same at slightly more than each cluster's highest throughput."""
+    return _under_load(lab, "overload", None)
+
+
+def _under_load(lab: Lab, experiment: str, rate: float | None) -> list[Row]:
+    rows = []
+    target_s, failures = (1.5, 0) if rate else (None, None)
+    for level in lab.plan.levels:
+        name, samples = f"{experiment}_{level}", Samples()
+        metrics = [
+            Metric(f"{name}_rate", "/s", f"offered to {lab.plan.entities:,} entities"),
+            Metric(f"{name}_p99_s", "s", "the whole failover", target_s),
+            Metric(f"{name}_onset_p99_s", "s", f"its first {ONSET_S:g} s", target_s),
+            Metric(f"{name}_longest_s", "s"),
+            Metric(f"{name}_instance_gap_s", "s"),
+            Metric(f"{name}_stand_ins"),
+            Metric(f"{name}_failed_asks", target=failures, by_worst=True),
+        ]
+        for _ in range(lab.plan.rounds):
+            samples.expect(*(metric.name for metric in metrics))
+            try:
+                for metric, value in zip(metrics, _load_round(lab, level, rate), strict=True):
+                    samples.add(metric.name, value)
+            except NotMeasuredError as error:
+                samples.fail(error)
+        rows += samples.rows(metrics)
+    return rows
+
+
+def _load_round(lab: Lab, level: str, rate: float | None) -> list[float]:
+    with lab.clusters([level]) as (cluster,):
+        numbers = _started(cluster, lab.plan.entities)
+        rate = rate or OVERLOAD_SHARE * _capacity(cluster, numbers)
+        _offer(cluster, numbers, rate)
+        (loss,) = lose_machines([cluster])
+        seen = stop(*cluster.survivors)
+        if seen.errors:
+            print(f"failed asks at level {level}: {dict(seen.errors)}", file=sys.stderr)
+        waits_s = seen.between(loss.at_s, math.inf)
+        onset_s = seen.between(loss.at_s, loss.at_s + ONSET_S)
+        times_s = _p99(waits_s), _p99(onset_s), waits_s[-1], loss.gap_s
+        return [rate, *times_s, cluster.stand_ins(), seen.errors.total()]
 
 
 def calm(lab: Lab) -> list[Row]:
@@ -171,10 +198,7 @@ def calm(lab: Lab) -> list[Row]:
     plan = lab.plan
     with lab.clusters(plan.levels[-1:]) as (cluster,):
         numbers, callers = _started(cluster, plan.entities), cluster.survivors
-        for index, caller in enumerate(callers):
-            own = numbers[index :: len(callers)]
-            caller.send("saturate", kind=COVERED, numbers=own, callers=CALLERS, for_s=CAPACITY_S)
-        capacity = sum(caller.reply()["rate"] for caller in callers)
+        capacity = _capacity(cluster, numbers)
         _offer(cluster, numbers, CALM_SHARE * capacity, CALM_SAMPLED)
         time.sleep(plan.calm_s)
         seen = stop(*callers)
@@ -184,7 +208,7 @@ def calm(lab: Lab) -> list[Row]:
             Metric("calm_capacity", "/s", f"{CALLERS * len(callers)} concurrent asks"): capacity,
             Metric("calm_p99_s", "s"): _p99(seen.between(0.0, math.inf)),
             Metric("calm_members_downed", target=0): sum(not m.running for m in cluster.members),
-            **_failures("calm", seen),
+            Metric("calm_failed_asks", "", ", ".join(seen.errors), 0): seen.errors.total(),
         }
     return [metric.row([value], 1) for metric, value in found.items()]
 
@@ -225,6 +249,14 @@ def _started(cluster: CalledCluster, count: int) -> list[int]:
     return list(range(count))
 
 
+def _capacity(cluster: CalledCluster, numbers: list[int]) -> float:
+    callers = cluster.survivors
+    for index, caller in enumerate(callers):
+        own = numbers[index :: len(callers)]
+        caller.send("saturate", kind=COVERED, numbers=own, callers=CALLERS, for_s=CAPACITY_S)
+    return float(sum(caller.reply()["rate"] for caller in callers))
+
+
 def _offer(cluster: CalledCluster, numbers: list[int], rate: float, sampled: int = 1) -> None:
     for caller in cluster.survivors:
         caller.ask("start", numbers=numbers, rate=rate / len(cluster.survivors), sampled=sampled)
@@ -234,13 +266,10 @@ def _p99(ordered: list[float]) -> float:
     return percentile(ordered, 99) or 0.0
 
 
-def _failures(name: str, seen: Seen) -> dict[Metric, float]:
-    return {Metric(f"{name}_failed_asks", "", ", ".join(seen.errors), 0): seen.errors.total()}
-
-
 EXPERIMENTS: dict[str, tuple[Callable[[Lab], list[Row]], str]] = {
     "wait": (wait, "Stand-ins: a caller's wait after a lost machine"),
-    "load": (load, "Stand-ins: a lost machine under load"),
+    "load": (load, "Stand-ins: a lost machine at {rate:,} asks per second"),
+    "overload": (overload, "Stand-ins: a lost machine without spare capacity"),
     "calm": (calm, "Stand-ins: false alarms under load"),
     "cost": (cost, "Stand-ins: cost without a fault"),
 }
@@ -260,6 +289,7 @@ def run(arguments: argparse.Namespace) -> int:
         with hosts.open_site(jobs, arguments.nodes) as site, open_database(site) as database:
             for name in arguments.callers:
                 experiment, title = EXPERIMENTS[name]
+                title = title.format(rate=plan.rate)
                 rows = experiment(Lab(site, database, plan))
                 report.draw(title, rows, with_p95=False)
                 if arguments.out is not None:
