@@ -24,7 +24,7 @@ TABLE_HEAD = (
 class Page:
     """A results page. Sections follow `order`, and otherwise the alphabet.
 
-    With `summary`, the page starts with every row that has a target.
+    With `summary`, the page starts with every row that has a target and is of this version.
     """
 
     file: str
@@ -74,16 +74,19 @@ class Page:
         sections = {text[3:].partition("\n")[0]: text.rstrip() for text in texts}
         sections.pop(SUMMARY, None)
         titles = dict.fromkeys([*self.order, *sorted(sections)])
-        body = "\n\n".join(sections[title] for title in titles if title in sections)
+        ordered = [sections[title] for title in titles if title in sections]
+        current = "\n".join(text for text in ordered if f"tenure {version_of('tenure')} " in text)
         parts = [f"# {self.title}", self.introduction]
-        if self.summary and (targets := re.findall(r"^\| `.*\| [≤≥] .*", body, re.MULTILINE)):
+        if self.summary and (targets := re.findall(r"^\| `.*\| [≤≥] .*", current, re.MULTILINE)):
             parts += [f"## {SUMMARY}", "\n".join([TABLE_HEAD, *targets])]
-        return "\n\n".join([*parts, body]) + "\n"
+        return "\n\n".join([*parts, *ordered]) + "\n"
 
 
 def machine() -> str:
     """Describe the machine, the versions and the date in one line."""
+    model = re.search(r"(?m)^model name\s*: (.+)", Path("/proc/cpuinfo").read_text())
     return (
+        f"{model[1] if model else platform.machine()}, "
         f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}; tenure {version_of('tenure')} on "
         f"Python {platform.python_version()}. Measured on {time.strftime('%Y-%m-%d')}."
     )
