@@ -28,7 +28,7 @@ PAGE = Page(
     "feeds.md",
     "Feeds",
     "Written by `python -m bench feeds`. "
-    "[Benchmarks](../../docs/benchmarks.md#feeds) describes the method.",
+    "[Running the benchmarks](../README.md#feeds) describes the method.",
 )
 PARTS: dict[str, tuple[str, Callable[[Path, Plan], list[Row]]]] = {
     "faults": ("Faults", faults.run),

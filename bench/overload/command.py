@@ -21,7 +21,7 @@ PAGE = Page(
     "overload.md",
     "Overload",
     "Written by `python -m bench overload`. "
-    "[Benchmarks](../../docs/benchmarks.md#overload) describes the method.",
+    "[Running the benchmarks](../README.md#overload) describes the method.",
 )
 FULL = Plan(for_s=600.0, peak_s=10.0, calm_s=10.0)
 QUICK = Plan(for_s=8.0, peak_s=2.0, calm_s=2.0, tolerates_stalls=True)

@@ -26,7 +26,7 @@ PAGE = Page(
     "persistence.md",
     "Persistence",
     "Written by `python -m bench persistence`. "
-    "[Benchmarks](../../docs/benchmarks.md#persistence) describes the method.\n"
+    "[Running the benchmarks](../README.md#persistence) describes the method.\n"
     "A *guard* is a bound set from earlier results, to reveal a regression.",
 )
 SIZES: dict[str, flags.Sizes] = {

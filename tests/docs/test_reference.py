@@ -19,7 +19,7 @@ from tests.api import test_public_api as api
 from tests.docs.pages import block, blocks, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
-DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
+DOCUMENTS = sorted([*ROOT.glob("*.md"), ROOT / "bench/README.md", *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
     "README.md": ["actor"],
     "docs/getting-started.md": ["app", "client"],
@@ -87,6 +87,12 @@ def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
     headlines = set(re.findall(figure, section("README.md", "Performance")))
     assert headlines
     assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
+
+
+def test_the_benchmarks_page_is_short_and_has_no_targets() -> None:
+    text = page("docs/benchmarks.md")
+    assert len(text.split()) <= 2000
+    assert re.findall(r"(?i)\b(?:targets?|guards?|missed)\b", text) == []
 
 
 def test_make_targets_exist() -> None:
