@@ -41,6 +41,7 @@ from gossip.views import BLOCKED_REPEAT_S, ViewPublisher  # noqa: F401
 
 SETTLE_STEPS_MAX = 64
 TICK_PASSES_MAX = 4
+HURRY_AGAIN_AFTER = 10  # gossip intervals, in a large cluster
 REMEMBER_LEFT_S = 600.0  # unused; release 0.1 defined it here, like the unused imports above
 
 
@@ -81,6 +82,7 @@ class GossipMachine:
         self._gossip_at = math.inf
         self._gossip_gap_s = settings.gossip_interval_s
         self._gossiped_at = -math.inf
+        self._may_hurry_at = -math.inf
         self._head = messages.Head(counter=-1)
         self._settled: tuple[object, ...] = ()  # the `_inputs` of the last settling
         self._settle_by = math.inf
@@ -454,7 +456,10 @@ class GossipMachine:
         state, settings = self._state, self._state.settings
         self._gossip_at = math.inf
         self._gossiped_at = now
-        self._gossip_gap_s = min(2 * self._gossip_gap_s, settings.gossip_interval_s)
+        longest_s = settings.gossip_interval_s
+        if self.local_health and state.is_large:
+            longest_s *= 2  # it may be overloaded, and its peers too
+        self._gossip_gap_s = min(2 * self._gossip_gap_s, longest_s)
         for peer in state.sample(state.reachable_peers(), settings.gossip_fanout):
             state.send_rumours(peer)
 
@@ -463,7 +468,9 @@ class GossipMachine:
         state = self._state
         if state.has_new_verdict:
             state.has_new_verdict = False
-            self._gossip_gap_s = state.settings.hurry_s
+            if not state.is_large or (now >= self._may_hurry_at and not self.local_health):
+                self._gossip_gap_s = state.settings.hurry_s
+                self._may_hurry_at = now + HURRY_AGAIN_AFTER * state.settings.gossip_interval_s
         if len(state.rumours):
             due = max(now, self._gossiped_at + self._gossip_gap_s)
             self._gossip_at = min(self._gossip_at, due)

@@ -115,7 +115,8 @@ class UpdateMerger:
                 self._refute(sender, suspicion.incarnation, now)
             elif self._is_refuted(suspicion):
                 accused = state.table.members[suspicion.subject]
-                self._correct(sender, accused.id, accused, now)
+                # In a large cluster, all suspects share one limit.
+                self._correct(sender, state.self_id if state.is_large else accused.id, accused, now)
             elif suspicion.accuser == state.self_id:
                 continue  # an echo of our own suspicion, or a forgery
             elif validator.check_suspicion(sender, suspicion):

@@ -125,6 +125,12 @@ class GossipState:
             for peer in peers:
                 self.send(peer, notice)
 
+    @property
+    def is_large(self) -> bool:
+        """True if `flush_urgent` misses some peers. False suspicions grow with such a cluster, so
+        the traffic that they cause needs a limit."""
+        return len(self.reachable_peers()) > self.settings.status_fanout
+
     def flush_urgent(self) -> None:
         """Send our own updates to up to `status_fanout` reachable members."""
         urgent, self.urgent = self.urgent, []

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from gossip.effects import Paused, Publish, Send
-from gossip.events import Dial, Dialled, DialOutcome
+from gossip.events import Dial, Dialled, DialOutcome, PeerFrame
 from gossip.membership import Member, NodeId, Status
 from gossip.messages import Gossip, Nack, Notice, Ping, PingRequest, Suspicion
 from gossip.reachability import Record
@@ -185,6 +187,24 @@ def test_unhealthy_node_accuses_only_a_few_members() -> None:
     cluster.run_for(20)
     assert 1 <= len(accused) <= 10
     assert lost <= {cluster.nodes["t"].id}
+
+
+def test_stream_of_refutations_does_not_multiply_the_gossip_of_a_large_cluster() -> None:
+    names = "abcdefghijkl"
+    cluster = Cluster(3)
+    for name in names:
+        cluster.start(name, "a")
+    cluster.wait(cluster.all_up(" ".join(names)), within_s=10)
+    cluster.run_for(3)
+    machine, peer = cluster.nodes["a"].machine, cluster.nodes["b"].id
+    record, effects = machine.view.by_id[peer], []
+    for step in range(1, 41):
+        now = cluster.now + step / 100
+        news = Gossip(members=(replace(record, incarnation=record.incarnation + step),))
+        effects += machine.handle(PeerFrame(peer, machine.head, (news,)), now)
+        effects += machine.tick(now)
+    packets = [e for e in effects if isinstance(e, Send) and isinstance(e.message, Gossip)]
+    assert 3 * 3 <= len(packets) <= 3 * 8  # one hurry, and some piggybacked rumours
 
 
 def test_paused_node_confirms_its_membership_before_acting_as_a_helper() -> None:
