@@ -195,8 +195,8 @@ def test_stream_of_refutations_does_not_multiply_the_gossip_of_a_large_cluster()
     for name in names:
         cluster.start(name, "a")
     cluster.wait(cluster.all_up(" ".join(names)), within_s=10)
-    cluster.run_for(3)
     machine, peer = cluster.nodes["a"].machine, cluster.nodes["b"].id
+    cluster.wait(lambda: machine.local_health == 0, within_s=10)
     record, effects = machine.view.by_id[peer], []
     for step in range(1, 41):
         now = cluster.now + step / 100
