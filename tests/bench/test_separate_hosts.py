@@ -51,3 +51,13 @@ def test_callers_wait_is_reported_beside_the_gap_and_keeps_the_other_sections(tm
         assert 0 < rows[f"none_{caller}_wait_s"] < rows["none_instance_gap_s"] - 2
     assert "## Earlier\n\nfigures" in page.read_text()
     assert "`none_client_wait_s`" in page.read_text()
+
+
+@pytest.mark.long
+@pytest.mark.postgresql
+def test_load_is_measured_in_every_round(tmp_path) -> None:
+    result, log = tmp_path / "callers.json", tmp_path / "log"
+    command = [sys.executable, "-m", "bench", "failover", "--separate-hosts", "--callers", "load"]
+    command += ["--quick", "--levels", "downing", "--rounds", "2", "--json", str(result)]
+    assert spawn(command, log).wait(timeout=300) == 0, log.read_text()
+    assert {row["n"] for row in json.loads(result.read_text())["rows"]} == {2}
