@@ -72,6 +72,12 @@ class Liveness:
         for name in names:
             self._healthy.pop(name, None)
 
+    def crashed(self, names: Collection[str]) -> None:
+        """Count the rest now: proven crashes shrink the views, and a minority would look whole."""
+        self.touched(names)
+        if self._healthy and not self._survives(self._healthy):
+            self.give_up()
+
     def cut(self, one: Collection[str], other: Collection[str]) -> None:
         """The links between two groups fail. Unless that is a partition, both may be downed."""
         self._fault_at = max(self._fault_at, self._world.now)

@@ -181,7 +181,7 @@ class PartitionWorld(ScenarioWorld):
     def crash(self, where: Where | Iterable[Where], *, silent: bool = False) -> None:
         """Kill processes. A crash is never silent on a shared host, or if it is to be proven."""
         is_proven = self.one_host or self.told.kind in ONE_HOST_KINDS
-        self.liveness.touched(self._names(where))
+        self.liveness.crashed(self._names(where))
         super().crash(where, silent=silent and not is_proven)
 
     def cut(

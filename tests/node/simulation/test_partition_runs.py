@@ -68,6 +68,10 @@ def test_downed_members_exit_although_a_joiner_links_them_to_the_only_survivor()
     assert simulate.main(["--downing=witness-majority", "--first=57", "--seeds=1", "--jobs=1"]) == 0
 
 
+def test_two_of_seven_that_outlive_proven_crashes_are_no_healthy_majority():
+    assert simulate.main(["--first=226", "--seeds=1", "--jobs=1"]) == 0
+
+
 FOUND_BY = {
     "no-contact": 9,
     "no-joint": 354,
