@@ -138,9 +138,10 @@ class Drive:
             return self._told_down(situation.quarantined_by)
         self._show(frozenset(), converged=True)
         if situation.is_unstable:
-            # Each change arrives before the view has become stable.
+            # Each change arrives before the view has become stable. It concerns a voter, because
+            # a joiner restarts no wait while a voter is lost.
             steps = 2 * int(down_after_s + UNSTABLE_S) + 3
-            others = self._others_reachable
+            others = self._voters_reachable
             lost = self.view.unreachable & self.view.downable or frozenset(others[:1])
             odd = lost | frozenset(others[-1:])
             if odd == lost:
@@ -158,9 +159,9 @@ class Drive:
         return self._result()
 
     @property
-    def _others_reachable(self) -> list[NodeId]:
+    def _voters_reachable(self) -> list[NodeId]:
         away = self.view.unreachable | {self.view.self_id}
-        return sorted(m.id for m in self.view.members if m.id not in away)
+        return sorted(m.id for m in self.view.members if m.counts and m.id not in away)
 
     @property
     def _share_of_stable(self) -> float:
