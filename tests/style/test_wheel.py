@@ -24,7 +24,7 @@ PLUGIN = "pytest_tenure.py"
 USES_THE_EXAMPLES = """
 import sys
 sys.modules["examples"] = None  # makes an import of it fail
-import bank.actors, cart, chat.rooms, shop.actors, webhooks.actors
+import bank.actors, cart, chat.rooms, scheduler.projection, shop.actors, webhooks.actors
 from node.testkit import World
 
 def show(app, cls, method, *arguments):

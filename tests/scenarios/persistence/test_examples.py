@@ -3,7 +3,8 @@
 import sqlite3
 from contextlib import closing
 
-from examples import projection, scheduler
+from examples import scheduler
+from examples.scheduler import projection
 from node import Settings
 from node.testkit import World
 

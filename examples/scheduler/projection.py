@@ -1,6 +1,6 @@
-"""A projection: the revenue per customer, computed from the events of `examples.scheduler`.
+"""A projection: the revenue per customer, computed from the events of the scheduler.
 
-    python -m node --processes 3 --lease sqlite:leases.db --app examples.projection:setup
+    tenure --processes 3 --lease sqlite:leases.db --app scheduler.projection
     sqlite3 revenue.db 'SELECT * FROM revenue'
 
 The position is stored in the same transaction as the totals, so every event counts once, whichever
@@ -11,8 +11,10 @@ from __future__ import annotations
 
 import sqlite3
 
-from examples import scheduler
 from node import ActorSystem, Page, Projection
+
+from . import Charged
+from . import setup as set_up_scheduler
 
 STORE = "sqlite:revenue.db"
 ADD = "INSERT INTO revenue VALUES (?, ?) ON CONFLICT DO UPDATE SET cents = cents + excluded.cents"
@@ -27,7 +29,7 @@ def create(database: sqlite3.Connection) -> None:
 def add(page: Page[object], database: sqlite3.Connection) -> None:
     """Add the charges among the events."""
     for entry in page:
-        if isinstance(entry.event, scheduler.Charged):
+        if isinstance(entry.event, Charged):
             database.execute(ADD, (entry.event.customer, entry.event.cents))
 
 
@@ -40,5 +42,5 @@ def start(system: ActorSystem) -> Projection:
 
 def setup(system: ActorSystem) -> None:
     """Start the scheduler, its client and the projection."""
-    scheduler.setup(system)
+    set_up_scheduler(system)
     start(system)

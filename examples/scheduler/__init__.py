@@ -1,6 +1,6 @@
 """A persistent, leased scheduler that charges each invoice once, through any crash.
 
-    python -m node --processes 3 --lease sqlite:leases.db --app examples.scheduler:setup
+    tenure --processes 3 --lease sqlite:leases.db --app scheduler    # beside scheduler/
 
 Every member submits the same five invoices, and the scheduler accepts each one once. Kill its host
 with `kill -9`: the next host recovers them and charges the rest. Each part has one task:
