@@ -181,7 +181,8 @@ class PostgresqlClient:
     async def _execute_or_create(
         self, connection: Any, query: str, arguments: tuple[object, ...]
     ) -> Any:
-        comment, self._pid = self._leftovers.comment, connection.get_server_pid()
+        comment = self._leftovers.comment
+        self._pid = connection.get_server_pid()
         query = f"{query}; {comment}"  # after the statement, where pg_stat_statements ignores it
         try:
             return await self._execute(connection, query, arguments)

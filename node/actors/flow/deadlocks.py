@@ -95,7 +95,8 @@ class Deadlocks:
         for handler, overdraft in self._delegating.items():
             awaited = getattr(handler, "_fut_waiter", None)
             if awaited is not overdraft.awaited:
-                overdraft.awaited, overdraft.tasks = awaited, set(_waits_of(overdraft.cell)[0])
+                overdraft.tasks = set(_waits_of(overdraft.cell)[0])
+                overdraft.awaited = awaited
             if task in overdraft.tasks:
                 return overdraft
         return None

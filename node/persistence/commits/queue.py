@@ -83,7 +83,8 @@ class Stream(Generic[C, Writer]):
     def __init__(self, head: Head, owner: Writer) -> None:
         self.head = head
         self.owner = owner
-        self.version, self.seq = head.version, head.seq  # as confirmed
+        self.version = head.version  # this and `seq` are as confirmed
+        self.seq = head.seq
         self.waiting: list[C] = []
         self.sent: list[C] = []
         self.commit: Commit | None = None  # of the changes in `sent`
@@ -175,7 +176,9 @@ class CommitQueue(Generic[C, Writer]):
             return False
         stream.head = stream.head._replace(epoch=head.epoch)
         stream.doubts = 0
-        stream.sent, stream.waiting, stream.commit = [], stream.sent + stream.waiting, None
+        stream.waiting = stream.sent + stream.waiting
+        stream.sent = []
+        stream.commit = None
         return True
 
     def resolve(self, stream: Stream[C, Writer], outcome: Outcome | None) -> Sequence[C]:
@@ -227,7 +230,8 @@ def _keep_first(stream: Stream[C, Writer], limit: int) -> int:
             break
         size += change.size
         count += 1
-    stream.sent, stream.waiting = stream.sent[:count], stream.sent[count:]
+    stream.waiting = stream.sent[count:]
+    stream.sent = stream.sent[:count]
     return size
 
 

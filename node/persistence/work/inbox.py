@@ -79,7 +79,8 @@ class Inbox:
     def _fetched(self, lookup: asyncio.Future[list[Any]], queues: list[bytes]) -> None:
         if lookup is not self._lookup:
             return
-        self._lookup, pages = None, lookup.result()
+        pages = lookup.result()
+        self._lookup = None
         if queues:
             for queue, page in zip(queues, pages, strict=True):
                 self.marks[queue] = page if isinstance(page, JournalError) else _sole_value(page)
