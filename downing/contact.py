@@ -37,6 +37,8 @@ from gossip.membership import Member, MembershipView, NodeId, Status
 HURRY_GAP_S = 0.05
 """The minimum interval between rounds that view changes trigger."""
 ROUNDS_MAX = 64
+CONGESTED_ROUNDS = 4
+"""While the cluster is congested, only one round in this many does more than exchange grants."""
 ROUND_SPREAD = 0.1
 """With hubs, a member's rounds are shorter by up to this share. If all stayed in step, the first
 member would always fetch grants that are a whole round old, and the hubs would work in bursts."""
@@ -54,7 +56,7 @@ class Contact:
     valid grant, because with the arbiter lease fewer members than a majority can down the others.
 
     `promised` returns the members that get no grant any more, and `doubted` those to ping even if a
-    hub carries their grants.
+    hub carries their grants. `refusing` returns those whose ports refuse connections.
     """
 
     def __init__(
@@ -66,6 +68,7 @@ class Contact:
         verifies_crashes: bool = False,
         promised: Callable[[], Collection[NodeId]] = tuple,
         doubted: Callable[[float], Collection[NodeId]] = lambda now: (),
+        refusing: Callable[[], Collection[NodeId]] = tuple,
     ) -> None:
         self.until = -math.inf
         self.arbiter_until = -math.inf
@@ -75,12 +78,14 @@ class Contact:
         self.given: dict[NodeId, float] = {}
         self.given_grace: set[NodeId] = set()
         self.has_grace = False
+        self.is_congested = False
         self.refusals: dict[NodeId, Grant] = {}
         self.crashes = Crashes(strategy)
         self.hubs = Hubs(settings, send)
         self._budget = PingBudget(settings)
         self._promised = promised
         self._doubted = doubted
+        self._refusing = refusing
         self._verifies_crashes = verifies_crashes
         self._expects_proofs = False  # crashes can be proven, so a standby member needs grants too
         self._strategy = strategy
@@ -220,8 +225,9 @@ class Contact:
         if self.hubs.chosen:
             self._next_at -= self._settings.ping_interval_s * ROUND_SPREAD * (self._uid % 97) / 97
             self._count_carried(self.hubs.held_for_us())
-            if len(self.hubs.overdue(now)) > LATE_MAX:
-                self.hubs.need_spares(now)  # those members may be cut off from the hubs
+            are_hubs_slow = self.is_congested and self.hubs.are_silent(now)
+            if len(self.hubs.overdue(now)) > LATE_MAX and not are_hubs_slow:
+                self.hubs.need_spares(now)  # those members may not reach the hubs
         self._relay_at = min(now + self._settings.ack_timeout_s, self._next_at)
         self._seq += 1
         self._sent_at[self._seq] = now
@@ -247,6 +253,11 @@ class Contact:
         assert self._view is not None
         return self._view.self_id.uid
 
+    @property
+    def _is_lean(self) -> bool:
+        """True if this round spares the requests that mostly find slow peers, not lost ones."""
+        return self.is_congested and (self._uid + self._seq) % CONGESTED_ROUNDS > 0
+
     def _beside_hubs(self, now: float) -> list[NodeId]:
         """The hubs, older members, one peer to test its link, and a few whose grants are late."""
         assert self._view is not None
@@ -258,6 +269,8 @@ class Contact:
         self._unrelayed = set(self.hubs.chosen).difference(doubted, [in_turn])
         if self.recorded_until - now < (self._settings.run_without_store_s or 0.0) / 3:
             spared = set()  # any peer may be the one that still reaches the store
+        elif self._is_lean and (self.has_grace or not self._wants_grace):
+            return list(dict.fromkeys([*older, *self._budget.choose((), turn, now)]))
         elif self._needs_grants:
             spared = carried.difference(self.refusals, doubted)
         else:
@@ -269,14 +282,16 @@ class Contact:
             self._asked_for_grace.update(for_grace)
             spared &= self._with_grace
         asked = [*hubs, *older, *(node for node in for_grace if node in view.by_id), in_turn]
-        spared.update(asked, self._unrelayed)
+        # Each ping of a killed member costs a dial, and the failure detector notices its return.
+        spared.update(asked, self._unrelayed, view.unreachable.intersection(self._refusing()))
         late = [node for node in self._targets if node not in spared]
         return list(dict.fromkeys([*asked, *self._budget.choose(late, turn, now)]))
 
     def _retry_beside_hubs(self, now: float) -> None:
         """Turn to spare hubs if the hubs are silent, and relay a few of the unanswered pings."""
         seq, sent_at = self._seq, self._sent_at[self._seq]
-        if self.hubs.are_silent and self.hubs.need_spares(now):
+        wait_s = self._settings.contact_s / 2 if self.is_congested else 0.0
+        if self.hubs.are_silent(now - wait_s) and self.hubs.need_spares(now):
             grantees = self.hubs.share_with_spares(seq, self._promised(), now)
             self.given.update(dict.fromkeys(grantees, now))
         silent = [node for node in self._asked if not self.has_answered(node, sent_at)]

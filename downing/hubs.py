@@ -94,10 +94,10 @@ class Hubs:
         self._carried = {node: at for node, at in self._carried.items() if node in known}
         return digest
 
-    @property
-    def are_silent(self) -> bool:
-        """True if none of `chosen` has answered this round."""
-        return self._answered.isdisjoint(self.chosen)
+    def are_silent(self, since: float) -> bool:
+        """True if none of `chosen` has answered this round, or an earlier one after `since`."""
+        late = (self._clocks[hub][1] > since for hub in self.chosen if hub in self._clocks)
+        return self._answered.isdisjoint(self.chosen) and not any(late)
 
     @property
     def asked(self) -> list[NodeId]:

@@ -31,12 +31,13 @@ from downing.strategies import (
 from downing.verdict import Verdict
 from downing.view import COUNTED, addresses
 from gossip.effects import Paused, PeerMessage, Publish, Send
-from gossip.events import LinkChanged, MemberTooSlow, PortRefused
+from gossip.events import CongestionChanged, LinkChanged, MemberTooSlow, PortRefused
 from gossip.membership import Member, MembershipView, NodeId, Status
 
 _PROMISING = (messages.ProposeDown, messages.PromiseDown)
 RELAYABLE = (ContactPing, ContactAck, *_PROMISING, StopOrder, Stopped, LinkFailed)
 _OF_HUBS = (messages.GrantsShared, messages.GrantsHeld)
+_REQUESTS = (ContactPing, messages.GrantsShared)
 MESSAGES = (*RELAYABLE, *_OF_HUBS, messages.OrderDown, messages.SideLost)
 
 
@@ -85,7 +86,11 @@ class DowningMachine:
             case PeerMessage() if state.latest_view is None:
                 state.ignored["no view yet"] += 1
             case PeerMessage():
+                base = state.contact.base
                 self._peers.on_message(event.sender, event.message, event.via, now)
+                is_request = isinstance(event.message, _REQUESTS)
+                if is_request and state.contact.hubs.chosen and state.contact.base is base:
+                    return self._take_effects()  # most of a hub's work; its next round decides
             case MembershipView():
                 self._on_view(event, now)
             case Paused():
@@ -93,6 +98,8 @@ class DowningMachine:
                 state.contact.hurry(now)
             case LinkChanged():
                 state.links.changed(event)
+            case CongestionChanged():
+                state.contact.is_congested = event.is_congested
             case PortRefused():
                 if self._heeds_refusals:
                     state.stability.refusing.add(event.peer)
@@ -197,6 +204,9 @@ class DowningMachine:
         if (noted := frozenset(state.promises.made)) != self._noted:
             self._noted = noted
             state.emit(events.NoteDoomed(noted))
+        return self._take_effects()
+
+    def _take_effects(self) -> list[object]:
         effects = self._out[:]
         self._out.clear()
         return effects

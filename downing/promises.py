@@ -19,6 +19,8 @@ from gossip.membership import MembershipView, NodeId
 REMINDERS_MIN = 2  # one member's report of its promise does not doom a healthy member
 DIRECT_TRIES = 1
 """After this many direct attempts, a proposal is also relayed."""
+REPEATS_MAX = 8
+"""The silent members that are asked again at once. If more are silent, they are probably slow."""
 
 
 def _quiet_needed_s(
@@ -66,10 +68,10 @@ class Round:
             self._asked[node] = _Promiser(tries=1)
             self._send(Send(node, self._proposal))
         if now >= self._resend_at:
-            for node in sorted(asked - set(fresh)):
+            silent = [node for node in self.silent if node not in fresh]
+            silent.sort(key=lambda node: self._asked[node].tries)
+            for node in silent[:REPEATS_MAX]:
                 promiser = self._asked[node]
-                if self._has_answered(node, promiser):
-                    continue
                 promiser.tries += 1
                 self._send(Send(node, self._proposal))
                 if promiser.tries > DIRECT_TRIES:

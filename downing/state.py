@@ -59,6 +59,7 @@ class DowningState:
             verifies_crashes=arbiter.keeps_list,
             promised=lambda: self.promises.made,
             doubted=self._doubted,
+            refusing=lambda: self.stability.refusing,
         )
         self.late_peers = LatePeers(self.contact, settings)
         self.orders = ManualDowning(settings, emit)

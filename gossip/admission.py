@@ -39,6 +39,7 @@ from gossip.state import GossipState, Throttle
 GONE_EXIT = 12
 GUEST_S = 2.0
 REMOVED_ASKED_S = 600.0
+ASKERS = 2
 SURVIVOR_REPEAT_S = 60.0
 
 
@@ -338,7 +339,7 @@ class Admission:
         self._island_at = now + state.settings.island_probe_s
         self._rearm()
         lost = [node for node in state.peers() if node in state.unreachable]
-        asked = state.sample(lost, 1)  # one is enough, because every member asks
+        asked = state.sample(lost, self._asks_now(len(lost), 1))  # the other members ask too
         self.ask_outside([*addresses, *(node[:2] for node in asked)])
 
     def ask_outside(self, addresses: list[Address]) -> None:
@@ -365,9 +366,18 @@ class Admission:
             return
         self._removed_at = now + state.settings.redial_interval_s
         within = {node[:2] for node in state.reachable_peers()}
-        for node in state.sample(list(self._removed), state.settings.redials_per_s_max):
+        count = self._asks_now(len(self._removed), state.settings.redials_per_s_max)
+        for node in state.sample(list(self._removed), count):
             if node[:2] not in within:
                 self.ask_who(NodeId(node.host, node.port, 0))
+
+    def _asks_now(self, silent: int, most: int) -> int:
+        """How many of the `silent` addresses to ask. Each question costs several dials, so a large
+        cluster shares the work: about `ASKERS` members ask each address."""
+        state = self._state
+        if not (state.is_large and silent):
+            return most
+        return int(state.rng.random() < ASKERS * silent / len(state.reachable_peers()))
 
     def ask_who(self, peer: NodeId) -> None:
         """Ask a process which cluster it is in."""

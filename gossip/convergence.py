@@ -188,6 +188,7 @@ class Convergence:
             self._report_at = math.inf
         elif self._reported_counter != state.table.counter:
             gap_s = min(REPORT_GAP_MAX_S, REPORT_GAP_S * len(state.table.members))
+            gap_s *= state.congestion.slowdown
             self._report_at = min(self._report_at, self._reported_at + gap_s)
             if now >= self._report_at:
                 self._report(now)
@@ -200,7 +201,7 @@ class Convergence:
         self._reported_at = now
         self._reported_counter = state.table.counter
         if not self.is_acked:
-            self._report_at = now + state.settings.gossip_interval_s
+            self._report_at = now + state.settings.gossip_interval_s * state.congestion.slowdown
         state.send(state.leader, ViewSeen(state.table.counter))
 
     @property

@@ -2,7 +2,7 @@
 
 A check is a plain TCP connection that waits for the listener's greeting, so it works with members
 of every release and never queues behind actor messages. Only a difference between the two ports is
-evidence: a process that is slow, paused or cut off answers on neither.
+evidence: a process that is slow, paused or isolated answers on neither.
 """
 
 from __future__ import annotations

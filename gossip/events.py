@@ -319,6 +319,13 @@ class LinkChanged:
 
 
 @frozen
+class CongestionChanged:
+    """The peers of a large cluster began or ceased to reply slowly."""
+
+    is_congested: bool
+
+
+@frozen
 class OwnPortChanged:
     """A member began (`works` is False) or ceased to report that our data port is blocked."""
 

@@ -20,6 +20,9 @@ from gossip.probing import Prober
 from gossip.state import GossipState
 
 CASE_S = 2.0
+BYSTANDER_INTERVALS = (1.0, 4.0)
+"""In a large cluster, a member that does not watch the peer waits for this many probe intervals.
+A crash ends every member's link at once, and each would otherwise spread its own accusation."""
 REDIAL_GAP_S = 0.01
 CASES_MAX = 4096
 TAKEN = (DialOutcome.ACCEPTED, DialOutcome.ANSWERED)
@@ -36,6 +39,7 @@ class _Case:
     attempt: int
     lost_at: float
     dial_at: float = math.inf
+    is_bystander: bool = False
     refused_first_at: float = math.inf
     both_refused_at: list[float] = field(default_factory=list)
     asked: set[NodeId] = field(default_factory=set)
@@ -112,7 +116,12 @@ class LinkEvidence:
             return
         case = _Case(state.next_seq(), now)
         self._cases[node] = case
-        self._dial(node, case)
+        if state.is_large and not self._prober.watches(node) and not self._is_provable(node):
+            wait_s = state.rng.uniform(*BYSTANDER_INTERVALS) * state.settings.probe_interval_s
+            case.lost_at = case.dial_at = now + wait_s
+            case.is_bystander = True
+        else:
+            self._dial(node, case)
 
     def _dial(self, node: NodeId, case: _Case) -> None:
         case.dial_at = math.inf
@@ -138,9 +147,14 @@ class LinkEvidence:
                 del self._cases[event.peer]
                 self._prober.ping(event.peer, now)
             return False
+        if case.is_bystander and event.peer in self._state.unreachable:
+            del self._cases[event.peer]
+            self._state.publish(PortRefused(event.peer))
+            return False
         if case.refused_first_at == math.inf:
             case.refused_first_at = now
-            self._prober.suspicions.suspect_at_minimum(event.peer, now)
+            if not (case.is_bystander and event.peer in self._prober.suspicions):
+                self._prober.suspicions.suspect_at_minimum(event.peer, now)
             self._state.publish(PortRefused(event.peer))
             self._ask_others(event.peer, case)
         if event.data is DialOutcome.REFUSED:
@@ -152,15 +166,17 @@ class LinkEvidence:
             case.dial_at = now + gap_s
         return False
 
-    def _is_proof(self, node: NodeId, case: _Case) -> bool:
+    def _is_provable(self, node: NodeId) -> bool:
+        """Return True if refused ports are how this member would learn of the process's exit."""
         state = self._state
         if state.settings.crash_evidence == "never" or node not in self._unwatched:
             return False
         me, member = state.me, state.table.members[node]
-        if not member.boot_id or (member.boot_id, member.net_ns) != (me.boot_id, me.net_ns):
-            return False
-        refused = case.both_refused_at
-        return len(refused) >= 2 and refused[-1] - refused[0] >= state.settings.refusal_gap_s
+        return bool(member.boot_id) and (member.boot_id, member.net_ns) == (me.boot_id, me.net_ns)
+
+    def _is_proof(self, node: NodeId, case: _Case) -> bool:
+        refused, gap_s = case.both_refused_at, self._state.settings.refusal_gap_s
+        return self._is_provable(node) and len(refused) >= 2 and refused[-1] - refused[0] >= gap_s
 
     def _ask_others(self, node: NodeId, case: _Case) -> None:
         state = self._state
@@ -196,7 +212,7 @@ class LinkEvidence:
         if case.refused_first_at < math.inf and case.confirmed >= case.asked:
             member = self._state.table.members[node]
             self._prober.unreachable.mark(node, member.incarnation, now)
-            if node not in self._unwatched:
+            if not self._is_provable(node):
                 self._cases.pop(node, None)
 
     def tick(self, now: float) -> None:

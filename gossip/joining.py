@@ -322,7 +322,7 @@ class Joiner:
         wall_s = round(self._wall_offset_s + now)
         cluster_id = ((wall_s & 0xFFFFFFFF) << 32) | state.rng.getrandbits(32) or 1
         self._joined(cluster_id)
-        # The replaced cluster may only be cut off, and must stop when it can be reached again.
+        # The replaced cluster may only be isolated, and must stop when it can be reached again.
         self._remembered += self._recorded
         before = state.me
         founder = replace(before, status=Status.UP, up_number=1)

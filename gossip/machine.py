@@ -328,6 +328,7 @@ class GossipMachine:
                 self._non_member_message(sender, message, now)
         if state.cluster_id and head.cluster_id == state.cluster_id:
             self._convergence.reported(sender, head, event.messages, now)
+            self._prober.heard_from(sender)
 
     def _join_message(self, sender: NodeId, message: object, now: float) -> None:
         state = self._state
@@ -456,9 +457,10 @@ class GossipMachine:
         state, settings = self._state, self._state.settings
         self._gossip_at = math.inf
         self._gossiped_at = now
-        longest_s = settings.gossip_interval_s
+        slowdown = state.congestion.slowdown
         if self.local_health and state.is_large:
-            longest_s *= 2  # it may be overloaded, and its peers too
+            slowdown = max(2, slowdown)  # it may be overloaded, and its peers too
+        longest_s = slowdown * settings.gossip_interval_s
         self._gossip_gap_s = min(2 * self._gossip_gap_s, longest_s)
         for peer in state.sample(state.reachable_peers(), settings.gossip_fanout):
             state.send_rumours(peer)
@@ -468,7 +470,8 @@ class GossipMachine:
         state = self._state
         if state.has_new_verdict:
             state.has_new_verdict = False
-            if not state.is_large or (now >= self._may_hurry_at and not self.local_health):
+            is_strained = self.local_health or state.congestion.is_lasting
+            if not state.is_large or (now >= self._may_hurry_at and not is_strained):
                 self._gossip_gap_s = state.settings.hurry_s
                 self._may_hurry_at = now + HURRY_AGAIN_AFTER * state.settings.gossip_interval_s
         if len(state.rumours):

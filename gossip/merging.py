@@ -114,9 +114,7 @@ class UpdateMerger:
             if suspicion.subject == state.self_id:
                 self._refute(sender, suspicion.incarnation, now)
             elif self._is_refuted(suspicion):
-                accused = state.table.members[suspicion.subject]
-                # In a large cluster, all suspects share one limit.
-                self._correct(sender, state.self_id if state.is_large else accused.id, accused, now)
+                self._correct_suspicion(sender, state.table.members[suspicion.subject], now)
             elif suspicion.accuser == state.self_id:
                 continue  # an echo of our own suspicion, or a forgery
             elif validator.check_suspicion(sender, suspicion):
@@ -132,6 +130,12 @@ class UpdateMerger:
         """Return True if the suspect has already refuted the suspicion."""
         member = self._state.table.members.get(suspicion.subject)
         return member is not None and member.incarnation > suspicion.incarnation
+
+    def _correct_suspicion(self, sender: NodeId, accused: Member, now: float) -> None:
+        """In a large cluster all suspects share one limit, and congestion leaves it to gossip."""
+        state = self._state
+        if not state.congestion.is_lasting:
+            self._correct(sender, state.self_id if state.is_large else accused.id, accused, now)
 
     def _correct(self, sender: NodeId, key: NodeId, member: Member, now: float) -> None:
         """Correct the sender's stale record, at most once per gossip interval and key."""

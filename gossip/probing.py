@@ -43,6 +43,7 @@ class _Probe:
     is_watch: bool
     acked: bool = False
     acked_directly: bool = False
+    is_heard: bool = False  # some frame of the target has arrived meanwhile
     helpers: frozenset[NodeId] = frozenset()
     acked_by: set[NodeId] = field(default_factory=set)
     nacked_by: set[NodeId] = field(default_factory=set)
@@ -61,6 +62,7 @@ class _Ping:
     sent_at: float
     origin: NodeId | None = None
     origin_seq: int = 0
+    is_timed: bool = False  # only round-robin probes are a fair sample of the members
 
 
 class Prober:
@@ -113,9 +115,13 @@ class Prober:
         """The local health score; 0 is healthy."""
         return self._health.score
 
+    def watches(self, node: NodeId) -> bool:
+        """Return True if this node is one of the few that monitor the member closely."""
+        return node in self._watch.subjects
+
     @property
-    def _factor(self) -> int:
-        return 1 if self._is_plain else self._health.factor
+    def _factor(self) -> float:
+        return 1 if self._is_plain else max(self._health.factor, self._state.congestion.slowdown)
 
     @property
     def deadline(self) -> float:
@@ -165,6 +171,7 @@ class Prober:
         self._was_late = True  # once per round, or a node that is always late would never probe
         self._state.counters["late"] += 1
         self._health.worse()
+        self._state.note_delay(is_slow=True)
         extra_s = min(late_s, settings.ack_timeout_s)
         for probe in self._probes.values():
             if now >= probe.indirect_at:
@@ -183,7 +190,9 @@ class Prober:
                 self._next_at = math.inf
             return
         indirect_at = now + factor * settings.ack_timeout_s
-        self._probes[self.ping(target, now)] = _Probe(target, indirect_at, is_watch=False)
+        seq = self.ping(target, now)
+        self._pings[seq].is_timed = True
+        self._probes[seq] = _Probe(target, indirect_at, is_watch=False)
         watched = None if self._is_plain else self._watch.next_subject()
         if watched not in (None, target):
             self._probes[self.ping(watched, now)] = _Probe(watched, indirect_at, is_watch=True)
@@ -234,10 +243,15 @@ class Prober:
             member = self._state.table.live(probe.target)
             if probe.acked or member is None:
                 continue
-            if self._accuses_too_many():
+            if self._accuses_too_many() or self._is_only_busy(probe):
                 self._state.counters["accusations-withheld"] += 1
                 continue
             self.suspicions.suspect(probe.target, member.incarnation, self._state.self_id, now)
+
+    def _is_only_busy(self, probe: _Probe) -> bool:
+        """A hub with a backlog answers late, but keeps sending. A member that can only send is
+        still accused, by the many members to which it sends nothing."""
+        return probe.is_heard and self._state.is_large and not self._is_plain
 
     def _accuses_too_many(self) -> bool:
         """Return True if this node is unhealthy and already accuses many members."""
@@ -293,6 +307,7 @@ class Prober:
         self._probes.clear()
         self._relays.clear()
         self._health.worse()
+        state.note_delay(is_slow=True)
         self.suspicions.paused(gap_s)
         if self._next_at < math.inf:
             self._next_at = now + state.settings.probe_interval_s
@@ -306,6 +321,11 @@ class Prober:
         """Record a frame from a member. Probes that were sent while isolated are discarded."""
         if self.suspicions.frame_came(now):
             self._probes.clear()
+
+    def heard_from(self, sender: NodeId) -> None:
+        """Record any frame, even one whose messages are all for other state machines."""
+        for probe in self._probes.values():
+            probe.is_heard |= probe.target == sender
 
     def pinged(self, sender: NodeId, message: Ping) -> None:
         """Answer a ping, unless it is meant for another process at this address."""
@@ -364,6 +384,9 @@ class Prober:
         if direct:
             del self._pings[message.seq]
             self.unreachable.heard(sender, now)
+            if ping.is_timed:
+                timeout_s = self._state.congestion.slowdown * self._state.settings.ack_timeout_s
+                self._state.note_delay(is_slow=now - ping.sent_at > LATE_SHARE * timeout_s)
         elif probe is None or sender not in probe.helpers:
             self._state.counters["ack-for-another"] += 1
             return

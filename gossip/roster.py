@@ -63,6 +63,7 @@ class Roster:
             self._spread(merged, origin)
         if before is not None and merged.incarnation > before.incarnation:
             self._prober.suspicions.refuted(member.id, merged.incarnation)
+            state.note_delay(is_slow=True)
             state.has_new_verdict |= spread  # a refutation is urgent too
         if before is None or before.status is not merged.status:
             state.publish(MemberChanged(merged, before.status if before else None))

@@ -9,9 +9,10 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
+from gossip.congestion import Congestion
 from gossip.dissemination import Rumour, RumourQueue, is_verdict, packets, sends_max
 from gossip.effects import Publish, Send
-from gossip.events import Address
+from gossip.events import Address, CongestionChanged
 from gossip.membership import NOBODY, Member, NodeId, Status
 from gossip.messages import Gossip, Notice, Suspicion, SyncReply
 from gossip.reachability import Record
@@ -41,6 +42,7 @@ class GossipState:
         self.unreachable: frozenset[NodeId] = frozenset()
         self.leader: NodeId | None = None
         self.is_confirmed = True  # False after a pause, until a peer confirms that we are a member
+        self.congestion = Congestion()
         self.urgent: list[Rumour] = []
         self._notices: list[Rumour] | None = None  # collects rumours inside `notifying`
         self.is_relaying = True  # False while a `Notice` is merged
@@ -130,6 +132,17 @@ class GossipState:
         """True if `flush_urgent` misses some peers. False suspicions grow with such a cluster, so
         the traffic that they cause needs a limit."""
         return len(self.reachable_peers()) > self.settings.status_fanout
+
+    def note_delay(self, *, is_slow: bool) -> None:
+        """Record a sign of overload or of its end. A small cluster keeps its pace, because its
+        traffic is low anyway."""
+        congestion, was_lasting = self.congestion, self.congestion.is_lasting
+        if is_slow and self.is_large and self.settings.lifeguard:
+            congestion.worse()
+        else:
+            congestion.better()
+        if congestion.is_lasting is not was_lasting:
+            self.publish(CongestionChanged(congestion.is_lasting))
 
     def flush_urgent(self) -> None:
         """Send our own updates to up to `status_fanout` reachable members."""

@@ -150,6 +150,8 @@ class Suspicions:
         suspect = self._suspects.get(node)
         if suspect is None or self._is_plain or incarnation > suspect.incarnation:
             return
+        if state.is_large and state.self_id not in suspect.accusers:
+            return
         interval_s = state.settings.gossip_interval_s
         if now - self._reminded_at.get(node, -math.inf) < interval_s:
             return

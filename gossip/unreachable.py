@@ -123,6 +123,7 @@ class UnreachableMembers:
         self._redialled = chosen[-1]
         # A host that returns must not receive a thousand dials per second.
         share = REDIALS_PER_SUBJECT_S / max(REDIALS_PER_SUBJECT_S, len(state.peers()))
+        share /= state.congestion.slowdown
         if share < 1.0:
             chosen = [node for node in chosen if state.rng.random() < share]
         for node in dict.fromkeys([*self._watch.held, *chosen]):

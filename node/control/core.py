@@ -34,6 +34,7 @@ from gossip.events import (
     BootstrapRequested,
     ClusterRecorded,
     ClusterReplaced,
+    CongestionChanged,
     Dialled,
     Exit,
     Inquire,
@@ -144,6 +145,7 @@ READERS: dict[type, tuple[str, ...]] = {
     PeerMessage: (SINGLETON,),  # or DOWNING, REGION or COORDINATOR, depending on the message
     LinkChanged: (DOWNING,),
     PortRefused: (DOWNING,),
+    CongestionChanged: (DOWNING,),
     ContactWanted: (DOWNING,),
     GraceWanted: (DOWNING,),
     DownRequested: (DOWNING,),
@@ -559,6 +561,8 @@ class NodeCore:
     def _collect(self, effects: Iterable[object]) -> None:
         for effect in effects:
             match effect:
+                case Publish(fact=CongestionChanged() as fact):
+                    self._inbox.append(fact)
                 case Publish(fact=MembershipView() | LinkChanged() | PortRefused() as fact):
                     self._inbox.append(fact)
                     self._out.append(effect)

@@ -14,6 +14,7 @@ from downing.links import LinkReports
 from downing.messages import ContactPing, GrantsHeld, GrantsShared
 from downing.settings import DowningSettings
 from gossip.effects import Send
+from gossip.events import CongestionChanged
 from gossip.membership import Member, MembershipView, Status
 from tests.downing.cases import node_of
 from tests.downing.net import Net, Peer
@@ -59,6 +60,33 @@ def test_late_replies_do_not_widen_a_round(sent, fault) -> None:
     requests = (ContactPing, GrantsShared)
     rounds = Counter((by, s.message.seq) for by, s in sent if isinstance(s.message, requests))
     assert 5 < max(rounds.values()) <= 18
+
+
+def congest(net: Net) -> None:
+    for peer in net.peers.values():
+        peer.take(CongestionChanged(is_congested=True))
+
+
+def test_congested_member_keeps_contact_with_a_quarter_of_the_pings(sent) -> None:
+    net = Watched(NAMES, [])
+    net.run_for(0.9)
+    net.healthy = NAMES
+    congest(net)
+    sent.clear()
+    net.run_for(2.0)
+    pinged, shared = (
+        {(by, s.message.seq) for by, s in sent if isinstance(s.message, kind)}
+        for kind in (ContactPing, GrantsShared)
+    )
+    assert len(pinged) == pytest.approx(len(shared) / 4, rel=0.2)
+
+
+def test_congested_majority_downs_the_hubs() -> None:
+    net = Net(NAMES, [(1.0, "cut", "ab", NAMES[2:]), (2.2, "lose", NAMES[2:], "ab")])
+    net.run_for(0.9)
+    congest(net)
+    net.run_for(3.5)
+    assert {node.host for node in net.marks} == set("ab")
 
 
 def test_spare_hubs_keep_contact_for_more_members_than_can_be_pinged(monkeypatch) -> None:

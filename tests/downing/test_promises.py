@@ -61,6 +61,18 @@ def test_every_asked_member_must_promise() -> None:
     assert asked.marked(0.1) == [E]
 
 
+def test_many_silent_members_are_asked_again_in_turn() -> None:
+    silent = [NodeId(f"peer{number}", 1, 1) for number in range(40)]
+    asked, repeated = Asked(), []
+    asked.ask(*silent)
+    for repeat in range(1, 6):
+        asked.sent.clear()
+        asked.ask(*silent, now=repeat * SETTINGS.ack_timeout_s, helpers=(B, C, D))
+        assert len(asked.sent) <= 32
+        repeated += [send.to for send in asked.sent if send.via is None]
+    assert sorted(repeated) == sorted(silent)
+
+
 def test_remaining_quiet_time_counts_from_the_arrival_of_the_promise() -> None:
     asked = Asked()
     asked.ask(B)

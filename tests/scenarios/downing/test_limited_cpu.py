@@ -126,9 +126,6 @@ def test_traffic_stays_bounded_and_returns_to_idle(disturb, how_many):
         rates = [town.frames_per_s() for _ in range((disturb(town) + 10) // 2)]
         town.suspended.clear()
         rates.append(town.frames_per_s())
-        if disturb is cut_two_zones:  # the heal delivers all that was sent into the cut at once
-            assert sum(rates[:6]) / 6 <= 4 * idle
-            assert rates.pop(5) <= how_many(short=5, long=7) * idle
         assert max(rates) <= 4 * idle
         assert rates[-1] <= 1.5 * idle
         assert town.suspended == town.gone == set()
