@@ -1,4 +1,4 @@
-"""`Post`: the envelope in which a message travels from an outbox to any kind of actor.
+"""`Post`: the envelope in which a message is sent from an outbox to any kind of actor.
 
 A persistent actor opens it in its executor, and replies True. Any other actor opens it here, and
 replies None, so its sender keeps to one post at a time. A member of release 0.2 does not know the

@@ -1,7 +1,7 @@
 """A member's side of its clients: admission, the directory, limits and expiry.
 
 The membership never learns of a client. Only its session holds state, which ends when the client
-says so, stays silent, or stops reading.
+closes, stays silent, or stops reading.
 """
 
 from __future__ import annotations

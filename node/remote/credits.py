@@ -1,6 +1,6 @@
 """Carry the credits of `send` between members, and return them to their senders.
 
-A credit travels with its message as its origin and a number. The member that ends it, or forwards
+A credit is sent with its message as its origin and a number. The member that ends it, or forwards
 its message, reports that to the origin, in one batch per loop iteration. Reports can be lost with a
 connection or a member, so the origin polls the holders of its older credits, and takes back those
 that they do not have. A paused holder does not reply, so its senders keep waiting.
