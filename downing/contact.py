@@ -290,7 +290,7 @@ class Contact:
     def _retry_beside_hubs(self, now: float) -> None:
         """Turn to spare hubs if the hubs are silent, and relay a few of the unanswered pings."""
         seq, sent_at = self._seq, self._sent_at[self._seq]
-        wait_s = self._settings.contact_s / 2 if self.is_congested else 0.0
+        wait_s = 2 * self._settings.ping_interval_s if self.is_congested else 0.0
         if self.hubs.are_silent(now - wait_s) and self.hubs.need_spares(now):
             grantees = self.hubs.share_with_spares(seq, self._promised(), now)
             self.given.update(dict.fromkeys(grantees, now))
