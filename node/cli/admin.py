@@ -258,7 +258,8 @@ class Connection:
         if response.status < 400:
             return body
         if isinstance(body, dict) and "error" in body:
-            raise RefusedError(f"{body['error']}: {body.get('do', '')}", response.status)
+            separator = " " if str(body["error"]).endswith("?") else ": "
+            raise RefusedError(f"{body['error']}{separator}{body.get('do', '')}", response.status)
         raise StrangerError(f"HTTP {response.status} without a reason")
 
     def cluster(self) -> dict[str, Any]:

@@ -74,7 +74,8 @@ def _list(arguments: argparse.Namespace, get: Get) -> int:
     if found["count"] > len(items):
         note(f"these are {len(items)} of {found['count']} items: raise --limit, or filter them")
     elif not items and not found["incomplete"]:
-        note("no such work needs attention")
+        is_filtered = arguments.name or any(query[each] for each in _FILTERS if each != "limit")
+        note(f"no {'such ' if is_filtered else ''}work needs attention")
     if items and found["restricted"]:
         note(f"items and the text of errors are hidden; {found['restricted']}")
     for gap in gaps(found):

@@ -164,7 +164,7 @@ async function workPage(status) {
   const found = await get("work", { status, limit: WORK_MAX });
   const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)));
   const rest = found.count > found.items.length && empty(`These are the oldest ${count(found.items.length)} of ${count(found.count)}.`);
-  const none = !found.count && !found.incomplete.length && empty("No such work needs attention.");
+  const none = !found.count && !found.incomplete.length && empty(`No ${status ? "such " : ""}work needs attention.`);
   const content = [title(bold("Stored work"), status && muted(` ${status}`)), element("section", "", links, scrolling(workTable(found)), rest, none)];
   return { content, found, pollMs: WORK_POLL_MS };
 }
