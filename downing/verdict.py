@@ -27,6 +27,7 @@ from downing.view import PartitionView, addresses
 from gossip.effects import Publish, Send
 from gossip.membership import MembershipView, NodeId
 
+EXITING = "this node ends"  # the verdict of a member that is shutting down
 _JUDGED_MAX = 16
 _judged_part = attrgetter("self_id", "members", "unreachable", "records", "held")
 
@@ -241,7 +242,7 @@ class Verdict:
         """The `verdict` key of `/cluster`."""
         state = self._state
         if state.exit_reason:
-            return "this node ends"
+            return EXITING
         if self.proposal is not None:
             return str(self.proposal.kind)
         if state.stability.exit_at < math.inf:

@@ -71,10 +71,17 @@ class Liveness:
             self._fault_at = max(self._fault_at, world.now + for_s)
         for name in names:
             self._healthy.pop(name, None)
+        healthy = set(self._healthy.values())
+        lost = {m.id for view in self._views() for m in view.members if m.counts} - healthy
+        if len(lost) > 1:  # one of them may leave the views, but the other blocks their agreement
+            self._count_now()
 
     def crashed(self, names: Collection[str]) -> None:
         """Count the rest now: proven crashes shrink the views, and a minority would look whole."""
         self.touched(names)
+        self._count_now()
+
+    def _count_now(self) -> None:
         if self._healthy and not self._survives(self._healthy):
             self.give_up()
 

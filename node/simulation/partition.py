@@ -19,6 +19,7 @@ from itertools import pairwise, takewhile
 from typing import Any
 
 from downing.strategies import DownAll, KeepReferee, StaticQuorum
+from downing.verdict import EXITING
 from downing.view import counted
 from gossip.membership import MembershipView, Status
 from lease import Lease
@@ -70,6 +71,10 @@ ATTRITION_SEEDS = {10: "staggered loss", 16: "crash loop"}
 ATTRITION_SIZES = (3, 5, 7, 7, 9, 10, 12)
 LARGE_SEED = 19
 """Likewise, the runs of any scenario with 8 to 12 members. Above nine, hubs carry the grants."""
+
+
+def _is_exiting(node: SimNode) -> bool:
+    return bool(node.system.cluster.state()["downing"]["verdict"] == EXITING)
 
 
 class PartitionWorld(ScenarioWorld):
@@ -370,9 +375,10 @@ class PartitionWorld(ScenarioWorld):
 
     def _has_side(self) -> bool:
         """Return whether the running members include a side that the strategy keeps. A leftover
-        minority must first discover that it is alone, so its recovery is not timed.
+        minority must first discover that it is alone, so its recovery is not timed. Neither is
+        that of a side which has lost and is still shutting down.
         """
-        views = [view for view in self.views().values() if view is not None]
+        views = [node.view for node in self.running if node.view and not _is_exiting(node)]
         running = {view.self_id for view in views}
         return self._strategy is not None and any(
             self._strategy.survives(view.members, running & view.by_id.keys()) for view in views

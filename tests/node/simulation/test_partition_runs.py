@@ -72,6 +72,16 @@ def test_two_of_seven_that_outlive_proven_crashes_are_no_healthy_majority():
     assert simulate.main(["--first=226", "--seeds=1", "--jobs=1"]) == 0
 
 
+@pytest.mark.parametrize(
+    ("strategy", "seed"),
+    [("keep-oldest", 1028), ("down-all", 1012)],
+    ids=["oldest-leaves-during-a-pause", "heal-during-the-shutdown"],
+)
+def test_members_that_the_strategy_cannot_keep_are_no_surviving_side(strategy, seed):
+    (run,) = simulate.run_all(Settings(downing=strategy), [seed], nodes=12, planted=None, jobs=1)
+    assert run.violations == []
+
+
 FOUND_BY = {
     "no-contact": 9,
     "no-joint": 354,
