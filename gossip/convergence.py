@@ -20,6 +20,7 @@ from gossip.state import GossipState
 REPORT_GAP_S = 0.001
 REPORT_GAP_MAX_S = 0.1
 """Reports to the leader are spaced by a gap per member, so that mass joins do not flood it."""
+UNDECIDED_INTERVALS = 4
 WHOLE_VIEW_AFTER = 3  # failed exchanges of differences
 
 
@@ -188,10 +189,17 @@ class Convergence:
             self._report_at = math.inf
         elif self._reported_counter != state.table.counter:
             gap_s = min(REPORT_GAP_MAX_S, REPORT_GAP_S * len(state.table.members))
-            gap_s *= state.congestion.slowdown
-            self._report_at = min(self._report_at, self._reported_at + gap_s)
+            self._report_at = min(self._report_at, self._reported_at + self._stretched(gap_s))
             if now >= self._report_at:
                 self._report(now)
+
+    def _stretched(self, gap_s: float) -> float:
+        """The leader of a large cluster is also a hub, so it is spared reports that can wait: no
+        view converges while a member is undecided."""
+        state = self._state
+        if self.undecided and state.is_large:
+            gap_s = max(gap_s, UNDECIDED_INTERVALS * state.settings.gossip_interval_s)
+        return gap_s * state.congestion.slowdown
 
     def _report(self, now: float) -> None:
         state = self._state
@@ -201,7 +209,7 @@ class Convergence:
         self._reported_at = now
         self._reported_counter = state.table.counter
         if not self.is_acked:
-            self._report_at = now + state.settings.gossip_interval_s * state.congestion.slowdown
+            self._report_at = now + self._stretched(state.settings.gossip_interval_s)
         state.send(state.leader, ViewSeen(state.table.counter))
 
     @property
@@ -217,7 +225,8 @@ class Convergence:
     @property
     def _sync_patience_s(self) -> float:
         settings = self._state.settings
-        return settings.sync_after_ticks * settings.gossip_interval_s
+        interval_s = settings.gossip_interval_s * self._state.congestion.slowdown
+        return settings.sync_after_ticks * interval_s
 
     def tick(self, now: float) -> None:
         """Send the report and start anti-entropy if they are due."""
