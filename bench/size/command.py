@@ -160,6 +160,7 @@ def _kill(arguments: argparse.Namespace) -> list[Row]:
     metrics = [
         Metric("healthy_suspended", "", "members that lost authority in a round", 0, by_worst=True),
         Metric("healthy_downed", "", "members that were downed or exited", 0, by_worst=True),
+        Metric("suspended_by_join", "", "members that lost authority while a replacement joined"),
         Metric("removed_s", "s", "SIGKILL → all members have removed the killed one"),
         Metric("asks_per_s", "/s", "from one member, to entities of all shards"),
         Metric("failed_asks", "", "without retries; asks sent to the killed member are lost"),
@@ -169,12 +170,13 @@ def _kill(arguments: argparse.Namespace) -> list[Row]:
         _sampling(samples, *names, count=arguments.rounds),
         _real("downing", arguments.preset) as cluster,
     ):
+        cluster.grow(arguments.kill_members)
         for number in range(arguments.rounds):
-            cluster.grow(arguments.kill_members)
             coordinator = cluster.wait("a coordinator", cluster.coordinator)
             hosts = [one for one in cluster.hosts if (one.address == coordinator) == number % 2]
             victim = hosts[len(hosts) // 2]
             cluster.kill_under_load(victim, arguments.asks_per_s, arguments.for_s, samples)
+            cluster.replace_killed(arguments.kill_members, samples)
     return samples.rows(metrics)
 
 

@@ -42,6 +42,14 @@ class Cluster(Fleet):
         self._ask_all()
         self.settle()
 
+    def replace_killed(self, members: int, samples: Samples) -> None:
+        """Like `grow`, and count the members that the join and the moves of shards suspend."""
+        begun_at = boottime_s()
+        self.grow(members)
+        self.poll()
+        suspended = {line.node for line in self._since(begun_at, "authority_lost")}
+        samples.add("suspended_by_join", len(suspended))
+
     def idle_percent(self, for_s: float) -> float:
         """Return the mean share of a core that a member uses."""
         pids = [one.process.pid for one in self.processes]
