@@ -74,7 +74,7 @@ LARGE_SEED = 19
 
 
 def _is_exiting(node: SimNode) -> bool:
-    return bool(node.system.cluster.state()["downing"]["verdict"] == EXITING)
+    return bool(node.call(node.system.cluster.state)["downing"]["verdict"] == EXITING)
 
 
 class PartitionWorld(ScenarioWorld):
