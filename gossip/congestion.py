@@ -22,7 +22,7 @@ class Congestion:
         return self.slowdown > 2
 
     def worse(self) -> None:
-        """Record a slow reply, or a suspicion that its subject has refuted."""
+        """Record a slow reply, a refuted suspicion, or a delay or pause of this process."""
         self.slowdown = min(SLOWDOWN_MAX, self.slowdown + 1)
 
     def better(self) -> None:

@@ -320,7 +320,7 @@ class LinkChanged:
 
 @frozen
 class CongestionChanged:
-    """The peers of a large cluster began or ceased to reply slowly."""
+    """This member of a large cluster began or ceased to see lasting signs of overload."""
 
     is_congested: bool
 

@@ -5,7 +5,7 @@ and whose port is refused is suspected with the minimum timeout, and is unreacha
 `link_confirmations` peers are refused too. Only its own kernel can prove that it has exited: by a
 pidfd or, without one, by refusing both ports twice, `refusal_gap_s` apart, to a member with the
 same boot id and network namespace. The supervisor that reaped a process passes that proof on to
-other hosts, as `Exited`.
+other hosts, as `Exited`. In a large cluster, only the member's watchers examine the link at once.
 """
 
 from __future__ import annotations
