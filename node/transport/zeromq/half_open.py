@@ -16,7 +16,7 @@ import zmq
 from node.descriptors import share_of_descriptors
 from node.transport.zeromq.limits import TransportLimits
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED
-from node.transport.zeromq.tcp_connections import hang_up_early, traffic_of
+from node.transport.zeromq.tcp_connections import bytes_unread, hang_up_early, traffic_of
 
 _CLOSED_BY_PEER = (errno.EPIPE, errno.ECONNRESET)
 
@@ -147,11 +147,20 @@ class HandshakeTracker:
         """Close the connections whose handshake is too long. libzmq would buffer a whole frame."""
         now = self._loop.time()
         for descriptor, decided_at in list(self._watched.items()):
-            if (self._received(descriptor) or 0) > HANDSHAKE_BYTES_MAX:
+            if self._is_too_long(descriptor):
                 self._close(descriptor, port, "handshake", "its handshake is too long")
             elif now > decided_at:
                 self._forget(descriptor)
         self._timer = self._loop.call_later(CHECK_S, self._check, port) if self._watched else None
+
+    def _is_too_long(self, descriptor: int) -> bool:
+        """Count only what libzmq has read. If its thread is late, it has yet to see the first
+        bytes, by which it refuses a foreign client itself."""
+        received = self._received(descriptor) or 0
+        if received <= HANDSHAKE_BYTES_MAX:
+            return False
+        unread = bytes_unread(descriptor)
+        return unread is not None and received - unread > HANDSHAKE_BYTES_MAX
 
     def _close_oldest(self, port: int) -> None:
         """Close an old handshake, if possible one that is not just waiting for its verdict."""

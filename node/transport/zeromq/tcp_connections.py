@@ -7,10 +7,12 @@ therefore duplicates the descriptor and verifies that it is still the same conne
 from __future__ import annotations
 
 import contextlib
+import fcntl
 import os
 import socket
 import struct
 import sys
+import termios
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -91,6 +93,15 @@ def traffic_of(descriptor: int) -> Traffic | None:
         return Traffic(*_TRAFFIC.unpack(info))
     except (OSError, struct.error):
         return None
+
+
+def bytes_unread(descriptor: int) -> int | None:
+    """Return the received bytes that the kernel still holds, or None if the descriptor is gone."""
+    try:
+        count = fcntl.ioctl(descriptor, termios.FIONREAD, bytes(4))
+    except OSError:
+        return None
+    return int.from_bytes(count, sys.byteorder)
 
 
 @contextlib.contextmanager

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import re
 import resource
@@ -13,12 +14,13 @@ from pathlib import Path
 from types import TracebackType
 
 import pytest
+import zmq
 
 from bench.harness.ports import free_ports
 from bench.harness.processes import Member, Members
 from node.transport.cluster_key import generate_file
 from node.transport.interface import Lane
-from node.transport.zeromq.half_open import STRANGERS_MAX
+from node.transport.zeromq.half_open import STRANGERS_MAX, HandshakeTracker
 from node.transport.zeromq.tcp_connections import bytes_received, hang_up, identify
 from node.transport.zeromq.transport import TransportLimits
 from tests.conftest import loop_name
@@ -156,6 +158,30 @@ async def test_long_handshakes_are_closed_but_not_a_peer_that_sends_at_once(tmp_
                 while connection.recv(4096):
                     pass
         await a.inbox.until_control(10)
+
+
+async def test_long_request_is_not_a_long_handshake_before_libzmq_has_read_it() -> None:
+    """The test plays libzmq's thread, which is late for the first of two connections."""
+    refusals = []
+    tracker = HandshakeTracker(
+        asyncio.get_running_loop(),
+        TransportLimits(timing=replace(PATIENT_TIMING, handshake_s=600.0)),
+        lambda reason, detail: refusals.append(reason),
+        has_keys=False,
+    )
+    with contextlib.ExitStack() as stack, socket.create_server((HOST, 0)) as listener:
+        stack.callback(tracker.close)
+        port, accepted = listener.getsockname()[1], []
+        for request in (b"GET /" + bytes(10_000), unfinished_command(200_000, 10_000)):
+            stack.enter_context(socket.create_connection((HOST, port))).sendall(request)
+            accepted.append(stack.enter_context(listener.accept()[0]))
+            tracker.on_event(zmq.EVENT_ACCEPTED, accepted[-1].fileno(), port)
+        late, prompt = accepted
+        prompt.recv(10_000, socket.MSG_WAITALL)
+        await until(lambda: refusals)
+        assert refusals == ["handshake"]
+        tracker.on_event(zmq.EVENT_DISCONNECTED, late.fileno(), port)
+        assert refusals == ["handshake", "foreign"]
 
 
 @pytest.mark.usefixtures("many_descriptors")
