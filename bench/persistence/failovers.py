@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+import math
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Self
@@ -110,25 +111,39 @@ class Servers:
 
 
 def excuse(
-    calls: Iterable[Call], stored: Sequence[Event], gaps: Sequence[Gap]
+    calls: Sequence[Call], stored: Sequence[Event], gaps: Sequence[Gap]
 ) -> tuple[list[Call], list[set[str]]]:
     """Give an unknown outcome to each reply that a gap has removed from the history.
 
     Also returns the commands that each gap lost. Any other lost reply is left to the checker.
+
+    A lost reminder or a repeated key can store the same event again, which hides the loss. A reply
+    of the old server that ends with such an event is checked, but later replies may be older.
     """
     checksums: dict[str, int] = {}
-    surviving: set[tuple[object, ...]] = set()
+    surviving: dict[tuple[object, ...], str] = {}  # each prefix of a history, and its last command
     for event in stored:
         checksums[event.stream] = checksum_after(checksums.get(event.stream, 0), event.command)
-        surviving.add((event.stream, event.seq, checksums[event.stream]))
+        surviving[event.stream, event.seq, checksums[event.stream]] = event.command
+    reminders = {event.reminder for event in stored if event.reminder}
+    repeatable = [
+        reminders | {call.command for call in calls if call.ended_s > gap.ended_s} for gap in gaps
+    ]
     judged, lost = [], [set[str]() for _ in gaps]
     for call in calls:
         reply = call.reply or (0, 0)
-        is_lost = reply != (0, 0) and (call.stream, *reply) not in surviving
-        number = next((n for n, gap in enumerate(gaps) if is_lost and gap.overlaps(call)), None)
-        if number is not None and call.command:
-            lost[number].add(call.command)
-        judged.append(call if number is None else replace(call, reply=None))
+        last_command = surviving.get((call.stream, *reply))
+        number = next((n for n, gap in enumerate(gaps) if gap.overlaps(call)), None)
+        if number is None or reply == (0, 0):
+            judged.append(call)
+        elif last_command is None:
+            judged.append(replace(call, reply=None))
+            if call.command:
+                lost[number].add(call.command)
+        elif last_command in repeatable[number] and call.ended_s <= gaps[number].ended_s:
+            judged.append(replace(call, ended_s=math.inf))
+        else:
+            judged.append(call)
     return judged, lost
 
 

@@ -24,6 +24,18 @@ def test_a_reply_before_or_after_the_gap_may_not():
     assert anomalies(Call("s", "", 21, 22, LOST_REPLY)) == ({"not_durable": 1}, [set()])
 
 
+def test_a_lost_event_that_is_stored_again_leaves_the_reads_between_older():
+    again = 2, checksum_after(KEPT, "later")
+    older = Call("s", "", 21, 22, (1, KEPT))
+    write, read = Call("s", "later", 11, 12, again), Call("s", "", 11, 12, again)
+    assert anomalies(write, older, Call("s", "later", 23, 24, again))[0] == {}
+    assert anomalies(read, older, stored=[Event("s", 1, "kept", "later"), STORED[1]])[0] == {}
+    # Nothing stores this command again, so the new server had it.
+    assert anomalies(write, older)[0] == {"stale": 1}
+    # This reply is the new server's.
+    assert anomalies(Call("s", "later", 19, 20.5, again), older)[0] == {"stale": 1}
+
+
 def test_a_key_may_not_take_effect_twice():
     assert anomalies(stored=[*STORED, Event("s", 3, "later")])[0] == {"repeated": 1}
 
