@@ -11,6 +11,7 @@ from typing import Any, Protocol, TypeVar
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.actors.authority import Gate
+from node.actors.backlog import Backlog
 from node.actors.driving import Driven
 from node.actors.flow.credits import Credit
 from node.actors.flow.sweeps import Sweeper
@@ -135,6 +136,7 @@ class Carrier(Scheduler, Protocol[R_contra]):
     meters: Meters
     tracer: Tracer | None
     ask_timers: TimerWheel
+    backlog: Backlog
     feeds: Subscribing | None
     diversion: Diverting | None
 

@@ -1,8 +1,9 @@
 """Send copies of a query or a keyed ask until it has an outcome or times out.
 
 A copy is sent after an error that leaves the outcome open, and when the reply may never come: the
-recipient has moved, the connection has ended, or a remote copy stays unanswered. All copies carry
-one request id, by which the recipient gives them the same outcome. The caller gets:
+recipient has moved, the connection has ended, or a remote copy stays unanswered for longer than a
+backlog explains. All copies carry one request id, by which the recipient gives them the same
+outcome. The caller gets:
 
 - the first reply, `DomainError` or handler's failure of any copy;
 - an error that means "not handled" only if that is true of every copy;
@@ -33,7 +34,6 @@ from node.serialization.domain_errors import DomainError
 from node.serialization.messages import READ_ONLY
 from node.serialization.schema import ANSWERS
 
-CHECK_S = 0.25  # how often a pending ask checks its route
 SILENCE_S = 2.0  # the wait before an unanswered copy is repeated; it doubles each time
 RETRY_S, RETRY_MAX_S = 0.01, 0.5
 HOSTS_LOST_MAX = 2
@@ -58,11 +58,12 @@ def is_from_job(asker: Asker | None) -> bool:
 class _Copy(LocalAsk):
     """One transmission of a request, which it informs before any other callback can run."""
 
-    __slots__ = ("is_diverted", "link", "of")
+    __slots__ = ("is_diverted", "link", "of", "sent_at")
 
     def __init__(self, of: _Request, now: float) -> None:
         super().__init__(of.runtime.loop.create_future(), of.schema, of.ref, of.timeout_s)
         self.of = of
+        self.sent_at = now
         self.is_diverted = False  # to a stand-in
         self.link: object = None  # the connection that carried it, once that is known
         self.request = request_id(of) + of.runtime.rng.randbytes(COPY_BYTES)
@@ -118,6 +119,7 @@ class _Request(LocalAsk):
         self.is_in_doubt = False  # a copy that has ended may have taken effect
         self.last_error: TenureError | None = None
         self.lost: tuple[HostLostError, ...] = ()
+        runtime.backlog.pending += 1  # until `close`
 
     def send(self, now: float) -> None:
         """Send a copy. Raises `MessageError`."""
@@ -130,7 +132,7 @@ class _Request(LocalAsk):
         if not copy.is_diverted:
             ref.dispatch(self.message, copy)
         if copy is self.latest and not self.future.done():
-            self._wait(min(CHECK_S, self.deadline - now))
+            self._wait(min(self.runtime.backlog.check_s(), self.deadline - now))
 
     def _wait(self, delay_s: float) -> None:
         copy, runtime = self.latest, self.runtime
@@ -148,14 +150,23 @@ class _Request(LocalAsk):
             self._time_out()
         elif copy is not None and (moved_from := self._moved_from(copy)):
             self._back_off(AuthorityLostError(f"the route to {moved_from.address} changed"))
-        elif now < self.send_at or (copy is not None and not copy.corr) or self._must_hold():
-            self._wait(min(CHECK_S, self.deadline - now))
+        elif now < self.send_at or self._is_queued(copy, now) or self._must_hold():
+            self._wait(min(self.runtime.backlog.check_s(), self.deadline - now))
         else:
             self.silence_s = SILENCE_S if copy is None else 2 * self.silence_s
             try:
                 self.send(now)
             except MessageError as error:  # the caller has modified a field since
                 self.pending[-1].fail(error)
+
+    def _is_queued(self, copy: _Copy | None, now: float) -> bool:
+        """Return whether a copy waits in this process, or probably in its recipient's."""
+        if copy is None:
+            return False
+        if not copy.corr or copy.node is None:
+            return True
+        waited_s = now - copy.sent_at
+        return self.runtime.backlog.explains(copy.node, type(self.message), waited_s, now)
 
     def _moved_from(self, copy: _Copy) -> NodeId | None:
         """Return the member that a copy was sent to, if its reply is no longer expected."""
@@ -232,6 +243,9 @@ class _Request(LocalAsk):
     def replied(self, copy: _Copy) -> None:
         """Take the reply of a copy."""
         if copy.error is None and not self.future.done():
+            if copy.node is not None:
+                now = self.runtime.clock()
+                self.runtime.backlog.replied(copy.node, type(self.message), now - copy.sent_at, now)
             self._remove(copy)
             self.complete(copy.value)
             self._withdraw()
@@ -277,6 +291,7 @@ class _Request(LocalAsk):
         except those of a cancelled query."""
         if self.future.cancelled() and type(self.message) in READ_ONLY:
             self._withdraw()
+        self.runtime.backlog.pending -= 1
         self.runtime.ask_timers.remove(self)
         self.future.cancel()
         while self.pending:

@@ -22,6 +22,7 @@ from gossip.membership import NodeId
 from node.actors.actor import Actor
 from node.actors.ask import Asker, LocalAsk
 from node.actors.authority import Authority, Gate
+from node.actors.backlog import Backlog
 from node.actors.call import Call
 from node.actors.carrier import Diverting
 from node.actors.cell import Cell
@@ -86,6 +87,7 @@ class Runtime(TurnQueue):
         "_uids",
         "abandon",
         "ask_timers",
+        "backlog",
         "blocked_after_s",
         "checks",
         "context",
@@ -159,6 +161,7 @@ class Runtime(TurnQueue):
         self._constructors = Constructors()
         self._uids = self._names = 0
         self.ask_timers = TimerWheel(loop, clock)
+        self.backlog = Backlog()
         self.sweeper = Sweeper(loop, clock)
         self.outcomes = Outcomes(clock)
         self.watches = Watches(self)
