@@ -93,11 +93,16 @@ class Failures:
         self.by_path[path] = Failure(now, repeats, event, _chain(event, error))
         if len(self.by_path) > ACTORS_MAX:
             self.by_path.popitem(last=False)
-        key = ("/".join(path.split("/", 3)[:3]), event.during, event.type_name)
+        key = (actors_of(path), event.during, event.type_name)
         self.kinds.setdefault(key, Kind()).add(path, now)
         self.kinds.move_to_end(key)
         if len(self.kinds) > KINDS_MAX:
             self.kinds.popitem(last=False)
+
+
+def actors_of(path: str) -> str:
+    """Return the path under which an actor is counted: its sharded type or top-level ancestor."""
+    return "/".join(path.split("/", 3)[:3])
 
 
 def _chain(event: ActorFailed, error: BaseException) -> tuple[tuple[str, Frames], ...]:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from node.actors.events import DeadLetter, LoopBlocked, Unreadable, Why
 from node.monitoring.failovers import Failovers
-from node.monitoring.failures import Failures
+from node.monitoring.failures import Failures, actors_of
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
@@ -36,7 +36,7 @@ class Monitor:
         self.started_at = runtime.clock()
         self.failovers = Failovers(runtime.events, runtime.clock)
         self.dead_letters: dict[tuple[str, str, Why], tuple[float, int]] = {}  # oldest first
-        self.blocks: dict[str, Blocks] = {}  # by handler, oldest first
+        self.blocks: dict[tuple[str, str], Blocks] = {}  # by actors and handler, oldest first
         self.failures = Failures(runtime.clock)
         runtime.diagnostics.record_failure = self.failures.record
         self._runtime = runtime
@@ -60,10 +60,11 @@ class Monitor:
         return sorted(waiting, key=lambda cell: cell.waiting_count, reverse=True)
 
     def _loop_blocked(self, event: LoopBlocked) -> None:
-        before = self.blocks.pop(event.handler, Blocks("", 0, 0.0, 0.0))
+        key = (actors_of(event.path), event.handler)  # `start` and `stop` name no class
+        before = self.blocks.pop(key, Blocks("", 0, 0.0, 0.0))
         longest_s = max(before.longest_s, event.took_s)
         now = self._runtime.clock()
-        self.blocks[event.handler] = Blocks(event.path, before.repeats + 1, longest_s, now)
+        self.blocks[key] = Blocks(event.path, before.repeats + 1, longest_s, now)
         if len(self.blocks) > BLOCKS_MAX:
             del self.blocks[next(iter(self.blocks))]
 

@@ -191,7 +191,7 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
         projections=tuple(map(_projection, sources.cluster.projections.state()[:rows_max])),
         blocks=tuple(
             BlockRow(short(handler), short(path, PATH_MAX), repeats, longest_s, now - at)
-            for handler, (path, repeats, longest_s, at) in monitor.blocks.items()
+            for (_, handler), (path, repeats, longest_s, at) in monitor.blocks.items()
         )[-max(1, rows_max // 4) :],
     )
 

@@ -255,7 +255,7 @@ function drawBlocks({ blocks = [] }) {
     ["Last", "number", (row) => muted(`${age(row.ago_s)} ago`)],
   ];
   byId("blocks-panel").hidden = !blocks.length;
-  const order = (row) => `${row.handler} ${row.member}`;
+  const order = (row) => `${row.handler} ${row.member} ${row.path}`;
   show("blocks", table(columns, [...blocks].sort((a, b) => order(a).localeCompare(order(b)))));
 }
 
