@@ -17,6 +17,8 @@ from tests.support.containers.sandbox import until
 
 pytestmark = pytest.mark.deployment
 
+DESCHEDULED_S = 5  # the pods share two cores with the API server and with other tests
+
 
 @pytest.fixture
 def release(image, tmp_path):
@@ -92,8 +94,7 @@ def install(release: Release, records: Records, replicas: int, **settings: float
         replicas=replicas,
         app="ledger:setup",
         service={"port": 8080, "drainSeconds": 1},
-        # Pods share two cores here, so a handler can be descheduled for longer than the default.
-        settings={"blocked_after_s": 5, **settings},
+        settings={"blocked_after_s": DESCHEDULED_S, **settings},
         extraVolumes=[{"name": "records", "hostPath": {"path": str(records.folder)}}],
         extraVolumeMounts=[{"name": "records", "mountPath": "/records"}],
     )
@@ -117,11 +118,18 @@ def count(release: Release, event: str) -> list[int]:
 
 
 def warnings(release: Release) -> list[str]:
-    """Return every line that is not a log record of level info."""
     lines = [line for pod in release.kubelet.pods.values() for line in pod.sandbox.lines()]
-    return [
-        line for line in lines if not line.startswith("{") or json.loads(line)["level"] != "info"
-    ]
+    return [line for line in lines if not is_routine(line)]
+
+
+def is_routine(line: str) -> bool:
+    """Whether a line is a log record of level info, or reports a short wait for the CPU."""
+    if not line.startswith("{"):
+        return False
+    record = json.loads(line)
+    if record["event"] == "this process was paused":
+        return record["gap_s"] < DESCHEDULED_S
+    return record["level"] == "info"
 
 
 def check_installation(release: Release) -> None:
