@@ -47,7 +47,7 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help setup setup-all demo demo-sharding check docs clean \
+.PHONY: help setup setup-all setup-python demo demo-sharding check docs clean \
 	test test-all test-rest test-uvloop test-slow test-virtual-time test-real-time test-alone \
 	test-stock-loop test-python test-long test-costs test-style test-etcd test-kubernetes \
 	test-deployment mutants \
@@ -167,7 +167,9 @@ test-alone: $(STAMP)
 test-stock-loop: $(STAMP)
 	$(STOCK_LOOP) $(PYTEST) $(WITH_SERVERS) -m 'real_loop and not alone' $(LOOP_TESTS)
 
-$(OTHER_VENV)/.set-up: $(STAMP)
+setup-python: $(OTHER_VENV)/.set-up
+
+$(OTHER_VENV)/.set-up: pyproject.toml
 	python="$$($(INSTALL) python$(VERSION))" && "$$python" -m venv $(OTHER_VENV)
 	$(OTHER_VENV)/bin/python -m pip install --quiet --no-compile --editable '.[dev]'
 	touch $@

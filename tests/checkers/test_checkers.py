@@ -34,7 +34,8 @@ def check(rejected, output):
 
 
 def test_mypy():
-    output = output_of(sys.executable, "-m", "mypy", "--follow-imports=silent", *PROGRAMS)
+    # Any further option would invalidate the cache that all type checks share.
+    output = output_of(sys.executable, "-m", "mypy", *PROGRAMS)
     check(set(re.findall(r"(\w+\.py:\d+): error", output)), output)
 
 

@@ -10,7 +10,8 @@ import json
 import os
 import signal
 import sys
-from collections import Counter
+from bisect import bisect_left
+from collections import Counter, defaultdict
 from unittest import mock
 
 import pytest
@@ -53,7 +54,7 @@ class Deployment:
 
     def __init__(self, members, old_source, flags, *, application=app, has_seeds=True, slots="abc"):
         self.members = members
-        members.poll_s = 0.05  # each check reads all events
+        members.poll_s = 0.05
         self.sources = {"old": old_source, "new": release.ROOT}
         self.flags = flags
         self.own_flags = {"old": [], "new": []}
@@ -63,6 +64,7 @@ class Deployment:
         self.running = {}
         self.clients = []
         self.events = []
+        self._positions = defaultdict(list)  # in `events`, by name
         self._path = members.directory / "events.jsonl"
         self._path.touch()
         self._read_bytes = 0
@@ -73,11 +75,14 @@ class Deployment:
             data = file.read()
         complete = data[: data.rfind(b"\n") + 1]
         self._read_bytes += len(complete)
-        self.events += map(json.loads, complete.splitlines())
+        for each in map(json.loads, complete.splitlines()):
+            self._positions[each["event"]].append(len(self.events))
+            self.events.append(each)
         return self.events
 
     def named(self, event, since=0):
-        return [each for each in self.read_events()[since:] if each["event"] == event]
+        events, positions = self.read_events(), self._positions[event]
+        return [events[at] for at in positions[bisect_left(positions, since) :]]
 
     def wait(self, what, condition):
         def check():
