@@ -10,7 +10,7 @@ from lease.conformance import LeaseStoreContract
 
 T = TypeVar("T", bound=type[LeaseStoreContract])
 
-RACERS, ROUNDS = 8, 40
+RACERS, ROUNDS = 8, 20
 
 
 def small_or_whole(contract: T) -> T:

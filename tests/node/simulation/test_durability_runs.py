@@ -21,6 +21,8 @@ EVIDENCE_OF = {
     "cancel-before-commit": "job cancellation before",
     "register-before-commit": "retention may pass",
 }
+FIRST_SEED = {"post-before-commit": 1, "post-before-refusal": 2, "register-before-commit": 4}
+"""The search for a bug skips the seeds that are known to miss it."""
 
 
 @pytest.mark.parametrize("bug", SABOTAGES)
@@ -29,8 +31,9 @@ def test_an_effect_before_its_commit_is_found(bug):
         with PersistentWorld(seed, Settings(downing="none"), 3) as world:
             return " ".join(world.run_scenario().violations)
 
+    seeds = range(FIRST_SEED.get(bug, 0), 20)
     with sabotage(bug):
-        assert any(EVIDENCE_OF[bug] in violations(seed) for seed in range(20))
+        assert any(EVIDENCE_OF[bug] in violations(seed) for seed in seeds)
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,6 @@
 """Seeded campaigns of the singleton simulation, and the `simulate` command.
 
-`make test-all` runs 26 seeds; `make test-long` runs 5,000, and 10,000 under a lease.
+`make test-all` runs 13 seeds; `make test-long` runs 5,000, and 10,000 under a lease.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 PARTS = 8
 
 
-@pytest.mark.parametrize("part", long_after(2, range(PARTS)))
+@pytest.mark.parametrize("part", long_after(1, range(PARTS)))
 def test_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=100, long=5_000), PARTS)

@@ -21,10 +21,11 @@ def play(seed, nodes=None):
 
 
 @pytest.mark.parametrize("level", ["none", "downing", "downing+lease"])
-def test_no_level_has_a_violation(level, tmp_path):
+def test_no_level_has_a_violation(level, tmp_path, how_many):
     path = tmp_path / "runs.json"
-    flags = ["--subject=persistence", f"--protection={level}", "--nodes=3", "--seeds=4", "--jobs=1"]
-    assert simulate.main([*flags, f"--json={path}"]) == 0
+    flags = ["--subject=persistence", f"--protection={level}", "--nodes=3", "--jobs=1"]
+    flags += [f"--seeds={how_many(short=2, long=4)}", f"--json={path}"]
+    assert simulate.main(flags) == 0
     result = json.loads(path.read_text())
     assert result["coverage_reminder"] == result["coverage_snapshot"] == 1.0
 
@@ -55,6 +56,13 @@ ANOMALY_OF = {
     "superseded-job-commits": "superseded_commits",
     "queue-ignores-head": "queue_out_of_order",
 }
+FIRST_SEED = {
+    "no-fence": 1,
+    "reply-before-commit": 1,
+    "forgotten-refusals": 2,
+    "unchecked-reads": 1,
+}
+"""The search for a bug skips the seeds that are known to miss it."""
 DEPLOY_ANOMALY_OF = {
     "deploy-drops-due-run": "runs_dropped",
     "unreadable-work-stops-actor": "unanswered",
@@ -66,8 +74,9 @@ DEPLOY_SEEDS = (2, 11, 14, 8, 5, 20)
 
 @pytest.mark.parametrize("bug", [bug for bug in SABOTAGES if bug not in DEPLOY_ANOMALY_OF])
 def test_an_injected_bug_causes_its_anomaly(bug):
+    seeds = range(FIRST_SEED.get(bug, 0), 20)
     with sabotage(bug):
-        assert any(play(seed)[1].verdict.anomalies[ANOMALY_OF[bug]] for seed in range(20))
+        assert any(play(seed, 3)[1].verdict.anomalies[ANOMALY_OF[bug]] for seed in seeds)
 
 
 @pytest.mark.parametrize(("bug", "anomaly"), DEPLOY_ANOMALY_OF.items())

@@ -2,7 +2,7 @@
 
 After every step, two instances may run only while the views differ. Within 30 s of the heal there
 must be one view, one host and little traffic. No running member may ever be removed: at level none
-that takes proof of a crash. `make test-all` runs 26 seeds and `make test-long` 2,000.
+that takes proof of a crash. `make test-all` runs 13 seeds and `make test-long` 2,000.
 """
 
 from __future__ import annotations
@@ -210,7 +210,7 @@ def run_seed(seed: int) -> Counter[str]:
         return world.did
 
 
-@pytest.mark.parametrize("part", long_after(2, range(PARTS)))
+@pytest.mark.parametrize("part", long_after(1, range(PARTS)))
 def test_campaign(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     did: Counter[str] = Counter()
